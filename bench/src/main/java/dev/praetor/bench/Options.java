@@ -119,7 +119,7 @@ record Options(
         }
         Duration before = warmUp < 0 ? time.multipliedBy(3) : Duration.ofSeconds(warmUp);
         return new Options(
-                List.copyOf(subjects),
+                namedApart(subjects),
                 scenarios,
                 time,
                 before,
@@ -130,6 +130,18 @@ record Options(
                 keys,
                 kills,
                 steady);
+    }
+
+    /** Numbers two subjects of the same name, such as two builds of one program: the table has one column for each name. */
+    private static List<Subject> namedApart(List<Subject> subjects) {
+        Subject first = subjects.getFirst();
+        Subject last = subjects.getLast();
+        if (subjects.size() == 1 || !first.name().equals(last.name())) {
+            return List.copyOf(subjects);
+        }
+        return List.of(
+                new Subject(first.name() + " (1)", first.place(), first.remote()),
+                new Subject(last.name() + " (2)", last.place(), last.remote()));
     }
 
     private static Subject subject(String argument) {

@@ -24,6 +24,17 @@ class OptionsTest {
     }
 
     @Test
+    void namesTwoBuildsOfOneProgramApart() {
+        assertThat(Options.parse(List.of("new/praetor", "old/praetor")).subjects())
+                .containsExactly(
+                        new Options.Subject("praetor (1)", "new/praetor", false),
+                        new Options.Subject("praetor (2)", "old/praetor", false));
+        assertThat(Options.parse(List.of("./praetor", "bin/consul")).subjects())
+                .extracting(Options.Subject::name)
+                .containsExactly("praetor", "consul");
+    }
+
+    @Test
     void usageNamesEveryScenario() {
         Load load = new Load(Duration.ofSeconds(1), Duration.ZERO, 1, 1);
         assertThat(Scenarios.all(load, false))
