@@ -15,6 +15,9 @@ final class AnswerWriter {
     /** Bodies up to this size leave in one piece with their head. */
     static final int INLINE_BODY = 32 * 1024;
 
+    /** Characters that the head of most answers stays below. */
+    private static final int USUAL_HEAD = 384;
+
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
                     "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
@@ -24,10 +27,10 @@ final class AnswerWriter {
     private final LiveSettings settings;
     private @Nullable HttpSettings prepared;
     private List<Response.Header> configured = List.of();
-    private byte[] endpointHeaders = {};
+    private String endpointHeaders = "";
     private boolean ownDate = true;
     private long dateSecond = Long.MIN_VALUE;
-    private byte[] date = new byte[0];
+    private String date = "";
 
     AnswerWriter(LiveSettings settings) {
         this.settings = settings;
@@ -42,9 +45,9 @@ final class AnswerWriter {
         prepared = current;
         configured = current.responseHeaders();
         ownDate = !isConfigured("Date");
-        endpointHeaders = ascii((isConfigured("Vary") ? "" : "Vary: Accept-Encoding\r\n") + POLICY + ": "
+        endpointHeaders = (isConfigured("Vary") ? "" : "Vary: Accept-Encoding\r\n") + POLICY + ": "
                 + current.defaultAclPolicy() + "\r\n"
-                + (current.translateWanAddresses() ? "X-Consul-Translate-Addresses: true\r\n" : ""));
+                + (current.translateWanAddresses() ? "X-Consul-Translate-Addresses: true\r\n" : "");
     }
 
     private boolean isConfigured(String name) {
@@ -67,14 +70,21 @@ final class AnswerWriter {
         prepare();
         byte[] body = answer.body();
         boolean inline = withBody && body.length <= INLINE_BODY;
-        ByteBuf out = allocator.directBuffer(512 + endpointHeaders.length + (inline ? body.length : 0));
-        out.writeBytes(request.http10() ? StatusLine.HTTP_10 : StatusLine.HTTP_11)
-                .writeBytes(StatusLine.of(answer.status()));
+        // Put together as text: a buffer outside of the heap takes text only character by character.
+        byte[] head = head(request, answer, keepAlive, wallMillis).getBytes(StandardCharsets.ISO_8859_1);
+        ByteBuf out =
+                allocator.directBuffer(head.length + (inline ? body.length : 0)).writeBytes(head);
+        return inline ? out.writeBytes(body) : out;
+    }
+
+    private String head(RequestHead request, Answer answer, boolean keepAlive, long wallMillis) {
+        StringBuilder out = new StringBuilder(USUAL_HEAD);
+        out.append(request.http10() ? "HTTP/1.0 " : "HTTP/1.1 ").append(StatusLine.of(answer.status()));
         if (answer.contentType() != null) {
             header(out, "Content-Type", answer.contentType());
         }
         if (answer.scope() == Answer.Scope.ENDPOINT) {
-            out.writeBytes(endpointHeaders);
+            out.append(endpointHeaders);
         }
         if (answer.scope() != Answer.Scope.BARE) {
             writeConfigured(out, answer);
@@ -86,22 +96,21 @@ final class AnswerWriter {
             header(out, header.name(), header.value());
         }
         if (ownDate || answer.scope() == Answer.Scope.BARE) {
-            out.writeBytes(date(wallMillis));
+            out.append(date(wallMillis));
         }
         if (answer.stream() == null && answer.status() != 304) {
-            header(out, "Content-Length", Integer.toString(body.length));
+            header(out, "Content-Length", Integer.toString(answer.body().length));
         } else if (answer.stream() != null && !request.http10()) {
             header(out, "Transfer-Encoding", "chunked");
         }
         if (keepAlive == request.http10()) {
             header(out, "Connection", keepAlive ? "keep-alive" : "close");
         }
-        out.writeShort('\r' << 8 | '\n');
-        return inline ? out.writeBytes(body) : out;
+        return out.append("\r\n").toString();
     }
 
     /** The configured headers but for those that the answer sets itself. */
-    private void writeConfigured(ByteBuf out, Answer answer) {
+    private void writeConfigured(StringBuilder out, Answer answer) {
         for (Response.Header header : configured) {
             if (!isSet(answer, header.name())) {
                 header(out, header.name(), header.value());
@@ -125,23 +134,16 @@ final class AnswerWriter {
         return false;
     }
 
-    private static void header(ByteBuf out, String name, String value) {
-        out.writeCharSequence(name, StandardCharsets.US_ASCII);
-        out.writeShort(':' << 8 | ' ');
-        out.writeCharSequence(value, StandardCharsets.ISO_8859_1);
-        out.writeShort('\r' << 8 | '\n');
+    private static void header(StringBuilder out, String name, String value) {
+        out.append(name).append(": ").append(value).append("\r\n");
     }
 
-    private byte[] date(long wallMillis) {
+    private String date(long wallMillis) {
         long second = Math.floorDiv(wallMillis, 1000);
         if (second != dateSecond) {
             dateSecond = second;
-            date = ascii("Date: " + DATE.format(Instant.ofEpochSecond(second)) + "\r\n");
+            date = "Date: " + DATE.format(Instant.ofEpochSecond(second)) + "\r\n";
         }
         return date;
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 }

@@ -5,8 +5,8 @@ import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a large body piece by piece as the socket takes it, so that a slow client holds a few pieces and not a copy of a shared body. Of a copy that many
- * share all pieces are written at once, as they cost no memory. Owned by the event loop of the connection.
+ * Sends a large body piece by piece as the socket takes it, so that a slow client holds a few pieces and not a copy of a shared body. A copy that many
+ * share is written whole, as that costs no memory. Owned by the event loop of the connection.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class BodySender {
@@ -22,14 +22,15 @@ final class BodySender {
         this.shared = shared;
     }
 
-    /** Writes what the channel takes now; true when all is written. */
+    /** Writes what the channel takes now; true when all is written, after which it must not be called again. */
     boolean send(Channel channel) {
-        while (sent < body.length && (shared != null || channel.isWritable())) {
+        if (shared != null) {
+            channel.write(shared.retainedDuplicate(), channel.voidPromise());
+            return true;
+        }
+        while (sent < body.length && channel.isWritable()) {
             int length = Math.min(PIECE, body.length - sent);
-            ByteBuf piece = shared == null
-                    ? channel.alloc().directBuffer(length).writeBytes(body, sent, length)
-                    : shared.retainedSlice(sent, length);
-            channel.write(piece, channel.voidPromise());
+            channel.write(channel.alloc().directBuffer(length).writeBytes(body, sent, length), channel.voidPromise());
             sent += length;
         }
         return sent == body.length;

@@ -63,7 +63,7 @@ final class Dispatcher {
         String match = target.matchPath();
         Route route = routes.find(match);
         String cleaned = PathRules.clean(escaped);
-        String redirect = redirect(target, match, cleaned);
+        String redirect = redirect(target, match, cleaned, route != null);
         if (redirect != null) {
             String query = target.query().isEmpty() ? "" : "?" + target.query();
             return new Verdict.Answered(Redirect.temporary(head.method(), redirect + query));
@@ -76,9 +76,9 @@ final class Dispatcher {
     }
 
     /** Where a path is redirected to, without the query; {@code null} when it stays. */
-    private @Nullable String redirect(RequestTarget target, String match, String cleaned) {
+    private @Nullable String redirect(RequestTarget target, String match, String cleaned, boolean hasEndpoint) {
         boolean clean = cleaned.equals(target.escapedPath());
-        if (clean && routes.find(match) != null) {
+        if (clean && hasEndpoint) {
             return null;
         }
         String candidate = clean ? match : PathRules.clean(match);

@@ -31,7 +31,7 @@ record Refusal(byte[] bytes) {
     /** An error for a client whose request has no complete head. */
     static Refusal of(Response response) {
         return of(
-                new String(StatusLine.of(response.status()), StandardCharsets.US_ASCII).strip(),
+                StatusLine.of(response.status()).strip(),
                 new String(response.body().bytes(), StandardCharsets.UTF_8));
     }
 

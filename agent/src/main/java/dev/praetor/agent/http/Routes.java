@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A pattern is a path that must match exactly or, when it ends with a slash, a prefix. The longest prefix wins; an exact pattern wins over any prefix.
  */
 public final class Routes {
-    private final Map<String, Route> exact = new HashMap<>();
-    private final List<Route> prefixes = new ArrayList<>();
+    private final Map<String, Route> byPattern = new HashMap<>();
     private final List<Route> actions = new ArrayList<>();
+    private int longestPrefix;
     private @Nullable String home;
 
     /**
@@ -93,14 +93,12 @@ public final class Routes {
     }
 
     private Routes add(Route route) {
-        if (exact.containsKey(route.pattern())) {
+        if (byPattern.containsKey(route.pattern())) {
             throw new IllegalArgumentException("pattern " + route.pattern() + " is registered twice");
         }
-        exact.put(route.pattern(), route);
+        byPattern.put(route.pattern(), route);
         if (route.isPrefix()) {
-            prefixes.add(route);
-            prefixes.sort(
-                    (a, b) -> Integer.compare(b.pattern().length(), a.pattern().length()));
+            longestPrefix = Math.max(longestPrefix, route.pattern().length());
         }
         return this;
     }
@@ -108,12 +106,15 @@ public final class Routes {
     /** The endpoint of a path; {@code null} when there is none. */
     @Nullable
     Route find(String path) {
-        Route route = exact.get(path);
+        Route route = byPattern.get(path);
         if (route != null) {
             return route;
         }
-        for (Route prefix : prefixes) {
-            if (path.startsWith(prefix.pattern())) {
+        for (int slash = path.lastIndexOf('/', longestPrefix - 1);
+                slash >= 0;
+                slash = path.lastIndexOf('/', slash - 1)) {
+            Route prefix = byPattern.get(path.substring(0, slash + 1));
+            if (prefix != null) {
                 return prefix.ending() == null ? prefix : action(prefix, path);
             }
         }
@@ -131,13 +132,13 @@ public final class Routes {
 
     /** All that is registered, by its pattern. */
     Collection<Route> all() {
-        return exact.values();
+        return byPattern.values();
     }
 
     /** The names of all that is registered, such as {@code GET /v1/kv/}: one for each method, and one with {@code GET} for a path that shows the inside of this process. */
     public List<String> names() {
         List<String> names = new ArrayList<>();
-        for (Route route : exact.values()) {
+        for (Route route : byPattern.values()) {
             for (String method : route.scope() == Answer.Scope.BARE ? List.of("GET") : route.methods()) {
                 names.add(method + " " + route.pattern());
             }
@@ -147,6 +148,6 @@ public final class Routes {
 
     /** Whether exactly this pattern is registered. */
     boolean has(String pattern) {
-        return exact.containsKey(pattern);
+        return byPattern.containsKey(pattern);
     }
 }

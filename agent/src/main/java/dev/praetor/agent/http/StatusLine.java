@@ -1,13 +1,9 @@
 package dev.praetor.agent.http;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** Status lines with the reason phrases of Go's HTTP server. */
 final class StatusLine {
-    static final byte[] HTTP_11 = "HTTP/1.1 ".getBytes(StandardCharsets.US_ASCII);
-    static final byte[] HTTP_10 = "HTTP/1.0 ".getBytes(StandardCharsets.US_ASCII);
-
     private static final Map<Integer, String> REASONS = Map.ofEntries(
             Map.entry(200, "OK"),
             Map.entry(204, "No Content"),
@@ -33,17 +29,16 @@ final class StatusLine {
             Map.entry(503, "Service Unavailable"),
             Map.entry(504, "Gateway Timeout"));
 
-    private static final byte[] OK = line(200);
+    private static final String OK = line(200);
 
     private StatusLine() {}
 
     /** The rest of a status line after the version, with its line break. */
-    static byte[] of(int status) {
+    static String of(int status) {
         return status == 200 ? OK : line(status);
     }
 
-    private static byte[] line(int status) {
-        return (status + " " + REASONS.getOrDefault(status, "status code " + status) + "\r\n")
-                .getBytes(StandardCharsets.US_ASCII);
+    private static String line(int status) {
+        return status + " " + REASONS.getOrDefault(status, "status code " + status) + "\r\n";
     }
 }
