@@ -5,14 +5,16 @@
 # Without these the caches hold machine code for this very processor: Java 25 does not check that, and crashes when the machine gets an older one.
 any_processor='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching'
 
-# Starts an agent for the training whose cache gets the given name. It records which classes and methods it needs, and makes the cache when it ends. The
-# other arguments are its address and its own options.
+# Starts an agent for the training; the arguments are its name, its address and its own options. It records which classes and methods it needs, and makes
+# the cache of its name when it ends. Only `peer` records nothing: it is the second server of the cluster.
 start_trained() {
     name=$1 address=$2
     shift 2
+    recording=-XX:AOTCacheOutput=$cache.new/$name.aot
+    [ "$name" != peer ] || recording=-XX:TieredStopAtLevel=1
     # shellcheck disable=SC2086
     "$jdk/bin/java" $flags $collector "$libraries" $sizes $any_processor -XX:CompileCommandFile="$home/lib/not-trained" \
-        -XX:AOTCacheOutput="$cache.new/$name.aot" -cp "$classpath" $main agent -node "$name" \
+        "$recording" -cp "$classpath" $main agent -node "$name" \
         -data-dir "$cache.new/$name" -bind "$address" -client "$address" -hcl "ports { http = $port  https = $((port + 1))  dns = $((port + 2))
             grpc = $((port + 3))  grpc_tls = $((port + 4))  server = $((port + 5))  serf_lan = $((port + 6))  serf_wan = $((port + 7)) }" \
         "$@" >"$cache.new/$name.log" 2>&1 </dev/null &
@@ -26,7 +28,7 @@ use_trained() {
     "$jdk/bin/java" $flags $collector $command_flags $command_sizes -cp "$classpath" dev.praetor.cli.training.Training "$agent" "$address" $port "$@"
 }
 
-# Makes the ahead-of-time caches by running a server under load, a client agent and some commands on loopback addresses of their own. They are valid for one
+# Makes the ahead-of-time caches by running two servers under load, a client agent and some commands on loopback addresses of their own. They are valid for one
 # JDK build.
 train() {
     cache=$home/cache
@@ -35,7 +37,7 @@ train() {
         [ -n "$(find "$cache.new" -prune -mmin +5 2>/dev/null)" ] && rm -rf "$cache.new" && mkdir "$cache.new" || return 1
     fi
     own=$(($$ / 250 % 250 + 1)).$(($$ % 250 + 1))
-    server_address=127.$((64 + $$ / 62500 % 64)).$own client_address=127.$((128 + $$ / 62500 % 64)).$own
+    server_address=127.$((64 + $$ / 62500 % 64)).$own client_address=127.$((128 + $$ / 62500 % 64)).$own peer_address=127.$((192 + $$ / 62500 % 63)).$own
     # No usual ones: an agent of this machine may listen on them on all addresses.
     port=$((20000 + $$ % 1500 * 8))
     for arguments in 'ca create' 'cert create -server'; do
@@ -44,12 +46,14 @@ train() {
     done
     # A server with a data directory: whoever restarts one wants it quick from the first request.
     sizes=$agent_sizes
-    start_trained agent $server_address -server -bootstrap -ui \
+    start_trained agent $server_address -server -bootstrap-expect 2 -ui \
         -hcl "tls { https { cert_file = \"$cache.new/dc1-server-consul-0.pem\"  key_file = \"$cache.new/dc1-server-consul-0-key.pem\" } }"
     server=$!
+    start_trained peer $peer_address -server -bootstrap-expect 2 -retry-join "$server_address:$((port + 6))" -retry-interval 200ms
+    peer=$!
     if ! use_trained $server $server_address "$cache.new/consul-agent-ca.pem" >>"$cache.new/agent.log" 2>&1; then
-        kill -9 $server 2>/dev/null
-        cat "$cache.new/agent.log" >&2
+        kill -9 $server $peer 2>/dev/null
+        cat "$cache.new/agent.log" "$cache.new/peer.log" >&2
         rm -rf "$cache.new"
         return 1
     fi
@@ -60,10 +64,10 @@ train() {
     CONSUL_HTTP_ADDR="$server_address:$port" "$jdk/bin/java" $flags $collector $command_flags $command_sizes $any_processor \
         -XX:AOTCacheOutput="$cache.new/command.aot" "$libraries" -cp "$classpath" dev.praetor.cli.training.CommandTraining >/dev/null 2>&1
     use_trained $client $client_address >>"$cache.new/client.log" 2>&1
-    # The client first, as it says farewell to the server. Then both write their caches at once.
-    kill $client $server 2>/dev/null
-    wait $client $server
-    rm -rf "$cache.new/agent" "$cache.new/client" "$cache.new"/*.log "$cache.new"/*.pem
+    # The client first, as it says farewell to the server. Then both trained agents write their caches at once.
+    kill $client $server $peer 2>/dev/null
+    wait $client $server $peer
+    rm -rf "$cache.new/agent" "$cache.new/client" "$cache.new/peer" "$cache.new"/*.log "$cache.new"/*.pem
     cp "$jdk/release" "$cache.new/jdk"
     rm -rf "$cache"
     mv "$cache.new" "$cache"

@@ -9,6 +9,7 @@ import dev.praetor.cli.client.Target;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -17,19 +18,17 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Uses a fresh agent as its clients will, while the JVM notes what belongs into the ahead-of-time cache: the classes that were loaded, and the methods that
- * were busy, which the next agent compiles before anybody asks for them.
+ * were busy, which the next agent compiles at their first calls.
  */
 public final class Training {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
     private static final Duration WRITING_TIME = Duration.ofSeconds(4);
+    private static final Duration WATCHING_TIME = Duration.ofSeconds(3);
     private static final Duration FOLLOWING_TIME = Duration.ofSeconds(3);
 
-    /**
-     * The first handshakes of an agent are slow until their code is compiled. With many more of them in the training it would be compiled before that of writes,
-     * which most agents need sooner.
-     */
+    /** Enough for the code of a handshake to count as busy. */
     private static final int HANDSHAKES = 150;
 
     private static final List<String> PATHS = List.of(
@@ -64,8 +63,8 @@ public final class Training {
      * Ends with status 1 when the agent's process ends before it answers, or does not answer within two minutes. What fails later, as on a busy machine,
      * is printed and left out: the cache is made of the rest.
      *
-     * @param arguments the agent's process ID, its address, and its port of HTTP, which those of HTTPS and DNS follow; for an agent that shall also
-     *     learn to bear load, the file of the authority that issued its certificate
+     * @param arguments the agent's process ID, its address, and its port of HTTP, which those of HTTPS and DNS follow; for one of two servers that shall
+     *     also learn to bear load, the file of the authority that issued its certificate
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Training training;
@@ -86,8 +85,37 @@ public final class Training {
             System.err.println("training: " + failure.getMessage());
         }
         if (arguments.length > 3) {
-            TrainingLoad.run(GoHosts.lookup(training.host, training.port), WRITING_TIME, FOLLOWING_TIME);
+            training.load();
         }
+    }
+
+    /** Loads a server first as a follower and then as the leader, since any server may start as either. */
+    private void load() throws IOException, InterruptedException {
+        InetSocketAddress address = GoHosts.lookup(host, port);
+        takeRole(false);
+        TrainingLoad.write(address, FOLLOWING_TIME);
+        takeRole(true);
+        TrainingLoad.write(address, WRITING_TIME);
+        TrainingLoad.watch(address, WATCHING_TIME);
+    }
+
+    /** Makes the server the leader or the follower of its cluster of two. When that fails, it is trained in the role that it has. */
+    private void takeRole(boolean leader) {
+        try {
+            // Answered once there is a leader.
+            writeKey();
+            if (client.get(new Target("/v1/status/leader")).text().contains(host + ":") != leader) {
+                client.send("POST", new Target("/v1/operator/raft/transfer-leader"), new byte[0])
+                        .requireSuccess();
+                writeKey();
+            }
+        } catch (ClientException failure) {
+            System.err.println("training: " + failure.getMessage());
+        }
+    }
+
+    private void writeKey() throws ClientException {
+        client.put(new Target("/v1/kv/training/key"), text("value")).requireSuccess();
     }
 
     private static ConsulClient client(Map<String, String> environment) throws ClientException {
@@ -98,7 +126,7 @@ public final class Training {
         long deadline = System.nanoTime() + START_LIMIT.toNanos();
         while (true) {
             try {
-                client.put(new Target("/v1/kv/training/key"), text("value")).requireSuccess();
+                writeKey();
                 return;
             } catch (ClientException notYet) {
                 if (System.nanoTime() > deadline || ProcessHandle.of(agent).isEmpty()) {

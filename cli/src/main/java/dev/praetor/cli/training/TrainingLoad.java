@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Many clients at once, each of which keeps its connection and sends the next request when the last one is answered. At first most of them write; then they
- * follow a service whose health changes all the time.
+ * Many clients at once, each of which keeps its connection and sends the next request when the last one is answered. Owned by the thread
+ * that starts them.
  */
 final class TrainingLoad {
 
@@ -29,6 +29,12 @@ final class TrainingLoad {
     /** One in so many requests reads. */
     private static final int READ_EVERY = 8;
 
+    /** One in so many registrations has a failing check. */
+    private static final int FAIL_EVERY = 7;
+
+    /** Enough for an answer that is sent apart from its head. */
+    private static final int INSTANCES = 50;
+
     private final InetSocketAddress agent;
     private final long deadline;
     private final List<Thread> clients = new ArrayList<>();
@@ -38,27 +44,25 @@ final class TrainingLoad {
         this.deadline = System.nanoTime() + time.toNanos();
     }
 
-    /**
-     * Loads an agent, and returns when the last answer is there.
-     *
-     * @param writing how long the clients write
-     * @param following how long they follow the service then
-     */
-    static void run(InetSocketAddress agent, Duration writing, Duration following) throws InterruptedException {
-        TrainingLoad writers = new TrainingLoad(agent, writing);
+    /** Has the clients write, and now and then read; returns when the last answer is there. */
+    static void write(InetSocketAddress agent, Duration time) throws InterruptedException {
+        TrainingLoad writers = new TrainingLoad(agent, time);
         for (int client = 0; client < CLIENTS; client++) {
             AtomicInteger number = new AtomicInteger(client);
             writers.start(last -> request(number.getAndIncrement()));
         }
         writers.await();
+    }
 
-        TrainingLoad followers = new TrainingLoad(agent, following);
+    /** Has the clients watch a service whose health changes all the time; returns when the last answer is there. */
+    static void watch(InetSocketAddress agent, Duration time) throws InterruptedException {
+        TrainingLoad watchers = new TrainingLoad(agent, time);
         for (int client = 0; client < CLIENTS; client++) {
-            followers.start(TrainingLoad::next);
+            watchers.start(TrainingLoad::next);
         }
         AtomicInteger change = new AtomicInteger();
-        followers.start(last -> change(change.getAndIncrement()));
-        followers.await();
+        watchers.start(last -> change(change.getAndIncrement()));
+        watchers.await();
     }
 
     private void await() throws InterruptedException {
@@ -98,12 +102,22 @@ final class TrainingLoad {
     }
 
     private static String next(HttpAnswer last) {
-        return get("health/service/training?wait=1s&index=" + last.headers().getOrDefault("x-consul-index", "0"));
+        return get("health/service/training?passing&wait=1s&index="
+                + last.headers().getOrDefault("x-consul-index", "0"));
     }
 
-    /** The first check of the service takes what it is told. */
+    /** Changes in turn the agent's own instance, whose first check takes what it is told, and one on another node. */
     private static String change(int number) {
-        return put("agent/check/" + (number % 2 == 0 ? "pass" : "fail") + "/service:training:1", "");
+        int turn = number / 2;
+        if (number % 2 == 0) {
+            return put("agent/check/" + (turn % 2 == 0 ? "pass" : "fail") + "/service:training:1", "");
+        }
+        return put(
+                "catalog/register", """
+                    {"Node": "training-%d", "Address": "127.0.0.1",
+                     "Service": {"Service": "training", "Port": 80, "Tags": ["tag"], "Meta": {"key": "value"}},
+                     "Check": {"Name": "training", "ServiceID": "training", "Status": "%s"}}\
+                    """.formatted(turn % INSTANCES, turn % FAIL_EVERY == 0 ? "critical" : "passing"));
     }
 
     private static String get(String path) {
