@@ -2,7 +2,7 @@
 # The archive /praetor.tar.gz on a fresh Debian system: unpack, run, ask.
 set -eu
 
-! command -v java
+! command -v java || exit 1
 mkdir /praetor
 tar -C /praetor --strip-components=1 -xzf /praetor.tar.gz
 cd /praetor

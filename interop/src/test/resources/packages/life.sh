@@ -19,7 +19,11 @@ need() {
     "$@"
 }
 
-! command -v java
+! command -v java || exit 1
+# The same program under a higher version, so that dpkg updates and does not just install again.
+dpkg-deb --raw-extract /package.deb /tmp/newer
+sed -i 's/^Version: .*/Version: 999/' /tmp/newer/DEBIAN/control
+dpkg-deb -Znone --build /tmp/newer /tmp/newer.deb
 dpkg --install /package.deb
 need test -s /usr/lib/praetor/cache/agent.aot -a -s /usr/lib/praetor/cache/client.aot
 need test "$(stat -c %U:%a /var/lib/praetor)" = praetor:700
@@ -37,7 +41,8 @@ done) &
 writer=$!
 until [ -s /tmp/acknowledged ]; do kill -0 "$writer"; done
 echo "# ours" >>/etc/praetor/praetor.hcl
-dpkg --install --force-confold /package.deb
+dpkg --install --force-confold /tmp/newer.deb
+need test "$(dpkg-query --show praetor | cut -f 2)" = 999
 before=$(wc -l </tmp/acknowledged)
 stop
 start
@@ -61,5 +66,5 @@ need test -f /etc/praetor/praetor.hcl
 dpkg --purge praetor
 need test ! -e /var/lib/praetor
 need test ! -e /etc/praetor
-! getent passwd praetor
+! getent passwd praetor || exit 1
 echo "the system is as it was"
