@@ -29,7 +29,7 @@ done
 
 # Tools for the launcher, for scripts that check services, and for a look around. None has the name of one of Praetor's commands, such as `watch`.
 for tool in '[' awk base64 basename cat chmod chown cmp cp cut date dd df diff dirname du echo env expr false find free grep gzip head hostname id ip \
-    kill less ln ls md5sum mkdir mktemp more mv nc netstat nslookup ping ping6 printf ps pwd readlink realpath rm rmdir sed seq sh sha256sum sleep sort \
+    kill less ln ls md5sum mkdir mktemp more mv nc netstat nslookup ping ping6 printf ps pwd readlink realpath renice rm rmdir sed seq sh sha256sum sleep sort \
     ssl_client stat tail tar tee test timeout top touch tr traceroute true uname uniq vi wc wget which whoami xargs; do
     ln -s busybox "$folder/usr/bin/$tool"
 done

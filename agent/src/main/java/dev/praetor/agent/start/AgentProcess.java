@@ -74,6 +74,7 @@ public final class AgentProcess {
             out.flush();
         }
         logs.start();
+        CompilerPriority.lower();
         config.warnings().forEach(log::warn);
         config.unbuilt().forEach(log::warn);
         int code = serve(config, nodeId, tls, logs);
