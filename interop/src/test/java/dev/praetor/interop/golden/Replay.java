@@ -26,12 +26,14 @@ final class Replay {
     private static final int SHOWN_CHARACTERS = 600;
 
     private final Agents agents;
+    private final ListedSteps listed;
     private final HttpStep httpStep;
     private final CommandStep commandStep;
     private final DnsStep dnsStep;
 
-    Replay(Agents agents) {
+    Replay(Agents agents, ListedSteps listed) {
         this.agents = agents;
+        this.listed = listed;
         Masks masks = new Masks(agents.variables().ports(), agents.folder().toString());
         this.httpStep = new HttpStep(agents, masks);
         this.commandStep = new CommandStep(agents, masks);
@@ -43,15 +45,27 @@ final class Replay {
         List<@Nullable Object> steps = Paths.list(scenario.get("steps"));
         for (int number = 0; number < steps.size(); number++) {
             Map<String, @Nullable Object> step = Paths.map(steps.get(number));
+            String key = scenario.get("name") + "[" + number + "]";
+            awaitListed(key, step);
             Map<String, @Nullable Object> got = answer(step);
             boolean failed = got != null && (got.containsKey("never") || got.containsKey("broken"));
             if (got == null || !step.containsKey("expect") && !failed) {
                 continue;
             }
-            String key = scenario.get("name") + "[" + number + "]";
             outcomes.add(new Outcome(key, key + " " + subject(step), differences(step, got)));
         }
         return outcomes;
+    }
+
+    /** Waits for the text that is listed for a read. When it never comes, the step itself shows what is missing. */
+    private void awaitListed(String key, Map<String, @Nullable Object> step) throws InterruptedException {
+        String text = listed.awaited(key);
+        if (text != null) {
+            Map<String, @Nullable Object> waiting = new LinkedHashMap<>(step);
+            waiting.put("until", step.get("http"));
+            waiting.put("contains", text);
+            answer(waiting);
+        }
     }
 
     private @Nullable Map<String, @Nullable Object> answer(Map<String, @Nullable Object> step)

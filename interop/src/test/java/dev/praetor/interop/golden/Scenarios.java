@@ -217,7 +217,7 @@ record Scenarios(Path scratch, Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
         try (Agents agents = new Agents(program, folder, environment)) {
             agents.start(Agents.FIRST, scenario.get("config"), true);
-            for (Replay.Outcome outcome : new Replay(agents).run(scenario)) {
+            for (Replay.Outcome outcome : new Replay(agents, listed).run(scenario)) {
                 if (executable != null || !listed.contains(outcome.key())) {
                     outcome.differences().forEach(difference -> problems.add(outcome.label() + "\n" + difference));
                     continue;
