@@ -1,42 +1,12 @@
 #!/bin/sh
-# image.sh IMAGE FOLDER: in a namespace of its own, the image for containers in the file IMAGE, unpacked into FOLDER: checks its digests, then runs
-# containers of it without an engine. Ends with 1 at the first thing that is not as it should be.
+# image.sh IMAGE FOLDER: in a namespace of its own, runs containers of the image in the file IMAGE without an engine or a runtime.
+# Ends with 1 at the first thing that is not as it should be.
 set -eu
-image=$1 folder=$2
-root=$folder/root
+. "${0%/*}/image-files.sh"
 ip link set lo up
-mkdir "$folder/image" "$root"
-tar -C "$folder/image" -xf "$image"
-cd "$folder/image"
-
-# --- unpack ------------------------------------------------------------------------------------------------------------------------------
-# The digests that a file names, in its order.
-digests() {
-    grep -o 'sha256:[0-9a-f]*' "$1" | cut -d : -f 2
-}
-for blob in blobs/sha256/*; do
-    echo "${blob##*/}  $blob"
-done | sha256sum --check --quiet
-manifest=blobs/sha256/$(digests index.json)
-# The configuration comes first, then the layers.
-configuration=blobs/sha256/$(digests "$manifest" | head -n 1)
-digests "$configuration" >../expected
-digests "$manifest" | tail -n +2 | while read -r layer; do
-    gzip -dc "blobs/sha256/$layer" >../layer
-    tar -C "$root" --numeric-owner -xpf ../layer
-    sha256sum <../layer | cut -d ' ' -f 1
-done >../unpacked
-cmp ../expected ../unpacked
-echo 'the digests are right'
-
-# --- run ---------------------------------------------------------------------------------------------------------------------------------
 mount -t proc proc "$root/proc"
 mount --rbind /dev "$root/dev"
 
-# The words of a list in the configuration.
-list() {
-    sed -n "s/.*\"$1\":\[\([^]]*\)\].*/\1/p" "$configuration" | tr -d '"' | tr , ' '
-}
 # container VARIABLE WORD...: what an engine runs for these words, with one variable more.
 container() {
     variable=$1
@@ -72,6 +42,7 @@ echo "after a restart the key is $(until_done kv get colour)"
 stop
 (container A=B sh -c 'echo "a shell runs as user $(id -u)"')
 ! (container CONSUL_BIND_INTERFACE=eth7 agent) || exit 1
+(container PRAETOR_JAVA_OPTIONS=-Xlog:class+load version) | grep -F ' dev.praetor.cli.Main '
 
 # A processor that knows less than the one on which the image was made: the cache for quick starts may hold no machine code for that one.
 emulator=/usr/bin/qemu-x86_64-static

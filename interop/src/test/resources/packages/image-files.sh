@@ -1,0 +1,31 @@
+# Read into the scripts that get the arguments IMAGE FOLDER: checks the digests of the image in the file IMAGE and unpacks it into FOLDER/root.
+# shellcheck shell=sh
+image=$1 folder=$2
+root=$folder/root
+mkdir "$folder/image" "$root"
+tar -C "$folder/image" -xf "$image"
+cd "$folder/image"
+
+# The digests that a file names, in its order.
+digests() {
+    grep -o 'sha256:[0-9a-f]*' "$1" | cut -d : -f 2
+}
+for blob in blobs/sha256/*; do
+    echo "${blob##*/}  $blob"
+done | sha256sum --check --quiet
+manifest=blobs/sha256/$(digests index.json)
+# The configuration comes first, then the layers.
+configuration=blobs/sha256/$(digests "$manifest" | head -n 1)
+digests "$configuration" >../expected
+digests "$manifest" | tail -n +2 | while read -r layer; do
+    gzip -dc "blobs/sha256/$layer" >../layer
+    tar -C "$root" --numeric-owner -xpf ../layer
+    sha256sum <../layer | cut -d ' ' -f 1
+done >../unpacked
+cmp ../expected ../unpacked
+echo 'the digests are right'
+
+# The words of a list in the configuration.
+list() {
+    sed -n "s/.*\"$1\":\[\([^]]*\)\].*/\1/p" "$configuration" | tr -d '"' | tr , ' '
+}
