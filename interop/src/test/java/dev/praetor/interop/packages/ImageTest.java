@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The image for containers, unpacked and run as an engine does it. Only the profile {@code packages} runs it; without root it says so and counts as
- * skipped.
+ * The image for containers, unpacked and run as an engine does it, and by the runtime {@code runc}. Only the profile {@code packages} runs it; without
+ * root it says so and counts as skipped.
  */
 final class ImageTest {
 
@@ -28,8 +28,24 @@ final class ImageTest {
                 .contains("after a restart the key is blue\n")
                 .contains("a shell runs as user 0\n")
                 .contains("The interface 'eth7' has no IPv4 address")
+                .contains(" dev.praetor.cli.Main source: shared objects file\n")
                 .endsWith("an older processor runs it, or there is no emulator\n");
         // JUnit would warn of each link in it.
         Outside.run(folder, "rm", "-rf", folder.resolve("root").toString());
+    }
+
+    @Test
+    void runcRunsAServerWithAVolume(@TempDir Path folder) throws IOException, InterruptedException, URISyntaxException {
+        Profile.require("packages");
+        Outside.require("/usr/sbin/runc");
+        String printed = Outside.inside("image-runc.sh", folder, Outside.madeWithDebian("-image-amd64.tar"), folder);
+        Outside.run(folder, "rm", "-rf", folder.resolve("root").toString());
+        Outside.require(
+                !printed.contains("this machine does not let runc run a container"),
+                "a machine that allows containers: " + printed);
+        assertThat(printed)
+                .containsPattern("first +127\\.0\\.0\\.1:8301 +alive +server")
+                .contains("the volume's data belongs to user 100:1000\n")
+                .endsWith("in a new container the key is blue\n");
     }
 }

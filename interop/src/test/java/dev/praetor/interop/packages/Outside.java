@@ -32,7 +32,8 @@ final class Outside {
         require(able, "root, its right to mount, and " + file);
     }
 
-    private static void require(boolean there, String what) {
+    /** Skips the test, loudly, where something is not there. */
+    static void require(boolean there, String what) {
         if (!there) {
             System.err.println("SKIPPED, this test needs " + what);
         }
