@@ -34,10 +34,8 @@ public final class Main {
         }
         Table table =
                 new Table(options.subjects().stream().map(Options.Subject::name).toList());
-        for (Options.Subject subject : options.subjects()) {
-            if (!subject.remote() && options.servers() == 0) {
-                measureProgram(subject, options, table);
-            }
+        if (options.servers() == 0) {
+            measurePrograms(options, table);
         }
         // One scenario after another, both programs in turn, so that a machine whose speed drifts drifts for both.
         for (Scenario scenario : scenarios(options)) {
@@ -55,17 +53,24 @@ public final class Main {
         table.print(System.out);
     }
 
-    /** What concerns the executable and not an agent that runs already. */
-    private static void measureProgram(Options.Subject subject, Options options, Table table)
-            throws IOException, InterruptedException {
-        if (options.wants("start")) {
-            table.add(subject.name(), Start.measure(subject.place(), options.durable()));
+    /** What concerns executables and not agents that run already. */
+    private static void measurePrograms(Options options, Table table) throws IOException, InterruptedException {
+        List<Options.Subject> programs =
+                options.subjects().stream().filter(subject -> !subject.remote()).toList();
+        for (Options.Subject program : programs) {
+            if (options.wants("start")) {
+                table.add(program.name(), Start.measure(program.place(), options.durable()));
+            }
+            if (options.wants("client-memory")) {
+                table.add(program.name(), ClientMemory.measure(program.place()));
+            }
         }
         if (options.wants("commands")) {
-            table.add(subject.name(), Commands.measure(subject.place()));
-        }
-        if (options.wants("client-memory")) {
-            table.add(subject.name(), ClientMemory.measure(subject.place()));
+            List<List<Figure>> figures = Commands.measure(
+                    programs.stream().map(Options.Subject::place).toList());
+            for (int each = 0; each < programs.size(); each++) {
+                table.add(programs.get(each).name(), figures.get(each));
+            }
         }
     }
 

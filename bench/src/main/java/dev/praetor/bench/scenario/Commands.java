@@ -10,23 +10,47 @@ import java.util.List;
 /** How long short commands take, from the start of their process to its end: medians of several runs. Scripts run them by the hundred. */
 public final class Commands {
 
-    private static final int RUNS = 21;
+    private static final int RUNS = 41;
     private static final List<String> COMMANDS =
             List.of("kv put bench/command value", "kv get bench/command", "members");
 
     private Commands() {}
 
-    /** Runs the commands of an executable against an agent of its own. */
-    public static List<Figure> measure(String executable) throws IOException, InterruptedException {
-        List<Figure> figures = new ArrayList<>();
-        try (Program agent = Program.start(executable, false)) {
-            for (String command : COMMANDS) {
-                double[] times = new double[RUNS];
-                for (int run = 0; run < RUNS; run++) {
-                    times[run] = millis(executable, command, agent.address());
+    /**
+     * Runs the commands of each executable against an agent of its own. The executables take turns run by run, as the speed of a shared machine drifts by
+     * more than they differ.
+     *
+     * @return the figures of each executable, in their order
+     */
+    public static List<List<Figure>> measure(List<String> executables) throws IOException, InterruptedException {
+        List<Program> agents = new ArrayList<>();
+        try {
+            for (String executable : executables) {
+                agents.add(Program.start(executable, false));
+            }
+            return inTurn(executables, agents);
+        } finally {
+            for (Program agent : agents) {
+                agent.close();
+            }
+        }
+    }
+
+    private static List<List<Figure>> inTurn(List<String> executables, List<Program> agents)
+            throws IOException, InterruptedException {
+        List<List<Figure>> figures = new ArrayList<>();
+        executables.forEach(_ -> figures.add(new ArrayList<>()));
+        for (String command : COMMANDS) {
+            double[][] times = new double[executables.size()][RUNS];
+            for (int run = 0; run < RUNS; run++) {
+                for (int each = 0; each < executables.size(); each++) {
+                    times[each][run] = millis(
+                            executables.get(each), command, agents.get(each).address());
                 }
-                figures.add(
-                        new Figure("commands: " + command.replace(" bench/command", ""), "ms", Start.median(times), 1));
+            }
+            String name = "commands: " + command.replace(" bench/command", "");
+            for (int each = 0; each < executables.size(); each++) {
+                figures.get(each).add(new Figure(name, "ms", Start.median(times[each]), 1));
             }
         }
         return figures;
