@@ -15,6 +15,8 @@ cp -a "$work/system/." "$work/program/." "$root"
 if unshare --map-root-user --mount --net --pid --fork sh -c '
     mount -t proc proc "$1/proc" && mount --rbind /dev "$1/dev" &&
         PATH=/usr/bin:/usr/sbin exec chroot "$1" /bin/sh -c "ip link set lo up && praetor --make-cache"' sh "$root" >"$work/cache.log" 2>&1; then
+    # It would add a tenth to the image; development agents take the cache of servers then.
+    rm -f "$root/usr/lib/praetor/cache/dev.aot"
     mkdir -p "$work/cache/usr/lib/praetor"
     mv "$root/usr/lib/praetor/cache" "$work/cache/usr/lib/praetor"
 else

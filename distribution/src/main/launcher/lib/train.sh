@@ -15,21 +15,22 @@ start_trained() {
     # shellcheck disable=SC2086
     "$jdk/bin/java" $flags $collector "$libraries" $sizes $any_processor -XX:CompileCommandFile="$home/lib/not-trained" \
         "$recording" -cp "$classpath" $main agent -node "$name" \
-        -data-dir "$cache.new/$name" -bind "$address" -client "$address" -hcl "ports { http = $port  https = $((port + 1))  dns = $((port + 2))
+        -bind "$address" -client "$address" -hcl "ports { http = $port  https = $((port + 1))  dns = $((port + 2))
             grpc = $((port + 3))  grpc_tls = $((port + 4))  server = $((port + 5))  serf_lan = $((port + 6))  serf_wan = $((port + 7)) }" \
         "$@" >"$cache.new/$name.log" 2>&1 </dev/null &
 }
 
-# Uses the agent with the given process ID and address as clients do; with the file of an authority also under load.
+# Uses an agent as clients do; the arguments are its name, its process ID, its address and, for a server, the file of its certificate's authority.
 use_trained() {
-    agent=$1 address=$2
-    shift 2
+    name=$1 agent=$2 address=$3
+    shift 3
     # shellcheck disable=SC2086
-    "$jdk/bin/java" $flags $collector $command_flags $command_sizes -cp "$classpath" dev.praetor.cli.training.Training "$agent" "$address" $port "$@"
+    "$jdk/bin/java" $flags $collector $command_flags $command_sizes -cp "$classpath" dev.praetor.cli.training.Training "$name" "$agent" "$address" $port \
+        "$@" >>"$cache.new/$name.log" 2>&1
 }
 
-# Makes the ahead-of-time caches by running two servers under load, a client agent and some commands on loopback addresses of their own. They are valid for one
-# JDK build.
+# Makes the ahead-of-time caches by running two servers and a development agent under load, a client agent and some commands, on loopback addresses of
+# their own. They are valid for one JDK build.
 train() {
     cache=$home/cache
     if ! mkdir "$cache.new" 2>/dev/null; then
@@ -38,6 +39,7 @@ train() {
     fi
     own=$(($$ / 250 % 250 + 1)).$(($$ % 250 + 1))
     server_address=127.$((64 + $$ / 62500 % 64)).$own client_address=127.$((128 + $$ / 62500 % 64)).$own peer_address=127.$((192 + $$ / 62500 % 63)).$own
+    dev_address=127.$((1 + $$ / 62500 % 63)).$own
     # No usual ones: an agent of this machine may listen on them on all addresses.
     port=$((20000 + $$ % 1500 * 8))
     for arguments in 'ca create' 'cert create -server'; do
@@ -46,27 +48,32 @@ train() {
     done
     # A server with a data directory: whoever restarts one wants it quick from the first request.
     sizes=$agent_sizes
-    start_trained agent $server_address -server -bootstrap-expect 2 -ui \
+    start_trained agent $server_address -data-dir "$cache.new/agent" -server -bootstrap-expect 2 -ui \
         -hcl "tls { https { cert_file = \"$cache.new/dc1-server-consul-0.pem\"  key_file = \"$cache.new/dc1-server-consul-0-key.pem\" } }"
     server=$!
-    start_trained peer $peer_address -server -bootstrap-expect 2 -retry-join "$server_address:$((port + 6))" -retry-interval 200ms
+    start_trained peer $peer_address -data-dir "$cache.new/peer" -server -bootstrap-expect 2 -retry-join "$server_address:$((port + 6))" \
+        -retry-interval 200ms
     peer=$!
-    if ! use_trained $server $server_address "$cache.new/consul-agent-ca.pem" >>"$cache.new/agent.log" 2>&1; then
+    if ! use_trained agent $server $server_address "$cache.new/consul-agent-ca.pem"; then
         kill -9 $server $peer 2>/dev/null
         cat "$cache.new/agent.log" "$cache.new/peer.log" >&2
         rm -rf "$cache.new"
         return 1
     fi
+    start_trained dev $dev_address -dev
+    dev=$!
     sizes=$client_sizes
-    start_trained client $client_address -retry-join "$server_address:$((port + 6))"
+    start_trained client $client_address -data-dir "$cache.new/client" -retry-join "$server_address:$((port + 6))"
     client=$!
     # shellcheck disable=SC2086
     CONSUL_HTTP_ADDR="$server_address:$port" "$jdk/bin/java" $flags $collector $command_flags $command_sizes $any_processor \
         -XX:AOTCacheOutput="$cache.new/command.aot" "$libraries" -cp "$classpath" dev.praetor.cli.training.CommandTraining >/dev/null 2>&1
-    use_trained $client $client_address >>"$cache.new/client.log" 2>&1
-    # The client first, as it says farewell to the server. Then both trained agents write their caches at once.
+    use_trained client $client $client_address
+    # The client first, as it says farewell to the server. Each trained agent writes its cache when it ends.
     kill $client $server $peer 2>/dev/null
-    wait $client $server $peer
+    use_trained dev $dev $dev_address
+    kill $dev 2>/dev/null
+    wait $client $server $peer $dev
     rm -rf "$cache.new/agent" "$cache.new/client" "$cache.new/peer" "$cache.new"/*.log "$cache.new"/*.pem
     cp "$jdk/release" "$cache.new/jdk"
     rm -rf "$cache"

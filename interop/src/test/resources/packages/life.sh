@@ -25,7 +25,7 @@ dpkg-deb --raw-extract /package.deb /tmp/newer
 sed -i 's/^Version: .*/Version: 999/' /tmp/newer/DEBIAN/control
 dpkg-deb -Znone --build /tmp/newer /tmp/newer.deb
 dpkg --install /package.deb
-need test -s /usr/lib/praetor/cache/agent.aot -a -s /usr/lib/praetor/cache/client.aot
+need test -s /usr/lib/praetor/cache/agent.aot -a -s /usr/lib/praetor/cache/client.aot -a -s /usr/lib/praetor/cache/dev.aot
 need test "$(stat -c %U:%a /var/lib/praetor)" = praetor:700
 need test "$(stat -c %G:%a /etc/praetor/praetor.hcl)" = praetor:640
 need praetor validate /etc/praetor
@@ -49,7 +49,7 @@ start
 until [ "$(wc -l </tmp/acknowledged)" -gt "$((before + 3))" ]; do kill -0 "$agent"; done
 touch /tmp/enough
 wait "$writer"
-need test -s /usr/lib/praetor/cache/agent.aot -a -s /usr/lib/praetor/cache/client.aot
+need test -s /usr/lib/praetor/cache/agent.aot -a -s /usr/lib/praetor/cache/client.aot -a -s /usr/lib/praetor/cache/dev.aot
 need grep -q "# ours" /etc/praetor/praetor.hcl
 need test "$(praetor kv get first)" = written
 while read -r number; do

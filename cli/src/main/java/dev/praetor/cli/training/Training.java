@@ -63,14 +63,15 @@ public final class Training {
      * Ends with status 1 when the agent's process ends before it answers, or does not answer within two minutes. What fails later, as on a busy machine,
      * is printed and left out: the cache is made of the rest.
      *
-     * @param arguments the agent's process ID, its address, and its port of HTTP, which those of HTTPS and DNS follow; for one of two servers that shall
-     *     also learn to bear load, the file of the authority that issued its certificate
+     * @param arguments the agent's kind ({@code client}, {@code dev}, or {@code agent} for one of two servers), its process ID, its address, and its port
+     *     of HTTP, which those of HTTPS and DNS follow; for a server also the file of the authority that issued its certificate
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        String kind = arguments[0];
         Training training;
         try {
-            training = new Training(arguments[1], Integer.parseInt(arguments[2]));
-            training.awaitLeader(Long.parseLong(arguments[0]));
+            training = new Training(arguments[2], Integer.parseInt(arguments[3]));
+            training.awaitLeader(Long.parseLong(arguments[1]));
         } catch (ClientException failure) {
             System.err.println(failure.getMessage());
             System.exit(1);
@@ -78,23 +79,29 @@ public final class Training {
         }
         try {
             training.use();
-            if (arguments.length > 3) {
-                training.greet(arguments[3]);
+            if (kind.equals("agent")) {
+                training.greet(arguments[4]);
             }
         } catch (ClientException | IOException failure) {
             System.err.println("training: " + failure.getMessage());
         }
-        if (arguments.length > 3) {
+        if (kind.equals("agent")) {
+            training.loadInBothRoles();
+        } else if (kind.equals("dev")) {
             training.load();
         }
     }
 
     /** Loads a server first as a follower and then as the leader, since any server may start as either. */
+    private void loadInBothRoles() throws IOException, InterruptedException {
+        takeRole(false);
+        TrainingLoad.write(GoHosts.lookup(host, port), FOLLOWING_TIME);
+        takeRole(true);
+        load();
+    }
+
     private void load() throws IOException, InterruptedException {
         InetSocketAddress address = GoHosts.lookup(host, port);
-        takeRole(false);
-        TrainingLoad.write(address, FOLLOWING_TIME);
-        takeRole(true);
         TrainingLoad.write(address, WRITING_TIME);
         TrainingLoad.watch(address, WATCHING_TIME);
     }

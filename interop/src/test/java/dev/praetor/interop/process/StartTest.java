@@ -100,7 +100,7 @@ final class StartTest {
         assertThat(printed).contains("no JDK 25").endsWith("praetor:   " + command + "\n");
     }
 
-    /** A client agent needs less memory with a cache of its own. */
+    /** A client agent and a development agent need less memory with caches of their own. */
     @ParameterizedTest
     @CsvSource({
         "-retry-join=10.0.0.1 -data-dir DIRECTORY, client",
@@ -109,7 +109,7 @@ final class StartTest {
         "-config-dir servers, agent",
         "-config-file=DIRECTORY/servers/server.json, agent",
         "-server, agent",
-        "-dev, agent"
+        "-dev, dev"
     })
     void agentTakesTheCacheOfItsKind(String options, String kind) throws IOException, InterruptedException {
         Files.writeString(directory.resolve("client.hcl"), "# server = true\nports { server = 8300 }\n");
