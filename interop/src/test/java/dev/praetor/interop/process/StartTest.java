@@ -78,10 +78,10 @@ final class StartTest {
 
     @ParameterizedTest
     @CsvSource({
-        "debian, 12, 'apt install extrepo maven && extrepo enable zulu-openjdk && apt update && apt install"
-                + " zulu25-jdk-headless'",
-        "debian, 13, apt install openjdk-25-jdk-headless maven",
-        "ubuntu, 24.04, apt install openjdk-25-jdk-headless maven"
+        "debian, 12, 'apt update && apt install extrepo maven && extrepo enable zulu-openjdk && apt update && apt"
+                + " install zulu25-jdk-headless'",
+        "debian, 13, apt update && apt install openjdk-25-jdk-headless maven",
+        "ubuntu, 24.04, apt update && apt install openjdk-25-jdk-headless maven"
     })
     void missingJdkIsNamedWithTheCommandThatInstallsAll(String system, String version, String command)
             throws IOException, InterruptedException {
