@@ -1,14 +1,18 @@
 #!/bin/sh
-# The life of the package /package.deb on a fresh Debian system: install, serve, update while somebody writes, remove, purge. Ends with 1 at the first thing that is
+# The life of the package /package.deb on a fresh Debian system: install, serve, reload, update while somebody writes, remove, purge. Ends with 1 at the first thing that is
 # not as it should be.
 set -eu
 
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive
 
-# As the unit starts it, and stops it.
+# As the unit starts it, reloads it, and stops it.
+unit=/usr/lib/systemd/system/praetor.service
 start() {
-    setpriv --reuid praetor --regid praetor --init-groups $(sed -n s/^ExecStart=//p /usr/lib/systemd/system/praetor.service) >>/tmp/log 2>&1 &
+    setpriv --reuid praetor --regid praetor --init-groups $(sed -n s/^ExecStart=//p $unit) >>/tmp/log 2>&1 &
     agent=$!
+}
+reload() {
+    MAINPID=$agent sh -c "exec $(sed -n s/^ExecReload=//p $unit)"
 }
 stop() {
     kill "$agent"
@@ -31,6 +35,11 @@ need test "$(stat -c %G:%a /etc/praetor/praetor.hcl)" = praetor:640
 need praetor validate /etc/praetor
 start
 until consul kv put first written 2>/dev/null; do kill -0 "$agent"; done
+
+echo 'service { name = "reloaded" }' >/etc/praetor/reloaded.hcl
+need reload
+until consul catalog services | grep -q reloaded; do kill -0 "$agent"; done
+rm /etc/praetor/reloaded.hcl
 
 # One key after the other; a line for each that was acknowledged.
 (number=0
