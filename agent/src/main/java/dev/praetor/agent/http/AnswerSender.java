@@ -2,10 +2,6 @@ package dev.praetor.agent.http;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.socket.DuplexChannel;
-import io.netty.handler.ssl.SslHandler;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class AnswerSender {
-    private static final long LINGER_MILLIS = 500;
-
     private final Edge edge;
     private final LoopContext loop;
     private final Channel channel;
@@ -115,21 +109,15 @@ final class AnswerSender {
     /**
      * Closes the connection when all is sent.
      *
-     * @param unread whether the client may still be sending: it then gets a moment to read the answer
+     * @param unread whether the client may still be sending: the connection then ends by {@link Linger}
      */
     void close(boolean unread) {
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
-        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener((ChannelFutureListener) sent -> {
-            if (!unread || !(sent.channel() instanceof DuplexChannel duplex)) {
-                sent.channel().close();
-                return;
-            }
-            if (tls == null) {
-                duplex.shutdownOutput();
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {
+            if (unread) {
+                Linger.begin(channel);
             } else {
-                tls.closeOutbound();
+                channel.close();
             }
-            sent.channel().eventLoop().schedule(() -> sent.channel().close(), LINGER_MILLIS, TimeUnit.MILLISECONDS);
         });
     }
 }

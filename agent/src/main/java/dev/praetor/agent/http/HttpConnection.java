@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Requests are answered one after the other; what a client sends ahead stays unparsed until its turn and is no longer read beyond a bound. While an
  * endpoint has not answered, the connection keeps reading so that it notices when the client hangs up. After an answer that leaves a part of the request
- * unread, as Go's server does, the sending side is closed and the rest read over for a moment, so that the client gets to see the answer.
+ * unread, the connection ends by {@link Linger}, so that the client gets to see the answer.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class HttpConnection extends ChannelInboundHandlerAdapter {
@@ -449,6 +449,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void closeAfterSending() {
-        sender.close(!ended && (parser.isInBody() || input.unread() != null));
+        sender.close(!ended && (parser.isWithinRequest() || input.unread() != null));
     }
 }

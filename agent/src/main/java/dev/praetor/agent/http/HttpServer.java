@@ -27,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * is made.
  */
 public final class HttpServer implements AutoCloseable {
+    /** Connections above the limit of their client that may {@link Linger} at a time. Further ones are closed at once, so that the limit bounds the open files. */
+    static final int MOST_TURNED_AWAY = 64;
+
     private static final int BACKLOG = 4096;
     private static final long CLOSE_MILLIS = 2000;
 
@@ -49,6 +53,7 @@ public final class HttpServer implements AutoCloseable {
     private final EventLoopGroup group;
     private final Map<EventLoop, LoopContext> loops = new HashMap<>();
     private final ListeningSockets listeners;
+    private final Semaphore turnedAway = new Semaphore(MOST_TURNED_AWAY);
     /** Closes what is added after it was closed itself. */
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
@@ -189,8 +194,13 @@ public final class HttpServer implements AutoCloseable {
                 channel.close();
                 return;
             }
-            channel.writeAndFlush(Unpooled.wrappedBuffer(Refusal.TOO_MANY_CONNECTIONS.bytes()))
-                    .addListener(ChannelFutureListener.CLOSE);
+            byte[] answer = Refusal.TOO_MANY_CONNECTIONS.bytes();
+            if (turnedAway.tryAcquire()) {
+                channel.closeFuture().addListener(_ -> turnedAway.release());
+                Linger.afterAnswer(channel, answer);
+            } else {
+                channel.writeAndFlush(Unpooled.wrappedBuffer(answer)).addListener(ChannelFutureListener.CLOSE);
+            }
         }
     }
 }

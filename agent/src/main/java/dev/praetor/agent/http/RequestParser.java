@@ -54,6 +54,7 @@ final class RequestParser {
     private final int maxHeadBytes;
     private State state = State.IN_HEAD;
     private int scanned;
+    private boolean withinRequest;
     private @Nullable RequestHead head;
     private Refusal refusal = Refusal.BAD_REQUEST;
     private String problem = "";
@@ -105,6 +106,11 @@ final class RequestParser {
     /** Whether the bytes expected next belong to a body. */
     boolean isInBody() {
         return state != State.IN_HEAD;
+    }
+
+    /** Whether a part of the last request may be missing: its head was refused, or it has a body that was not read to its end. */
+    boolean isWithinRequest() {
+        return withinRequest;
     }
 
     /** Keeps the body of the request whose head was just read, up to a limit in bytes. */
@@ -182,6 +188,7 @@ final class RequestParser {
         return switch (new HeadParser(bytes).parse()) {
             case HeadParser.Result.Accepted accepted -> {
                 head = accepted.head();
+                withinRequest = accepted.head().hasBody();
                 yield Step.HEAD;
             }
             case HeadParser.Result.Refused refused -> refused(refused.refusal());
@@ -190,6 +197,7 @@ final class RequestParser {
 
     private Step refused(Refusal why) {
         refusal = why;
+        withinRequest = true;
         return Step.REFUSED;
     }
 
@@ -220,6 +228,7 @@ final class RequestParser {
 
     private Step completed() {
         state = State.IN_HEAD;
+        withinRequest = false;
         return Step.COMPLETE;
     }
 

@@ -3,7 +3,6 @@ package dev.praetor.agent.http;
 import dev.praetor.base.tls.ServerTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
@@ -74,7 +73,12 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
             return;
         }
         String start = bytes.toString(bytes.readerIndex(), RECORD_HEADER, StandardCharsets.ISO_8859_1);
-        turnAway(context, HTTP.contains(start) ? PLAIN_HTTP : new byte[0]);
+        if (HTTP.contains(start)) {
+            turnAway(context, PLAIN_HTTP);
+        } else {
+            release();
+            context.close();
+        }
     }
 
     private void open(ChannelHandlerContext context) {
@@ -107,7 +111,7 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
 
     private void turnAway(ChannelHandlerContext context, byte[] answer) {
         release();
-        context.writeAndFlush(Unpooled.wrappedBuffer(answer)).addListener(ChannelFutureListener.CLOSE);
+        Linger.afterAnswer(context.channel(), answer);
     }
 
     /** Hands over what was read so far to the handler that comes next. */

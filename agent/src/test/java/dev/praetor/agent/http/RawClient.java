@@ -32,11 +32,16 @@ final class RawClient implements AutoCloseable {
     /** Sends bytes; a server that hung up meanwhile is no error, as its answer may be there. */
     RawClient send(byte[] bytes) {
         try {
-            socket.getOutputStream().write(bytes);
+            sendOrFail(bytes);
         } catch (IOException hungUp) {
             return this;
         }
         return this;
+    }
+
+    /** Sends bytes, and fails when the server has reset the connection. */
+    void sendOrFail(byte[] bytes) throws IOException {
+        socket.getOutputStream().write(bytes);
     }
 
     RawClient sendNothingMore() throws IOException {
