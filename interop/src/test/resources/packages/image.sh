@@ -40,6 +40,13 @@ stop
 start
 echo "after a restart the key is $(until_done kv get colour)"
 stop
+# The image has no cache of development agents, so they take that of servers.
+container PRAETOR_JAVA_OPTIONS=-Xlog:class+load agent -dev >../dev.log 2>&1 &
+agent=$!
+until_done kv put colour green
+echo "in a development agent the key is $(until_done kv get colour)"
+stop
+echo "a development agent has$(grep -F ' dev.praetor.agent.http.HttpServer ' ../dev.log | sed 's/.*HttpServer//')"
 (container A=B sh -c 'echo "a shell runs as user $(id -u)"')
 ! (container CONSUL_BIND_INTERFACE=eth7 agent) || exit 1
 (container PRAETOR_JAVA_OPTIONS=-Xlog:class+load version) | grep -F ' dev.praetor.cli.Main '

@@ -26,6 +26,8 @@ final class ImageTest {
                 .contains("the data belongs to user 100:1000\n")
                 .containsPattern("first +127\\.0\\.0\\.1:8301 +alive +server")
                 .contains("after a restart the key is blue\n")
+                .contains("in a development agent the key is green\n")
+                .contains("a development agent has source: shared objects file\n")
                 .contains("a shell runs as user 0\n")
                 .contains("The interface 'eth7' has no IPv4 address")
                 .contains(" dev.praetor.cli.Main source: shared objects file\n")
