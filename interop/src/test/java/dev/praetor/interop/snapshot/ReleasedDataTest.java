@@ -59,7 +59,8 @@ final class ReleasedDataTest {
 
     @Test
     void aServerHasAllThatItHadAndTakesTheArchive() throws IOException {
-        List<String> flags = List.of("-server", "-bootstrap");
+        // By default a server refuses to start when it last ran more than a week ago.
+        List<String> flags = List.of("-server", "-bootstrap", "-hcl=server_rejoin_age_max = \"876000h\"");
         try (TestAgent server = TestAgent.start(
                 directory,
                 Stream.concat(flags.stream(), flags("server-one", "server").stream())
