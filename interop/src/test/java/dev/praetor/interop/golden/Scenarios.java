@@ -36,6 +36,10 @@ record Scenarios(Path scratch, Map<String, String> environment) {
      * read for example, that the other scenarios leave out.
      */
     private static final List<String> SCENARIOS = List.of(
+            // These take a minute or two. They begin first, so that the others run meanwhile.
+            "wan-dc-unreachable",
+            "secondary-alone",
+            "shapes-cli",
             "kv-basics",
             "kv-binary",
             "kv-cas",
@@ -88,7 +92,6 @@ record Scenarios(Path scratch, Map<String, String> environment) {
             "operator-autopilot",
             "operator-keyring",
             "shapes-operator",
-            "shapes-cli",
             "shapes-cluster",
             "shapes-coordinates-off",
             "snapshot-endpoints",
@@ -177,7 +180,6 @@ record Scenarios(Path scratch, Map<String, String> environment) {
             "wan-dc-down",
             "wan-dc-param",
             "wan-dc-param-operator",
-            "wan-dc-unreachable",
             "wan-dns",
             "wan-keyring",
             "wan-members",
@@ -185,8 +187,7 @@ record Scenarios(Path scratch, Map<String, String> environment) {
             "wan-query-failover",
             "wan-translate",
             "wan-unknown-dc",
-            "primary-config",
-            "secondary-alone");
+            "primary-config");
 
     /** A test for each scenario whose name is wanted; it waits for the scenario's replay. Closing the stream ends those that still run. */
     Stream<DynamicTest> tests(Predicate<String> wanted) {
