@@ -52,6 +52,71 @@
         <module>interop/spring</module>
       </modules>
     </profile>
+    <profile>
+      <!-- Error Prone and NullAway. They make compiling four times slower, so only CI enables them by default. -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <!-- Modules with records append the codec processor to these paths. -->
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -XepOpt:NullAway:AnnotatedPackages=dev.praetor -XepOpt:NullAway:JSpecifyMode=false -XepExcludedPaths:.*/target/generated-sources/.*</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <!--
+                      As for the main code, without three checks. AddressSelection: tests name addresses, not hosts. StringConcatToTextBlock: expected
+                      output of a few lines is shorter with its \n. NullAway: tests use what set-up methods assign, and values that they expect.
+                    -->
+                    <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 
   <properties>
@@ -315,45 +380,16 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-path,-processing,-serial,-this-escape,-classfile</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <!-- Each run of javac is too short to gain from the JVM's second compiler, which would take one of two cores. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
           </configuration>
           <executions>
             <execution>
-              <id>default-compile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -XepOpt:NullAway:AnnotatedPackages=dev.praetor -XepOpt:NullAway:JSpecifyMode=false -XepExcludedPaths:.*/target/generated-sources/.*</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-            <execution>
               <id>default-testCompile</id>
               <configuration>
                 <proc>none</proc>
-                <compilerArgs combine.children="append">
-                  <!--
-                    As for the main code, without three checks. AddressSelection: tests name addresses, not hosts. StringConcatToTextBlock: expected
-                    output of a few lines is shorter with its \n. NullAway: tests use what set-up methods assign, and values that they expect.
-                  -->
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
-                </compilerArgs>
               </configuration>
             </execution>
           </executions>
@@ -518,25 +554,6 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin>
-        <!-- Modules with records add the codec processor to these paths. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
