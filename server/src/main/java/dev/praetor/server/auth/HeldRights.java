@@ -1,6 +1,7 @@
 package dev.praetor.server.auth;
 
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.TryAgainException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ public final class HeldRights implements Guarded, AutoCloseable {
     private final Rights rights;
     private final End end;
     private final AtomicBoolean over = new AtomicBoolean();
+    private volatile Runnable cleanup = () -> {};
 
     /** Hears that the rights hold no longer. */
     @FunctionalInterface
@@ -45,9 +47,11 @@ public final class HeldRights implements Guarded, AutoCloseable {
             }
         } catch (RpcException refused) {
             refusal = refused;
+        } catch (TryAgainException unknown) {
+            // The token left the cache. The stream starts over, which resolves it again.
         }
         if (over.compareAndSet(false, true)) {
-            calls.remove(this);
+            close();
             end.ended(refusal);
         }
     }
@@ -57,5 +61,14 @@ public final class HeldRights implements Guarded, AutoCloseable {
     public void close() {
         over.set(true);
         calls.remove(this);
+        cleanup.run();
+    }
+
+    /** Runs an idempotent task when these permissions end or are closed; immediately if that has happened. */
+    void whenOver(Runnable task) {
+        cleanup = task;
+        if (over.get()) {
+            task.run();
+        }
     }
 }
