@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
  */
 public interface FatalErrorHandler {
 
+    /**
+     * The exit status after a fatal error, the same as the JVM's when the heap is full. It differs from the status after
+     * SIGTERM (1), so that a service manager knows to restart the agent.
+     */
+    int EXIT_STATUS = 3;
+
     /** The message names the cause and the file or directory. */
     void fatal(String message, @Nullable Throwable cause);
 }

@@ -185,7 +185,7 @@ public final class GossipPools implements AutoCloseable {
                 new LoggedJoin(cluster, pool)::join,
                 timers,
                 attempted,
-                reason -> fatal.fatal(reason, null));
+                reason -> fatal.fatal(reason, new JoinExhaustedException(reason)));
     }
 
     private static PoolOpening lan(RuntimeConfig config) {

@@ -13,6 +13,7 @@ import dev.praetor.agent.local.Done;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.tls.TlsException;
+import dev.praetor.consensus.FatalErrorHandler;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -35,9 +36,6 @@ public final class AgentProcess {
 
     /** How long a departure may take when a signal asks for it (cli.md section 1.7). */
     private static final long LEAVE_SECONDS = 15;
-
-    /** The exit code that the JVM ends with when an allocation fails. */
-    private static final int OUT_OF_MEMORY = 3;
 
     private final ConfigSources sources;
     private final PrintStream out;
@@ -128,10 +126,7 @@ public final class AgentProcess {
                 () -> Thread.startVirtualThread(manager::ready),
                 () -> ending.complete(Ending.left()),
                 reloads,
-                (message, cause) -> {
-                    log.atError().setCause(cause).log(message);
-                    ending.complete(Ending.now(1));
-                },
+                FatalExit.of(ending, AgentProcess::halt),
                 LogSystem.current());
         Signals signals = Signals.install(config.shutdown(), ending, reloads::onSignal);
         try (HeapKeeper _ = HeapKeeper.start(AgentProcess::halt)) {
@@ -157,10 +152,10 @@ public final class AgentProcess {
         }
     }
 
-    /** Ends the process like the JVM does when an allocation fails: nothing else would get any time. */
+    /** Exits without a shutdown, for a full heap or a shutdown that hangs after a fatal error. */
     private static void halt() {
         LogSystem.current().flush();
-        Runtime.getRuntime().halt(OUT_OF_MEMORY);
+        Runtime.getRuntime().halt(FatalErrorHandler.EXIT_STATUS);
     }
 
     /** Waits for the end; notes every hour that this server was here. */

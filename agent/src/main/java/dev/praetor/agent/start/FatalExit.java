@@ -1,0 +1,46 @@
+package dev.praetor.agent.start;
+
+import dev.praetor.agent.cluster.JoinExhaustedException;
+import dev.praetor.consensus.FatalErrorHandler;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shuts the agent down after a fatal error, with {@link FatalErrorHandler#EXIT_STATUS}. Thread-safe.
+ *
+ * @param ending completed to begin the shutdown
+ * @param later runs a task once an orderly shutdown has had enough time
+ * @param halt stops the process at once, with the same status
+ */
+record FatalExit(CompletableFuture<Ending> ending, Executor later, Runnable halt) implements FatalErrorHandler {
+
+    private static final Logger log = LoggerFactory.getLogger("agent");
+    private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(30);
+
+    static FatalExit of(CompletableFuture<Ending> ending, Runnable halt) {
+        return new FatalExit(
+                ending,
+                task -> CompletableFuture.delayedExecutor(SHUTDOWN_LIMIT.toSeconds(), TimeUnit.SECONDS)
+                        .execute(task),
+                halt);
+    }
+
+    @Override
+    public void fatal(String message, @Nullable Throwable cause) {
+        if (cause instanceof JoinExhaustedException) {
+            log.error(message);
+            ending.complete(Ending.now(1));
+            return;
+        }
+        log.atError().setCause(cause).log(message);
+        if (ending.complete(Ending.now(EXIT_STATUS))) {
+            // The shutdown may wait forever for the disk or thread that failed.
+            later.execute(halt);
+        }
+    }
+}
