@@ -1,5 +1,6 @@
 package dev.praetor.consensus;
 
+import dev.praetor.base.task.Tasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -72,10 +73,6 @@ public final class LeadershipFeed {
     }
 
     private static void tell(Consumer<Leadership> listener, Leadership leadership) {
-        try {
-            listener.accept(leadership);
-        } catch (RuntimeException broken) {
-            LOG.error("a listener of leadership failed", broken);
-        }
+        Tasks.run("leadership_listener", () -> listener.accept(leadership));
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.consensus;
 
+import dev.praetor.base.task.Tasks;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -13,7 +14,7 @@ public final class SerialLoop {
     private final Runnable body;
     private final AtomicInteger wakeUps = new AtomicInteger();
 
-    /** The body handles all work that it finds and must not throw. */
+    /** The body handles all work that it finds. If it throws, the failure is reported and the next wake-up runs it again. */
     public SerialLoop(Executor executor, Runnable body) {
         this.executor = executor;
         this.body = body;
@@ -30,7 +31,7 @@ public final class SerialLoop {
         int seen;
         do {
             seen = wakeUps.get();
-            body.run();
+            Tasks.run("raft_loop", body);
         } while (wakeUps.addAndGet(-seen) > 0);
     }
 }

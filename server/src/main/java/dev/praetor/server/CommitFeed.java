@@ -1,5 +1,6 @@
 package dev.praetor.server;
 
+import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.server.auth.AclChanges;
 import dev.praetor.server.history.CheckHistory;
@@ -15,7 +16,7 @@ import dev.praetor.state.session.LockDelays;
 
 /**
  * Tells all who follow the log. What guards a lock comes before those who wait for it are woken. Called on the apply
- * thread.
+ * thread. A failing listener does not keep the commit from the others.
  */
 record CommitFeed(
         Watches watches,
@@ -27,31 +28,38 @@ record CommitFeed(
         LogObserver log)
         implements CommitListener {
 
+    private static final String LOCK_DELAYS = "lock_delays";
+    private static final String HISTORY = "check_history";
+    private static final String WATCHES = "watches";
+    private static final String ACL = "acl_changes";
+
     @Override
     public void applied(Command command, long waitedNanos, long tookNanos) {
-        history.applied(waitedNanos >= 0);
+        Tasks.run(HISTORY, () -> history.applied(waitedNanos >= 0));
         log.applied(command, waitedNanos, tookNanos);
     }
 
     @Override
     public void committed(StateSnapshot snapshot, ChangeSet changes) {
-        LockDelays.from(changes).forEach(lockDelays::start);
-        if (Tombstones.leftBy(changes)) {
-            deletions.deleted(snapshot.index());
-        }
-        history.committed(snapshot, changes);
-        watches.committed(snapshot, changes);
-        acl.committed(changes);
+        Tasks.run(LOCK_DELAYS, () -> LockDelays.from(changes).forEach(lockDelays::start));
+        Tasks.run("tombstone_reaper", () -> {
+            if (Tombstones.leftBy(changes)) {
+                deletions.deleted(snapshot.index());
+            }
+        });
+        Tasks.run(HISTORY, () -> history.committed(snapshot, changes));
+        Tasks.run(WATCHES, () -> watches.committed(snapshot, changes));
+        Tasks.run(ACL, () -> acl.committed(changes));
         log.batchApplied();
     }
 
     @Override
     public void replaced(StateSnapshot snapshot) {
-        lockDelays.clear();
+        Tasks.run(LOCK_DELAYS, lockDelays::clear);
         deletions.deleted(snapshot.index());
-        replacement.happened();
-        history.replaced(snapshot);
-        watches.replaced(snapshot);
-        acl.replaced();
+        Tasks.run("leader", replacement::happened);
+        Tasks.run(HISTORY, () -> history.replaced(snapshot));
+        Tasks.run(WATCHES, () -> watches.replaced(snapshot));
+        Tasks.run(ACL, acl::replaced);
     }
 }

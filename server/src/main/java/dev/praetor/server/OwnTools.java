@@ -1,5 +1,6 @@
 package dev.praetor.server;
 
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.server.leader.LeaderObserver;
@@ -48,7 +49,18 @@ final class OwnTools implements AutoCloseable {
             LogObserver log,
             LeaderObserver duties,
             @Nullable ServerLinks links) {
-        tools = new ServerTools(clock, timers, watch, reads, leader, new Random(), pools, rule, log, duties, links);
+        tools = new ServerTools(
+                clock,
+                timers,
+                Tasks.guarded("watches", watch),
+                Tasks.guarded("reads", reads),
+                Tasks.guarded("leader", leader),
+                new Random(),
+                pools,
+                rule,
+                log,
+                duties,
+                links);
     }
 
     private static ExecutorService ignoringLateTasks(int threads, ThreadFactory factory) {

@@ -1,5 +1,6 @@
 package dev.praetor.base.metrics;
 
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ public final class Metrics implements AutoCloseable {
     private final ConcurrentMap<Id, Sample> counters = new ConcurrentHashMap<>();
     private final ConcurrentMap<Id, Sample> samples = new ConcurrentHashMap<>();
     private final NamedMetrics named;
+    private final TaskFailureCollector taskFailures = new TaskFailureCollector();
     private final List<Runnable> collectors = new CopyOnWriteArrayList<>();
     private final List<Consumer<byte[]>> listeners = new CopyOnWriteArrayList<>();
     private volatile MetricNames names;
@@ -69,6 +71,11 @@ public final class Metrics implements AutoCloseable {
     }
 
     private void rotate() {
+        Tasks.run("metrics", this::endInterval);
+        schedule();
+    }
+
+    private void endInterval() {
         collect();
         synchronized (this) {
             long now = clock.wallMillis();
@@ -81,9 +88,8 @@ public final class Metrics implements AutoCloseable {
         }
         if (!listeners.isEmpty()) {
             byte[] json = json();
-            listeners.forEach(each -> each.accept(json));
+            listeners.forEach(each -> Tasks.run("metrics_listener", () -> each.accept(json)));
         }
-        schedule();
     }
 
     /** Has a task set its gauges at the end of each interval and before each look. It must be quick. */
@@ -97,7 +103,8 @@ public final class Metrics implements AutoCloseable {
     }
 
     private void collect() {
-        collectors.forEach(Runnable::run);
+        collectors.forEach(collector -> Tasks.run("metrics_collector", collector));
+        taskFailures.collect(this);
     }
 
     /**

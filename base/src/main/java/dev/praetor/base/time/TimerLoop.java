@@ -1,12 +1,10 @@
 package dev.praetor.base.time;
 
-import java.util.concurrent.RejectedExecutionException;
+import dev.praetor.base.task.Tasks;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What the thread of {@link SleepingTimers} does. The heap is owned by that thread; all else is for any thread.
@@ -25,8 +23,6 @@ import org.slf4j.LoggerFactory;
  * {@link #FEWEST}. So each task costs a constant amount of work, and empty ones take no more room than live ones.
  */
 final class TimerLoop implements Runnable {
-
-    private static final Logger LOG = LoggerFactory.getLogger("agent.timers");
 
     /** Between two wake-ups at least, so also how late a task may be. */
     static final long RESOLUTION_NANOS = 10_000_000;
@@ -133,17 +129,7 @@ final class TimerLoop implements Runnable {
                 cancelled.decrementAndGet();
                 continue;
             }
-            run(action);
-        }
-    }
-
-    private static void run(Runnable action) {
-        try {
-            action.run();
-        } catch (RejectedExecutionException stopped) {
-            LOG.debug("a timed task came after the end of who should run it", stopped);
-        } catch (RuntimeException | Error failure) {
-            LOG.error("a timed task failed", failure);
+            Tasks.run("timer", action);
         }
     }
 
