@@ -5,6 +5,39 @@
 # Without these the caches hold machine code for this very processor: Java 25 does not check that, and crashes when the machine gets an older one.
 any_processor='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching'
 
+# Runs a command and waits for it. Unlike a foreground command, `wait` lets the shell handle a signal immediately.
+interruptible() {
+    "$@" &
+    step=$!
+    wait $step
+    status=$? step=
+    return $status
+}
+
+# Kills the processes of an unfinished training and deletes its files. A JVM that is writing its cache has a child process.
+abort_training() {
+    for process in $step $server $peer $dev $client; do
+        # shellcheck disable=SC2046
+        kill -9 "$process" $(cat /proc/"$process"/task/*/children 2>/dev/null) 2>/dev/null
+    done
+    wait
+    rm -rf "$cache.new"
+}
+
+# Creates the working directory, which is also the lock against a second training.
+lock_training() {
+    if ! [ -w "$home" ]; then
+        say "cannot create the startup cache: $home is not writable. Run --make-cache as the owner of that directory."
+        return 1
+    fi
+    # Left behind by a training that was killed.
+    [ -z "$(find "$cache.new" -prune -mmin +5 2>/dev/null)" ] || rm -rf "$cache.new"
+    error=$(mkdir "$cache.new" 2>&1) && return
+    [ ! -d "$cache.new" ] || error="another process is creating it. If none is running, delete $cache.new"
+    say "cannot create the startup cache: $error"
+    return 1
+}
+
 # Starts an agent for the training; the arguments are its name, its address and its own options. It records which classes and methods it needs, and makes
 # the cache of its name when it ends. Only `peer` records nothing: it is the second server of the cluster.
 start_trained() {
@@ -25,18 +58,18 @@ use_trained() {
     name=$1 agent=$2 address=$3
     shift 3
     # shellcheck disable=SC2086
-    "$jdk/bin/java" $flags $collector $command_flags $command_sizes -cp "$classpath" dev.praetor.cli.training.Training "$name" "$agent" "$address" $port \
-        "$@" >>"$cache.new/$name.log" 2>&1
+    interruptible "$jdk/bin/java" $flags $collector $command_flags $command_sizes -cp "$classpath" dev.praetor.cli.training.Training \
+        "$name" "$agent" "$address" $port "$@" >>"$cache.new/$name.log" 2>&1
 }
 
 # Makes the ahead-of-time caches by running two servers and a development agent under load, a client agent and some commands, on loopback addresses of
 # their own. They are valid for one JDK build.
 train() {
     cache=$home/cache
-    if ! mkdir "$cache.new" 2>/dev/null; then
-        # Another start is at it, unless one was killed at it some minutes ago.
-        [ -n "$(find "$cache.new" -prune -mmin +5 2>/dev/null)" ] && rm -rf "$cache.new" && mkdir "$cache.new" || return 1
-    fi
+    lock_training || return 1
+    step='' server='' peer='' dev='' client=''
+    # Background processes of a script ignore Ctrl-C, so they have to be stopped here.
+    trap 'abort_training; exit 1' HUP INT TERM
     own=$(($$ / 250 % 250 + 1)).$(($$ % 250 + 1))
     server_address=127.$((64 + $$ / 62500 % 64)).$own client_address=127.$((128 + $$ / 62500 % 64)).$own peer_address=127.$((192 + $$ / 62500 % 63)).$own
     dev_address=127.$((1 + $$ / 62500 % 63)).$own
@@ -55,9 +88,9 @@ train() {
         -retry-interval 200ms
     peer=$!
     if ! use_trained agent $server $server_address "$cache.new/consul-agent-ca.pem"; then
-        kill -9 $server $peer 2>/dev/null
         cat "$cache.new/agent.log" "$cache.new/peer.log" >&2
-        rm -rf "$cache.new"
+        say 'cannot create the startup cache: the training run failed with the output above'
+        abort_training
         return 1
     fi
     start_trained dev $dev_address -dev
@@ -66,7 +99,7 @@ train() {
     start_trained client $client_address -data-dir "$cache.new/client" -retry-join "$server_address:$((port + 6))"
     client=$!
     # shellcheck disable=SC2086
-    CONSUL_HTTP_ADDR="$server_address:$port" "$jdk/bin/java" $flags $collector $command_flags $command_sizes $any_processor \
+    interruptible env CONSUL_HTTP_ADDR="$server_address:$port" "$jdk/bin/java" $flags $collector $command_flags $command_sizes $any_processor \
         -XX:AOTCacheOutput="$cache.new/command.aot" "$libraries" -cp "$classpath" dev.praetor.cli.training.CommandTraining >/dev/null 2>&1
     use_trained client $client $client_address
     # The client first, as it says farewell to the server. Each trained agent writes its cache when it ends.
@@ -74,8 +107,24 @@ train() {
     use_trained dev $dev $dev_address
     kill $dev 2>/dev/null
     wait $client $server $peer $dev
+    trap - HUP INT TERM
     rm -rf "$cache.new/agent" "$cache.new/client" "$cache.new/peer" "$cache.new"/*.log "$cache.new"/*.pem
     cp "$jdk/release" "$cache.new/jdk"
     rm -rf "$cache"
     mv "$cache.new" "$cache"
+}
+
+# Trains only while the agent with the given process ID runs, so that no process outlives that agent.
+train_during() {
+    # An agent that serves a single test exits long before a training could finish.
+    for _ in 1 2 3; do
+        sleep 1
+        kill -0 "$1" 2>/dev/null || return
+    done
+    "$top/praetor" --make-cache &
+    training=$!
+    while kill -0 $training 2>/dev/null; do
+        kill -0 "$1" 2>/dev/null || kill $training
+        sleep 1
+    done
 }

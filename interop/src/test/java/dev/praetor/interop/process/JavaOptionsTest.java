@@ -29,7 +29,7 @@ final class JavaOptionsTest {
                 "-Xmn64m",
                 "-Xmx12m",
                 "-XX:+UseZGC -Xms64m -Xmx256m",
-                "-XX:-UseCompactObjectHeaders",
+                "-XX:-UseCompressedOops",
                 "-XX:InitialHeapSize=8m",
                 "-Xshare:off",
                 "--add-modules java.sql",

@@ -1,0 +1,142 @@
+package dev.praetor.interop.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.OutsideProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The launcher's JVM options, locale handling and cache creation. */
+final class LauncherTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    /** Passes a non-ASCII file name, which the command repeats in its error message. */
+    private static final String INSPECT = " \"$0\" snapshot inspect \"$(printf 'n\\303\\266')\"";
+
+    @TempDir
+    private Path directory;
+
+    private Path home;
+    private String launcher;
+
+    /** Lays out an unpacked archive. Each test supplies a script in place of its {@code java}. */
+    @BeforeEach
+    void unpack() throws IOException {
+        home = Files.createDirectory(directory.resolve("home"));
+        Files.createDirectory(home.resolve("lib"));
+        Files.createDirectories(home.resolve("runtime/bin"));
+        Files.writeString(home.resolve("runtime/release"), "JAVA_VERSION=\"25\"\n");
+        Files.writeString(home.resolve("lib/classpath"), "lib/praetor.jar\n");
+        Files.copy(
+                Executable.root().resolve("distribution/src/main/launcher/lib/train.sh"), home.resolve("lib/train.sh"));
+        launcher = Files.copy(Executable.root().resolve("praetor"), home.resolve("praetor"))
+                .toString();
+    }
+
+    /** JDK 25.0.3 corrupts copied arrays with compact object headers (JDK-8380060). */
+    @ParameterizedTest
+    @ValueSource(strings = {"version", "agent -server", "agent -dev", "agent"})
+    void doesNotEnableCompactObjectHeaders(String arguments) throws IOException {
+        java("echo \"$@\"");
+        Files.createDirectory(home.resolve("cache"));
+        Files.copy(home.resolve("runtime/release"), home.resolve("cache/jdk"));
+        assertThat(shell("\"$0\" " + arguments, launcher).succeeded())
+                .contains("dev.praetor.cli.Main " + arguments)
+                .doesNotContain("+UseCompactObjectHeaders");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"LANG=xx_XX.UTF-8", "LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8", "LANG=xx_XX.UTF-8 LC_CTYPE=C.UTF-8"})
+    void decodesUtf8WhenALocaleIsNotInstalled(String variables) {
+        assertThat(shell("LC_ALL= " + variables + INSPECT, Executable.path()).printed())
+                .contains("open n\u00f6: no such file");
+    }
+
+    @Test
+    void decodesUtf8WithoutTheLocaleCommand() {
+        String command = "LC_ALL= LANG=xx_XX.UTF-8 JAVA_HOME=$(\"$0\" --jdk) PRAETOR_SKIP_BUILD=1 PATH=/nowhere";
+        assertThat(shell(command + INSPECT, Executable.path()).printed()).contains("open n\u00f6: no such file");
+    }
+
+    @Test
+    void passesTheReleaseAndTheNameItWasCalledBy() throws IOException {
+        java("echo \"$@\"");
+        Files.writeString(home.resolve("lib/release"), "1.2.3 0123abcd\n");
+        Path link = Files.createSymbolicLink(directory.resolve("consul"), Path.of(launcher));
+        assertThat(shell("\"$0\" version", link.toString()).succeeded())
+                .contains(" -Dpraetor.command=consul -Dpraetor.version=1.2.3 -Dpraetor.commit=0123abcd ");
+    }
+
+    @Test
+    void makeCacheReportsAReadOnlyDirectory() throws IOException {
+        java("exit 1");
+        // Permission bits do not restrict root, but a read-only mount does.
+        assumeTrue(shell("unshare -rm mount --bind -o ro home home", "sh").status() == 0, "needs mount namespaces");
+        OutsideProgram.Ended ended =
+                shell("unshare -rm sh -c 'mount --bind -o ro home home && home/praetor --make-cache'", "sh");
+        assertThat(ended.status()).isEqualTo(1);
+        assertThat(ended.printed()).contains(home.toRealPath() + " is not writable");
+    }
+
+    @Test
+    void makeCacheReportsAConcurrentRun() throws IOException {
+        java("exit 1");
+        Files.createDirectory(home.resolve("cache.new"));
+        OutsideProgram.Ended ended = shell("\"$0\" --make-cache", launcher);
+        assertThat(ended.status()).isEqualTo(1);
+        assertThat(ended.printed()).contains("another process is creating it");
+        assertThat(home.resolve("cache.new")).isDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--make-cache", "agent -dev"})
+    void interruptStopsTheTraining(String arguments) throws IOException {
+        java("case $* in *'Main tls '*) exit ;; esac; exec sleep 600");
+        Process process = new ProcessBuilder(
+                        "env", "--default-signal=INT", "sh", "-c", "exec \"$0\" " + arguments, launcher)
+                .start();
+        // Two servers and their load generator.
+        List<ProcessHandle> training = await().atMost(LIMIT).until(() -> standIns(process), found -> found.size() == 3);
+        try {
+            shell("kill -s INT " + process.pid(), "sh").succeeded();
+            await().atMost(LIMIT).untilAsserted(() -> {
+                assertThat(training).noneMatch(ProcessHandle::isAlive);
+                assertThat(home.resolve("cache.new")).doesNotExist();
+            });
+            assertThat(home.resolve("cache")).doesNotExist();
+        } finally {
+            training.forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+    }
+
+    private static List<ProcessHandle> standIns(Process process) {
+        return process.descendants()
+                .filter(each -> each.info().commandLine().orElse("").endsWith("sleep 600"))
+                .toList();
+    }
+
+    private void java(String script) throws IOException {
+        Path java = Files.writeString(home.resolve("runtime/bin/java"), "#!/bin/sh\n" + script + "\n");
+        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private OutsideProgram.Ended shell(String command, String argument) {
+        return OutsideProgram.end(LIMIT, directory, Map.of(), List.of("sh", "-c", command, argument));
+    }
+}
