@@ -31,6 +31,6 @@ final class AmazonHosts {
                     "invalid request URL " + GoQuote.quote(signed.scheme() + "://" + signed.authority())
                             + ": it is not for the service " + service + " of AWS");
         }
-        return new Url(signed.scheme(), signed.authority(), "", "");
+        return new Url(signed.scheme(), "", signed.authority(), "", "");
     }
 }

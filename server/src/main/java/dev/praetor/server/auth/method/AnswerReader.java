@@ -2,6 +2,7 @@ package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,11 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 
 /** Reads one HTTP/1 answer from a connection that is closed afterwards. All that is kept is bounded. One thread. */
 final class AnswerReader {
 
-    /** Bytes of a body; longer answers are refused. */
+    /** The largest body in bytes, before and after decompression. */
     static final int LARGEST_BODY = 1 << 20;
 
     private static final int LONGEST_LINE = 16 * 1024;
@@ -34,7 +37,7 @@ final class AnswerReader {
             int code = Integer.parseInt(status.substring(0, 3));
             Map<String, String> headers = headers();
             if (code >= 200) {
-                return new Answer(code, status, headers, code == 204 || code == 304 ? new byte[0] : body(headers));
+                return new Answer(code, status, headers, code == 204 || code == 304 ? new byte[0] : decoded(headers));
             }
         }
     }
@@ -62,6 +65,21 @@ final class AnswerReader {
             headers.putIfAbsent(name, line.substring(colon + 1).strip());
         }
         throw new IOException("net/http: server response headers exceeded " + MOST_HEADERS + " lines; aborted");
+    }
+
+    private byte[] decoded(Map<String, String> headers) throws IOException {
+        byte[] body = body(headers);
+        String encoding = headers.getOrDefault("content-encoding", "").toLowerCase(Locale.ROOT);
+        if (body.length == 0 || !encoding.equals("gzip") && !encoding.equals("x-gzip")) {
+            return body;
+        }
+        try (InputStream inflated = new GZIPInputStream(new ByteArrayInputStream(body))) {
+            byte[] plain = inflated.readNBytes(LARGEST_BODY + 1);
+            checkSize(plain.length);
+            return plain;
+        } catch (ZipException | EOFException malformed) {
+            throw new IOException("gzip: invalid response body", malformed);
+        }
     }
 
     private byte[] body(Map<String, String> headers) throws IOException {

@@ -1,6 +1,5 @@
 package dev.praetor.server.auth.method;
 
-import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +25,7 @@ final class AwsApi {
     AwsApi(AwsSettings settings, MethodTools tools) {
         this.settings = settings;
         this.clock = tools.clock();
-        this.client = new WebClient(tools.timers(), ProxySettings.NONE, null);
+        this.client = new WebClient(tools.withoutProxies(), null);
     }
 
     /** Who signed a request. */
@@ -102,7 +101,7 @@ final class AwsApi {
             throw new MethodException("response body is invalid");
         }
         if (answer.code() != 200) {
-            throw new MethodException("received error code " + answer.code() + ": " + answer.text());
+            throw new MethodException("received error code " + answer.code() + ": " + answer.excerpt());
         }
         return answer.text();
     }

@@ -87,7 +87,7 @@ record AwsSettings(
     static Url complete(String text) throws MethodException {
         Url url = Url.parse(text);
         if (url.scheme().isEmpty() || url.authority().isEmpty()) {
-            throw new MethodException("url is invalid: " + GoQuote.quote(text));
+            throw new MethodException("url is invalid: " + GoQuote.quote(Url.redacted(text)));
         }
         return url;
     }

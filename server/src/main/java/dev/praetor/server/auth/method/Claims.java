@@ -3,8 +3,10 @@ package dev.praetor.server.auth.method;
 import dev.praetor.base.json.JsonNumber;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,18 +26,45 @@ record Claims(
     /** Times beyond are the same as this one, so that sums of them stay numbers. */
     private static final long FARTHEST = 1L << 53;
 
+    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
+
     /**
      * Reads what was signed.
      *
-     * @param type what Go calls the type that it is read into
      * @throws MethodException with Go's text when it is no set of claims
      */
-    static Claims parse(byte[] payload, String type) throws MethodException {
-        JsonObject all = JsonObject.parse(payload, type);
-        all.text("sub");
+    static Claims parse(byte[] payload) throws MethodException {
+        JsonObject all = JsonObject.parse(payload, "jwt.Claims");
         all.text("jti");
+        return of(all, all);
+    }
+
+    /**
+     * Reads an OpenID Connect ID token as leniently as Consul does: times may be quoted, {@code aud} may be null, and
+     * {@code jti} may have any type.
+     */
+    static Claims parseIdToken(byte[] payload) throws MethodException {
+        JsonObject all = JsonObject.parse(payload, "oidc.idToken");
+        Map<String, @Nullable Object> normalized = new HashMap<>(all.members());
+        normalized.remove("aud", null);
+        for (String name : List.of("iat", "nbf", "exp")) {
+            if (all.get(name) instanceof String text && NUMBER.matcher(text).matches()) {
+                normalized.put(name, new JsonNumber(text));
+            }
+        }
+        return of(all, new JsonObject(all.type(), normalized));
+    }
+
+    /** Claim mappings see {@code all}, the claims as they were signed. */
+    private static Claims of(JsonObject all, JsonObject normalized) throws MethodException {
+        all.text("sub");
         return new Claims(
-                all.members(), all.text("iss"), audience(all), time(all, "iat"), time(all, "nbf"), time(all, "exp"));
+                all.members(),
+                all.text("iss"),
+                audience(normalized),
+                time(normalized, "iat"),
+                time(normalized, "nbf"),
+                time(normalized, "exp"));
     }
 
     private static List<String> audience(JsonObject all) throws MethodException {

@@ -1,6 +1,7 @@
 package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.time.Clock;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -17,23 +18,23 @@ import java.util.stream.Collectors;
 record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource source) implements TokenCheck {
 
     private static final String DOCUMENT = "/.well-known/openid-configuration";
+    private static final String GOOGLE = "accounts.google.com";
     private static final long SKEW_MILLIS = 300_000;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                     "yyyy-MM-dd HH:mm:ss '+0000 UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
     /** @throws MethodException with Consul's text when the issuer does not tell about itself */
-    static IssuerCheck of(JwtSettings settings, KeyDocuments documents) throws MethodException {
+    static IssuerCheck of(JwtSettings settings, KeyDocuments documents, Clock clock) throws MethodException {
         Answer answer;
         try {
             Url url = Url.parse(settings.discoveryUrl());
-            String path = url.path().endsWith("/") ? DOCUMENT.substring(1) : DOCUMENT;
-            answer = documents.get(new Url(url.scheme(), url.authority(), url.path() + path, url.query()));
+            answer = documents.get(url.with(DOCUMENT, url.query()));
         } catch (IOException failed) {
             throw new MethodException(String.valueOf(failed.getMessage()));
         }
         if (answer.code() != 200) {
-            throw new MethodException(answer.status() + ": " + answer.text());
+            throw new MethodException(answer.status() + ": " + answer.excerpt());
         }
         JsonObject document;
         String issuer;
@@ -48,9 +49,10 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
         }
         if (!issuer.equals(settings.discoveryUrl())) {
             throw new MethodException("oidc: issuer did not match the issuer returned by provider, expected "
-                    + GoQuote.quote(settings.discoveryUrl()) + " got " + GoQuote.quote(issuer));
+                    + GoQuote.quote(Url.redacted(settings.discoveryUrl())) + " got "
+                    + GoQuote.quote(Url.redacted(issuer)));
         }
-        return new IssuerCheck(settings, algorithms(settings, document), new KeySource(documents, keys));
+        return new IssuerCheck(settings, algorithms(settings, document), new KeySource(documents, keys, clock));
     }
 
     /** Those of the Config, else those of the issuer that are known here, else the usual one. */
@@ -105,16 +107,16 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
 
     private static Claims claims(SignedToken signed) throws MethodException {
         try {
-            return Claims.parse(signed.payload(), "oidc.idToken");
+            return Claims.parseIdToken(signed.payload());
         } catch (MethodException malformed) {
             throw new MethodException("oidc: failed to unmarshal claims: " + malformed.text());
         }
     }
 
     private void checkOrigin(Claims claims, long now) throws MethodException {
-        if (!claims.issuer().equals(settings.discoveryUrl())) {
+        if (!isSameIssuer(settings.discoveryUrl(), claims.issuer())) {
             throw new MethodException("oidc: id token issued by a different provider, expected "
-                    + GoQuote.quote(settings.discoveryUrl()) + " got " + GoQuote.quote(claims.issuer()));
+                    + GoQuote.quote(Url.redacted(settings.discoveryUrl())) + " got " + GoQuote.quote(claims.issuer()));
         }
         if (claims.expiry() < Math.ceilDiv(now, 1_000L)) {
             throw new MethodException("oidc: token is expired (Token Expiry: " + shown(claims.expiry()) + ")");
@@ -123,6 +125,11 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
             throw new MethodException("oidc: current time " + shown(Math.floorDiv(now, 1_000L))
                     + " before the nbf (not before) time: " + shown(claims.notBefore()));
         }
+    }
+
+    /** Google documents both spellings of its issuer; no other issuer may omit the scheme. */
+    static boolean isSameIssuer(String expected, String claimed) {
+        return claimed.equals(expected) || expected.equals("https://" + GOOGLE) && claimed.equals(GOOGLE);
     }
 
     private void verifySignature(SignedToken signed) throws MethodException {

@@ -18,16 +18,16 @@ record JwtMethod(TokenCheck check, ClaimMapping mapping, Clock clock) implements
         if (!settings.publicKeys().isEmpty()) {
             return new KeyCheck(settings, null);
         }
-        KeyDocuments documents = new KeyDocuments(new WebClient(tools.timers(), tools.proxies(), settings.trusted()));
+        KeyDocuments documents = new KeyDocuments(new WebClient(tools, settings.trusted()));
         if (settings.keysUrl().isEmpty()) {
             try {
-                return IssuerCheck.of(settings, documents);
+                return IssuerCheck.of(settings, documents, tools.clock());
             } catch (MethodException faulty) {
                 throw new MethodException("error checking OIDCDiscoveryURL: " + faulty.text());
             }
         }
         try {
-            KeySource source = new KeySource(documents, settings.keysUrl());
+            KeySource source = new KeySource(documents, settings.keysUrl(), tools.clock());
             source.fetch();
             return new KeyCheck(settings, source);
         } catch (MethodException faulty) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param publicKeys the keys themselves
  * @param keysUrl where they are published; empty otherwise
  * @param discoveryUrl the issuer's address, which tells where they are published; empty otherwise
- * @param trusted whose certificates that server may have; {@code null} for those of the JDK
+ * @param trusted whose certificates that server may have; {@code null} for those of the system and the JDK
  * @param algorithms of signatures, for {@code discoveryUrl} only; empty for what the issuer names
  * @param boundIssuer empty for any
  * @param values names of values by claim

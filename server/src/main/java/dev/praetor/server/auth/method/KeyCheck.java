@@ -41,7 +41,7 @@ record KeyCheck(JwtSettings settings, @Nullable KeySource source) implements Tok
         }
         if (settings.publicKeys().stream().anyMatch(signed::isSignedBy)) {
             try {
-                return Claims.parse(signed.payload(), "jwt.Claims");
+                return Claims.parse(signed.payload());
             } catch (MethodException malformed) {
                 // Consul calls this a signature of nobody, too.
             }
@@ -62,7 +62,7 @@ record KeyCheck(JwtSettings settings, @Nullable KeySource source) implements Tok
             throw new MethodException("error verifying token: " + unverified.text());
         }
         try {
-            return Claims.parse(signed.payload(), "jwt.Claims");
+            return Claims.parse(signed.payload());
         } catch (MethodException malformed) {
             throw new MethodException("failed to unmarshal claims: " + malformed.text());
         }

@@ -2,46 +2,47 @@ package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Fetches the documents by which servers publish their keys; follows redirects. Blocks; safe for any thread. */
 final class KeyDocuments {
 
-    private static final int MOST_REDIRECTS = 10;
-    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(5);
+    private static final Duration MIN_LIFETIME = Duration.ofSeconds(1);
+    private static final Duration MAX_LIFETIME = Duration.ofHours(1);
+    private static final Pattern MAX_AGE = Pattern.compile("max-age=\"?([0-9]{1,18})\"?");
 
-    private final WebClient client;
+    private final Redirects redirects;
 
     KeyDocuments(WebClient client) {
-        this.client = client;
+        this.redirects = Redirects.toAnyOrigin(client);
     }
 
+    /** Accepts any media type: Kubernetes, for one, serves its keys only as {@code application/jwk-set+json}. */
     Answer get(Url url) throws IOException {
-        Url asked = url;
-        for (int count = 0; count < MOST_REDIRECTS; count++) {
-            Answer answer = client.ask(Question.get(asked, Map.of("Accept", List.of("application/json"))));
-            String location = answer.header("location");
-            if (!REDIRECTS.contains(answer.code()) || location.isEmpty()) {
-                return answer;
-            }
-            asked = redirected(asked, location);
-        }
-        throw new IOException(
-                "Get " + GoQuote.quote(asked.toString()) + ": stopped after " + MOST_REDIRECTS + " redirects");
+        return redirects.follow(Question.get(url, Map.of("Accept", List.of("*/*"))));
     }
 
-    private static Url redirected(Url from, String location) throws IOException {
-        try {
-            Url to = Url.parse(location);
-            if (to.authority().isEmpty()) {
-                return new Url(from.scheme(), from.authority(), to.path(), to.query());
+    /** How long a document may be cached: what {@code Cache-Control} says, between a second and an hour. */
+    static Duration lifetime(Answer response) {
+        Duration lifetime = DEFAULT_LIFETIME;
+        for (String part : response.header("cache-control").split(",", -1)) {
+            String directive = part.strip().toLowerCase(Locale.ROOT);
+            if (directive.equals("no-cache") || directive.equals("no-store")) {
+                return MIN_LIFETIME;
             }
-            return to.scheme().isEmpty() ? new Url(from.scheme(), to.authority(), to.path(), to.query()) : to;
-        } catch (MethodException malformed) {
-            throw new IOException("failed to parse Location header: " + malformed.text(), malformed);
+            Matcher maxAge = MAX_AGE.matcher(directive);
+            if (maxAge.matches()) {
+                lifetime = Duration.ofSeconds(Math.clamp(
+                        Long.parseLong(maxAge.group(1)), MIN_LIFETIME.toSeconds(), MAX_LIFETIME.toSeconds()));
+            }
         }
+        return lifetime;
     }
 
     /** What Consul says of an answer that is not the JSON it should be. */

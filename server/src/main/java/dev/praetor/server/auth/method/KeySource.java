@@ -1,41 +1,63 @@
 package dev.praetor.server.auth.method;
 
+import dev.praetor.base.time.Clock;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The keys that a server publishes. They are kept; a token that none of them signed has them fetched again, since the server may have new ones. Logins at the same
- * time share a fetch. Safe for any thread; the keys are guarded by the lock when they are written.
+ * Caches the keys that an issuer publishes. A login fetches them again when they have expired, so that withdrawn keys
+ * stop working, or when none of them signed its token. While the issuer is down the cached keys stay in use. Concurrent
+ * logins share a fetch. Thread-safe; writes are guarded by the lock.
  */
 final class KeySource {
 
+    private static final Logger log = LoggerFactory.getLogger("server.authmethod");
+
+    /** How long cached keys are used after a failed fetch before the next attempt. */
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
+
     /**
-     * What came of fetching.
+     * The outcome of the latest fetch.
      *
-     * @param count how many times that was
-     * @param keys of the last time that it worked
-     * @param failure why it did not the last time; empty when it did
+     * @param count the number of fetches so far
+     * @param keys from the latest successful fetch
+     * @param failure empty if the latest fetch succeeded
+     * @param expiry when to fetch again, in {@link Clock#nanoTime}
      */
-    private record Fetched(long count, List<TrustedKey> keys, String failure) {}
+    private record Fetched(long count, List<TrustedKey> keys, String failure, long expiry) {}
 
     private final KeyDocuments documents;
     private final String url;
+    private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
-    private volatile Fetched last = new Fetched(0, List.of(), "");
+    private volatile Fetched last = new Fetched(0, List.of(), "", 0);
 
-    KeySource(KeyDocuments documents, String url) {
+    KeySource(KeyDocuments documents, String url, Clock clock) {
         this.documents = documents;
         this.url = url;
+        this.clock = clock;
     }
 
     /** @throws MethodException with Consul's text when no key of the server signed the token, or the server cannot be asked */
     void verify(SignedToken token) throws MethodException {
-        Fetched known = last;
-        if (!token.isSignedByAny(known.keys())
-                && !token.isSignedByAny(newerThan(known).keys())) {
-            throw new MethodException("failed to verify id token signature");
+        Fetched cached = last;
+        if (!needsRefresh(cached) && token.isSignedByAny(cached.keys())) {
+            return;
         }
+        Fetched newer = newerThan(cached);
+        if (!token.isSignedByAny(newer.keys())) {
+            throw new MethodException(
+                    newer.failure().isEmpty() ? "failed to verify id token signature" : newer.failure());
+        }
+    }
+
+    /** During an outage only one login at a time waits for the issuer. */
+    private boolean needsRefresh(Fetched cached) {
+        return clock.nanoTime() - cached.expiry() >= 0 && (cached.failure().isEmpty() || !lock.isLocked());
     }
 
     /**
@@ -44,36 +66,45 @@ final class KeySource {
      * @throws MethodException with Consul's text when the server has none
      */
     void fetch() throws MethodException {
-        newerThan(last);
+        String failure = newerThan(last).failure();
+        if (!failure.isEmpty()) {
+            throw new MethodException(failure);
+        }
     }
 
-    /** Who waited for somebody else's fetch takes what came of it, also when it failed. */
-    private Fetched newerThan(Fetched known) throws MethodException {
-        Fetched newer;
+    /** A caller that waited for another caller's fetch takes its outcome, even a failure. */
+    private Fetched newerThan(Fetched known) {
         lock.lock();
         try {
             if (last.count() == known.count()) {
                 last = fetchedAfter(known);
             }
-            newer = last;
+            return last;
         } finally {
             lock.unlock();
         }
-        if (!newer.failure().isEmpty()) {
-            throw new MethodException(newer.failure());
-        }
-        return newer;
     }
 
     private Fetched fetchedAfter(Fetched known) {
         try {
-            return new Fetched(known.count() + 1, fetched(), "");
+            Answer response = request();
+            return new Fetched(known.count() + 1, keys(response), "", after(KeyDocuments.lifetime(response)));
         } catch (MethodException failed) {
-            return new Fetched(known.count() + 1, known.keys(), failed.text());
+            if (known.failure().isEmpty() && !known.keys().isEmpty()) {
+                log.atWarn()
+                        .addKeyValue("url", Url.redacted(url))
+                        .addKeyValue("error", failed.text())
+                        .log("failed to refresh JWT signing keys, using the cached keys");
+            }
+            return new Fetched(known.count() + 1, known.keys(), failed.text(), after(RETRY_DELAY));
         }
     }
 
-    private List<TrustedKey> fetched() throws MethodException {
+    private long after(Duration delay) {
+        return clock.nanoTime() + delay.toNanos();
+    }
+
+    private Answer request() throws MethodException {
         Answer answer;
         try {
             answer = documents.get(Url.parse(url));
@@ -83,13 +114,18 @@ final class KeySource {
             throw new MethodException("fetching keys oidc: get keys failed " + failed.getMessage());
         }
         if (answer.code() != 200) {
-            throw new MethodException("fetching keys oidc: get keys failed: " + answer.status() + " " + answer.text());
+            throw new MethodException(
+                    "fetching keys oidc: get keys failed: " + answer.status() + " " + answer.excerpt());
         }
+        return answer;
+    }
+
+    private static List<TrustedKey> keys(Answer answer) throws MethodException {
         try {
             return TrustedKey.ofSet(answer.body());
         } catch (MethodException malformed) {
             throw new MethodException("fetching keys oidc: failed to decode keys: "
-                    + KeyDocuments.unreadable(answer, malformed.text()) + " " + answer.text());
+                    + KeyDocuments.unreadable(answer, malformed.text()) + " " + answer.excerpt());
         }
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param base the server's address
  * @param token what it knows us by
  */
-record KubernetesApi(WebClient client, Url base, String token) {
+record KubernetesApi(RetryAfter client, Url base, String token) {
 
     private static final String REVIEWS = "tokenreviews.authentication.k8s.io";
 
@@ -34,7 +34,8 @@ record KubernetesApi(WebClient client, Url base, String token) {
         } catch (MethodException malformed) {
             throw new MethodException("Config.ServiceAccountJWT is not a valid JWT: " + malformed.text());
         }
-        return new KubernetesApi(new WebClient(tools.timers(), tools.proxies(), trusted), base(host), token.strip());
+        Redirects redirects = Redirects.withinOrigin(new WebClient(tools, trusted));
+        return new KubernetesApi(new RetryAfter(redirects, tools.clock(), tools.timers()), base(host), token.strip());
     }
 
     private static void require(String name, String value) throws MethodException {
@@ -61,7 +62,7 @@ record KubernetesApi(WebClient client, Url base, String token) {
         boolean whole = host.contains("://");
         Url url = Url.parse(whole ? host : "https://" + host);
         if (url.authority().isEmpty() || !whole && !List.of("", "/").contains(url.path())) {
-            throw new MethodException("host must be a URL or a host:port pair: " + GoQuote.quote(host));
+            throw new MethodException("host must be a URL or a host:port pair: " + GoQuote.quote(Url.redacted(host)));
         }
         return url;
     }
@@ -110,7 +111,7 @@ record KubernetesApi(WebClient client, Url base, String token) {
     private Map<?, ?> ask(Question question, String shown) throws MethodException {
         Answer answer;
         try {
-            answer = client.ask(question);
+            answer = client.send(question);
         } catch (IOException failed) {
             throw new MethodException(String.valueOf(failed.getMessage()));
         }

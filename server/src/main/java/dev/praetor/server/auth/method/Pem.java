@@ -42,15 +42,15 @@ final class Pem {
 
     /** @return {@code null} when it is a key of another type */
     private static @Nullable PublicKey key(byte[] content) throws MethodException {
+        byte[] encoded = content;
         try {
             SubjectPublicKeyInfo.getInstance(content);
         } catch (IllegalArgumentException noKey) {
-            PublicKey certified = certificate(content).getPublicKey();
-            return KEY_TYPES.contains(certified.getAlgorithm()) ? certified : null;
+            encoded = certificate(content).getPublicKey().getEncoded();
         }
         for (String type : KEY_TYPES) {
             try {
-                return KeyFactory.getInstance(type).generatePublic(new X509EncodedKeySpec(content));
+                return KeyFactory.getInstance(type).generatePublic(new X509EncodedKeySpec(encoded));
             } catch (InvalidKeySpecException otherType) {
                 // The next one may fit.
             } catch (GeneralSecurityException missing) {

@@ -47,6 +47,9 @@ record Question(String method, Url url, String host, Map<String, List<String>> h
     byte[] encoded(String resource, Map<String, String> proxyHeaders) throws IOException {
         Map<String, List<String>> sent = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         sent.put("User-Agent", List.of("praetor"));
+        if (!url.userInfo().isEmpty()) {
+            sent.put("Authorization", List.of(url.basicAuthorization()));
+        }
         sent.putAll(headers);
         proxyHeaders.forEach((name, value) -> sent.put(name, List.of(value)));
         byte[] content = body.getBytes(StandardCharsets.UTF_8);
@@ -61,6 +64,12 @@ record Question(String method, Url url, String host, Map<String, List<String>> h
         bytes.write(head.append("Connection: close\r\n\r\n").toString().getBytes(StandardCharsets.UTF_8));
         bytes.write(content);
         return bytes.toByteArray();
+    }
+
+    /** Method and URL as Go's errors show them; never the headers, the body or a password. */
+    @Override
+    public String toString() {
+        return method.charAt(0) + method.substring(1).toLowerCase(Locale.ROOT) + " " + GoQuote.quote(url.toString());
     }
 
     private static void append(StringBuilder head, String name, List<String> values) throws IOException {

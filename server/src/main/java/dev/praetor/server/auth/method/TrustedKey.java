@@ -2,6 +2,7 @@ package dev.praetor.server.auth.method;
 
 import java.security.PublicKey;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jose4j.jwk.JsonWebKey;
@@ -40,10 +41,16 @@ record TrustedKey(String id, PublicKey key) {
         return trusted;
     }
 
-    @SuppressWarnings("unchecked") // the keys of a JSON object are texts
     private static @Nullable TrustedKey of(Map<?, ?> members) {
+        // Some issuers write absent members as null, which the library rejects.
+        Map<String, Object> present = new HashMap<>();
+        members.forEach((name, value) -> {
+            if (value != null) {
+                present.put(String.valueOf(name), value);
+            }
+        });
         try {
-            JsonWebKey key = JsonWebKey.Factory.newJwk((Map<String, Object>) members);
+            JsonWebKey key = JsonWebKey.Factory.newJwk(present);
             if (key instanceof PublicJsonWebKey pair && pair.getPublicKey() != null) {
                 return new TrustedKey(key.getKeyId() == null ? "" : key.getKeyId(), pair.getPublicKey());
             }

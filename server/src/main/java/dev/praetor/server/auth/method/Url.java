@@ -4,24 +4,53 @@ import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * An address on the web, taken apart as Go takes it.
  *
  * @param scheme in lower case; empty when there is none
+ * @param userInfo {@code user:password}, escaped; empty when there is none. A secret: {@link #toString} omits it
  * @param authority host and port as they were written, without a user; empty when there is none
  * @param path escaped; may be empty
  * @param query with its question mark; may be empty
  */
-record Url(String scheme, String authority, String path, String query) {
+record Url(String scheme, String userInfo, String authority, String path, String query) {
 
     private static final String BEYOND_URLS = "\"<>\\^`{|}";
+    private static final Pattern ESCAPE = Pattern.compile("%([0-9a-fA-F]{2})");
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
-    /** @throws MethodException with Go's text when the text is no URL */
+    /** @throws MethodException with Go's text, but never a password, when the text is no URL */
     static Url parse(String text) throws MethodException {
+        try {
+            return split(text);
+        } catch (MethodException malformed) {
+            String redacted = redacted(text);
+            if (redacted.equals(text)) {
+                throw malformed;
+            }
+            // The reason may quote part of the password. Report what is wrong with the rest, if anything.
+            split(redacted);
+            throw fault(redacted, "invalid userinfo; percent-encode special characters in the user and password");
+        }
+    }
+
+    /** Masks everything that could be a user or password, even in a text that does not parse. */
+    static String redacted(String text) {
+        int end = text.lastIndexOf('@');
+        int slashes = text.indexOf("//");
+        int start = slashes >= 0 && slashes < end && slashes == schemeLength(text) + 1 ? slashes + 2 : 0;
+        return end < 0 ? text : text.substring(0, start) + "***" + text.substring(end);
+    }
+
+    private static Url split(String text) throws MethodException {
         int fragment = text.indexOf('#');
         String whole = fragment < 0 ? text : text.substring(0, fragment);
         if (whole.chars().anyMatch(character -> character < ' ' || character == 0x7f)) {
@@ -40,13 +69,15 @@ record Url(String scheme, String authority, String path, String query) {
             if (scheme.isEmpty() && rest.split("/", 2)[0].contains(":")) {
                 throw fault(text, "first path segment in URL cannot contain colon");
             }
-            return new Url(scheme, "", escaped(text, rest), escaped(query));
+            return new Url(scheme, "", "", escaped(text, rest), escaped(query));
         }
         int slash = rest.indexOf('/', 2);
         String authority = slash < 0 ? rest.substring(2) : rest.substring(2, slash);
-        String host = authority.substring(authority.lastIndexOf('@') + 1);
+        int at = authority.lastIndexOf('@');
+        String userInfo = escaped(authority.substring(0, Math.max(0, at)));
+        String host = authority.substring(at + 1);
         checkHost(text, host);
-        return new Url(scheme, host, slash < 0 ? "" : escaped(text, rest.substring(slash)), escaped(query));
+        return new Url(scheme, userInfo, host, slash < 0 ? "" : escaped(text, rest.substring(slash)), escaped(query));
     }
 
     /** The length of the scheme, or -1. */
@@ -136,11 +167,75 @@ record Url(String scheme, String authority, String path, String query) {
     /** This address with more path behind it. */
     Url with(String furtherPath, String otherQuery) {
         String base = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-        return new Url(scheme, authority, base + furtherPath, otherQuery);
+        return new Url(scheme, userInfo, authority, base + furtherPath, otherQuery);
     }
 
+    /** The value of the {@code Authorization} header for {@link #userInfo} (RFC 7617). */
+    String basicAuthorization() {
+        String pair = userInfo.contains(":") ? userInfo : userInfo + ":";
+        // One character per byte, so that escapes which are not UTF-8 survive.
+        String decoded = ESCAPE.matcher(pair)
+                .replaceAll(escape ->
+                        Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(escape.group(1)))));
+        return "Basic " + Base64.getEncoder().encodeToString(decoded.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** Whether scheme, host and port are the same (RFC 6454). */
+    boolean hasSameOrigin(Url other) {
+        return scheme.equals(other.scheme) && host().equalsIgnoreCase(other.host()) && port() == other.port();
+    }
+
+    /** Scheme, host and port, for messages. */
+    String origin() {
+        return scheme + "://" + authority;
+    }
+
+    /** Resolves a reference against this URL (RFC 3986, section 5.2). User and password stay with their origin. */
+    Url resolve(Url reference) {
+        if (!reference.scheme.isEmpty() || !reference.authority.isEmpty()) {
+            Url target = new Url(
+                    reference.scheme.isEmpty() ? scheme : reference.scheme,
+                    reference.userInfo,
+                    reference.authority,
+                    withoutDotSegments(reference.path),
+                    reference.query);
+            return target.userInfo.isEmpty() && hasSameOrigin(target)
+                    ? new Url(scheme, userInfo, target.authority, target.path, target.query)
+                    : target;
+        }
+        if (reference.path.isEmpty()) {
+            return new Url(scheme, userInfo, authority, path, reference.query.isEmpty() ? query : reference.query);
+        }
+        String directory = path.isEmpty() ? "/" : path.substring(0, path.lastIndexOf('/') + 1);
+        String merged = reference.path.startsWith("/") ? reference.path : directory + reference.path;
+        return new Url(scheme, userInfo, authority, withoutDotSegments(merged), reference.query);
+    }
+
+    private static String withoutDotSegments(String path) {
+        if (!path.startsWith("/")) {
+            return path;
+        }
+        List<String> kept = new ArrayList<>();
+        boolean endsWithDots = false;
+        for (String segment : path.substring(1).split("/", -1)) {
+            endsWithDots = segment.equals(".") || segment.equals("..");
+            if (!endsWithDots) {
+                kept.add(segment);
+            } else if (segment.equals("..") && !kept.isEmpty()) {
+                kept.removeLast();
+            }
+        }
+        if (endsWithDots) {
+            kept.add("");
+        }
+        return "/" + String.join("/", kept);
+    }
+
+    /** Omits the user and password. */
     @Override
     public String toString() {
-        return (scheme.isEmpty() ? "" : scheme + ":") + (authority.isEmpty() ? "" : "//" + authority) + path + query;
+        String prefix = scheme.isEmpty() ? "" : scheme + ":";
+        // Without "//", "user:password@host" parses as a scheme and a path.
+        return authority.isEmpty() ? redacted(prefix + path + query) : prefix + "//" + authority + path + query;
     }
 }

@@ -12,6 +12,7 @@ import dev.praetor.base.socket.Lookup;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.ServerName;
 import dev.praetor.base.tls.ServerTrust;
+import dev.praetor.base.tls.SystemAuthorities;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TlsFailure;
@@ -22,7 +23,6 @@ import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -40,17 +40,19 @@ final class WebClient {
 
     private final Timers timers;
     private final ProxySettings proxies;
+    private final SystemAuthorities system;
     private final @Nullable List<X509Certificate> trusted;
     private @Nullable SSLSocketFactory tls;
 
     /**
      * Makes a client.
      *
-     * @param trusted whose certificates are believed; {@code null} for those of the JDK
+     * @param trusted the CAs to trust; {@code null} for those of the system and the JDK
      */
-    WebClient(Timers timers, ProxySettings proxies, @Nullable List<X509Certificate> trusted) {
-        this.timers = timers;
-        this.proxies = proxies;
+    WebClient(MethodTools tools, @Nullable List<X509Certificate> trusted) {
+        this.timers = tools.timers();
+        this.proxies = tools.proxies();
+        this.system = tools.authorities();
         this.trusted = trusted;
     }
 
@@ -59,10 +61,7 @@ final class WebClient {
         try (Deadline deadline = new Deadline(timers, TIME)) {
             return ask(question, deadline);
         } catch (IOException cause) {
-            String method = question.method();
-            String shown = method.charAt(0) + method.substring(1).toLowerCase(Locale.ROOT);
-            throw new IOException(
-                    shown + " " + GoQuote.quote(question.url().toString()) + ": " + cause.getMessage(), cause);
+            throw new IOException(question + ": " + cause.getMessage(), cause);
         }
     }
 
@@ -147,7 +146,8 @@ final class WebClient {
     private synchronized SSLSocketFactory tls() throws IOException {
         if (tls == null) {
             try {
-                tls = TlsContexts.with(null, ServerTrust.of(trusted)).getSocketFactory();
+                tls = TlsContexts.with(null, ServerTrust.of(trusted == null ? system.loadWithJdk() : trusted))
+                        .getSocketFactory();
             } catch (TlsException unusable) {
                 throw new IOException(unusable.getMessage(), unusable);
             }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /** A web server of a test's own on a free port of 127.0.0.1, which answers as told and remembers what it was asked. Thread-safe. */
 final class SmallServer implements AutoCloseable {
@@ -24,10 +25,15 @@ final class SmallServer implements AutoCloseable {
     record Asked(String method, String path, Headers headers, String body) {}
 
     /** One answer. */
-    record Given(int code, Map<String, String> headers, String body) {}
+    record Given(int code, Map<String, String> headers, byte[] body) {
+
+        Given(int code, Map<String, String> headers, String body) {
+            this(code, headers, body.getBytes(StandardCharsets.UTF_8));
+        }
+    }
 
     private final HttpServer server;
-    private final Map<String, Given> answers = new ConcurrentHashMap<>();
+    private final Map<String, Function<Asked, Given>> answers = new ConcurrentHashMap<>();
     private final List<Asked> asked = new CopyOnWriteArrayList<>();
 
     private SmallServer(HttpServer server) {
@@ -63,7 +69,11 @@ final class SmallServer implements AutoCloseable {
     }
 
     void answer(String path, Given given) {
-        answers.put(path, given);
+        answer(path, request -> given);
+    }
+
+    void answer(String path, Function<Asked, Given> handler) {
+        answers.put(path, handler);
     }
 
     void answerJson(String path, String body) {
@@ -78,10 +88,12 @@ final class SmallServer implements AutoCloseable {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             String path = exchange.getRequestURI().toString();
-            asked.add(new Asked(exchange.getRequestMethod(), path, exchange.getRequestHeaders(), body));
-            Given given = answers.getOrDefault(path, new Given(404, Map.of(), "nothing here"));
+            Asked request = new Asked(exchange.getRequestMethod(), path, exchange.getRequestHeaders(), body);
+            asked.add(request);
+            Given given = answers.getOrDefault(path, unknown -> new Given(404, Map.of(), "nothing here"))
+                    .apply(request);
             given.headers().forEach(exchange.getResponseHeaders()::set);
-            byte[] bytes = given.body().getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = given.body();
             exchange.sendResponseHeaders(given.code(), bytes.length == 0 ? -1 : bytes.length);
             exchange.getResponseBody().write(bytes);
         }

@@ -24,8 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 final class WebClientTest {
 
-    private final ManualTimers timers = new ManualTimers(new ManualClock());
-    private final WebClient client = new WebClient(timers, ProxySettings.NONE, null);
+    private final ManualClock clock = new ManualClock();
+    private final ManualTimers timers = new ManualTimers(clock);
+    private final WebClient client = new WebClient(new MethodTools(clock, timers, ProxySettings.NONE), null);
     private ServerSocket listener;
 
     @BeforeEach

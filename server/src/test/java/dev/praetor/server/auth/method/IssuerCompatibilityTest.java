@@ -1,0 +1,266 @@
+package dev.praetor.server.auth.method;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.base.proxy.ProxySettings;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
+import dev.praetor.base.tls.FreshAuthority;
+import dev.praetor.base.tls.PemText;
+import dev.praetor.base.tls.SystemAuthorities;
+import dev.praetor.server.auth.method.SmallServer.Given;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The ways in which real issuers publish keys and write tokens. */
+final class IssuerCompatibilityTest {
+
+    private static final Signer SIGNER = Signer.of("ES256");
+    private static final String KEYS = "{\"keys\":[" + SIGNER.jwk("a") + "]}";
+    private static final long TOMORROW = TestTools.NOW + 86_400;
+    private static final String TOKEN = SIGNER.token("{'sub':'alice','nbf':1,'exp':" + TOMORROW + "}", "a");
+
+    private final ManualClock clock = new ManualClock(TestTools.NOW * 1_000);
+    private final Map<String, String> environment = new HashMap<>();
+    private SmallServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = SmallServer.start();
+        server.answerJson("/keys", KEYS);
+    }
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    private AuthMethod method(String setting, Object value) throws MethodException {
+        return AuthMethods.of(
+                "jwt",
+                Map.of(setting, value, "ClaimMappings", Map.of("sub", "user")),
+                new MethodTools(clock, new ManualTimers(clock), ProxySettings.NONE, SystemAuthorities.of(environment)));
+    }
+
+    private static void assertLogsIn(AuthMethod method, String token) throws MethodException {
+        assertThat(method.login(token).projected()).containsEntry("value.user", "alice");
+    }
+
+    private AuthMethod discovered() throws MethodException {
+        server.answerJson(
+                "/.well-known/openid-configuration",
+                "{'issuer':'URL','jwks_uri':'URL/keys','id_token_signing_alg_values_supported':['ES256']}"
+                        .replace("URL", server.url())
+                        .replace('\'', '"'));
+        return method("OIDCDiscoveryURL", server.url());
+    }
+
+    private static Given gzipped(byte[] body) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(body);
+        }
+        return new Given(200, Map.of("Content-Encoding", "gzip"), bytes.toByteArray());
+    }
+
+    @Test
+    void acceptsTheMediaTypeOfKubernetes() throws MethodException {
+        server.answer(
+                "/keys",
+                request -> request.headers().getFirst("Accept").contains("*/*")
+                        ? new Given(200, Map.of("Content-Type", "application/jwk-set+json"), KEYS)
+                        : new Given(406, Map.of(), ""));
+
+        assertLogsIn(method("JWKSURL", server.url() + "/keys"), TOKEN);
+    }
+
+    @Test
+    void followsRelativeRedirects() throws MethodException {
+        server.answer("/a/b/old", new Given(302, Map.of("Location", "new"), ""));
+        server.answer("/a/b/new", new Given(308, Map.of("Location", "../../keys"), ""));
+
+        assertLogsIn(method("JWKSURL", server.url() + "/a/b/old"), TOKEN);
+    }
+
+    @Test
+    void ignoresNullMembersOfAKey() throws MethodException {
+        server.answerJson("/keys", KEYS.replace("\"kty\"", "\"x5c\":null,\"d\":null,\"key_ops\":null,\"kty\""));
+
+        assertLogsIn(method("JWKSURL", server.url() + "/keys"), TOKEN);
+    }
+
+    @Test
+    void decompressesKeysUpToTheLimit() throws Exception {
+        String url = server.url() + "/keys";
+        String largest = KEYS + " ".repeat(AnswerReader.LARGEST_BODY - KEYS.length());
+        server.answer("/keys", gzipped(largest.getBytes(UTF_8)));
+        assertLogsIn(method("JWKSURL", url), TOKEN);
+
+        server.answer("/keys", gzipped((largest + " ").getBytes(UTF_8)));
+        assertThatThrownBy(() -> method("JWKSURL", url)).hasMessageEndingWith("more than 1048576 bytes");
+
+        server.answer("/keys", new Given(200, Map.of("Content-Encoding", "gzip"), KEYS));
+        assertThatThrownBy(() -> method("JWKSURL", url)).hasMessageEndingWith("gzip: invalid response body");
+    }
+
+    @Test
+    void quotesOnlyTheStartOfALargeErrorPage() {
+        server.answer("/keys", 500, "text/html", "x".repeat(500_000));
+
+        assertThatThrownBy(() -> method("JWKSURL", server.url() + "/keys"))
+                .hasMessageEndingWith("Error " + "x".repeat(1024) + "...");
+    }
+
+    @Test
+    void sendsThePasswordOfTheUrlOnlyToItsOrigin() throws Exception {
+        try (SmallServer other = SmallServer.start()) {
+            other.answerJson("/keys", KEYS);
+            server.answer("/first", new Given(302, Map.of("Location", server.url() + "/second"), ""));
+            server.answer("/second", new Given(302, Map.of("Location", other.url() + "/keys"), ""));
+
+            assertLogsIn(method("JWKSURL", server.url().replace("//", "//u:p%2F+ä@") + "/first"), TOKEN);
+
+            String basic = "Basic " + Base64.getEncoder().encodeToString("u:p/+ä".getBytes(UTF_8));
+            assertThat(server.asked())
+                    .extracting(request -> request.headers().getFirst("Authorization"))
+                    .containsExactly(basic, basic);
+            assertThat(other.asked().getFirst().headers().containsKey("Authorization"))
+                    .isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "http://u:secret@HOST/missing",
+                "http://u:secret@HOST/%zz",
+                "http://u:secret@HOST x/",
+                "http://u:secret/more@HOST/",
+                "http://u:secret#more@HOST/",
+                "ftp://u:secret@HOST/",
+                "u:secret@HOST/keys",
+                "http://u:secret@HOST"
+            })
+    void showsNoPasswordInErrors(String template) throws MethodException {
+        discovered();
+        String url = template.replace("HOST", server.url().substring("http://".length()));
+
+        for (String setting : List.of("JWKSURL", "OIDCDiscoveryURL")) {
+            assertThatThrownBy(() -> method(setting, url))
+                    .isInstanceOf(MethodException.class)
+                    .hasMessageNotContaining("secret");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SSL_CERT_FILE", "SSL_CERT_DIR"})
+    void trustsTheSystemCas(String variable, @TempDir Path directory) throws Exception {
+        FreshAuthority authority = new FreshAuthority("system");
+        Path file = Files.writeString(directory.resolve("ca.pem"), PemText.of(authority.certificate()));
+        environment.put(variable, variable.endsWith("FILE") ? file.toString() : "/missing:" + directory);
+        try (SmallServer secure = SmallServer.start(authority)) {
+            secure.answerJson("/keys", KEYS);
+
+            assertLogsIn(method("JWKSURL", secure.url() + "/keys"), TOKEN);
+        }
+    }
+
+    @Test
+    void acceptsACertificateWithAnEd25519Key() throws Exception {
+        Signer signer = Signer.of("EdDSA");
+        String certificate = PemText.of(new FreshAuthority("ca")
+                .sign(FreshAuthority.content("issuer").build(), signer.keys().getPublic()));
+
+        assertLogsIn(
+                method("JWTValidationPubKeys", List.of(certificate)),
+                signer.token("{'sub':'alice','nbf':1,'exp':" + TOMORROW + "}"));
+    }
+
+    @Test
+    void readsIdTokensLenientlyButStillChecksTheirTimes() throws MethodException {
+        AuthMethod method = discovered();
+        String start = "{'sub':'alice','jti':5,'aud':null,'iss':'" + server.url() + "','exp':";
+
+        assertLogsIn(method, SIGNER.token(start + "'" + TOMORROW + "'}"));
+        assertThatThrownBy(() -> method.login(SIGNER.token(start + "'5'}"))).hasMessageContaining("token is expired");
+        assertThatThrownBy(() -> method.login(SIGNER.token(start + TOMORROW + ",'nbf':'" + TOMORROW + "'}")))
+                .hasMessageContaining("before the nbf");
+        assertThatThrownBy(() -> method.login(SIGNER.token(start + "'Infinity'}")))
+                .hasMessageContaining("failed to unmarshal claims");
+    }
+
+    @Test
+    void letsOnlyGoogleOmitTheSchemeOfItsIssuer() {
+        assertThat(IssuerCheck.isSameIssuer("https://accounts.google.com", "accounts.google.com"))
+                .isTrue();
+        assertThat(IssuerCheck.isSameIssuer("https://example.com", "example.com"))
+                .isFalse();
+        assertThat(IssuerCheck.isSameIssuer("https://example.com", "accounts.google.com"))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"public, 300", "'public, Max-Age=60', 60", "max-age=0, 1", "no-store, 1", "max-age=99999999999, 3600"})
+    void stopsTrustingAWithdrawnKeyWhenTheCacheExpires(String cacheControl, int seconds) throws MethodException {
+        server.answer("/keys", new Given(200, Map.of("Cache-Control", cacheControl), KEYS));
+        AuthMethod method = method("JWKSURL", server.url() + "/keys");
+        server.answerJson("/keys", "{\"keys\":[]}");
+
+        clock.advance(Duration.ofSeconds(seconds).minusMillis(1));
+        assertLogsIn(method, TOKEN);
+        clock.advance(Duration.ofMillis(1));
+        assertThatThrownBy(() -> method.login(TOKEN)).hasMessageEndingWith("failed to verify id token signature");
+    }
+
+    @Test
+    void keepsExpiredKeysWhileTheIssuerIsDown() throws MethodException {
+        AuthMethod method = method("JWKSURL", server.url() + "/keys");
+        server.answer("/keys", 503, "", "down");
+        clock.advance(Duration.ofHours(2));
+
+        assertLogsIn(method, TOKEN);
+        assertLogsIn(method, TOKEN);
+        assertThat(server.asked()).hasSize(2);
+
+        server.answerJson("/keys", "{\"keys\":[]}");
+        clock.advance(Duration.ofSeconds(30));
+        assertThatThrownBy(() -> method.login(TOKEN)).hasMessageEndingWith("failed to verify id token signature");
+    }
+
+    /** The examples of RFC 3986, section 5.4. */
+    @ParameterizedTest
+    @CsvSource({
+        "g, http://a/b/c/g",
+        "./g/, http://a/b/c/g/",
+        "/g, http://a/g",
+        "//g, http://g",
+        "?y, http://a/b/c/d;p?y",
+        "'', http://a/b/c/d;p?q",
+        "., http://a/b/c/",
+        ".., http://a/b/",
+        "../../../g, http://a/g",
+        "g/../h?y/../x, http://a/b/c/h?y/../x",
+        "https://g/x/./y, https://g/x/y"
+    })
+    void resolvesReferences(String reference, String expected) throws MethodException {
+        assertThat(Url.parse("http://a/b/c/d;p?q").resolve(Url.parse(reference)))
+                .hasToString(expected);
+    }
+}
