@@ -31,6 +31,21 @@ public record LocalCheck(
         return new LocalCheck(updated, type, token, origin, criticalSince);
     }
 
+    /**
+     * This registration in place of an existing check with the same ID, whose status and output it keeps until the next result (semantics.md 5.10).
+     * {@code Status} in the definition applies only to a new check, or to one of another kind.
+     */
+    LocalCheck inPlaceOf(@Nullable LocalCheck existing) {
+        if (existing == null || (!type.status().isEmpty() && kind() != existing.kind())) {
+            return this;
+        }
+        return with(existing.check.status(), existing.check.output(), existing.criticalSinceNanos);
+    }
+
+    private CheckKind kind() {
+        return CheckKind.running(type.probe());
+    }
+
     @Override
     public String toString() {
         return "LocalCheck[" + check.checkId() + " " + check.status() + "]";

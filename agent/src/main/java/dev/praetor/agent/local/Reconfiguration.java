@@ -104,10 +104,7 @@ record Reconfiguration(LocalSnapshot next, List<LocalCheck> changed, List<String
                 if (existing != null && isSame(existing, check)) {
                     continue;
                 }
-                LocalCheck begun = existing == null
-                        ? check
-                        : check.with(
-                                existing.check().status(), existing.check().output(), existing.criticalSinceNanos());
+                LocalCheck begun = check.inPlaceOf(existing);
                 next = next.with(begun);
                 changed.add(begun);
                 stored.add(new StoreChange.DropCheck(check.id()));

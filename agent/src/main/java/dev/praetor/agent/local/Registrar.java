@@ -4,7 +4,6 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -46,8 +45,7 @@ public final class Registrar {
     }
 
     /**
-     * Registers a service with its checks, in place of the one with the same ID. A check that is there already keeps its status unless the definition
-     * gives one (semantics.md 5.10).
+     * Registers a service with its checks, in place of the one with the same ID. An existing check keeps its status and output (semantics.md 5.10).
      *
      * @param replaceExistingChecks whether checks of the service that are not in the definition go
      * @throws RefusedException when this agent cannot run one of the checks
@@ -67,7 +65,7 @@ public final class Registrar {
             for (int index = 0; index < types.size(); index++) {
                 CheckType type = types.get(index);
                 HealthCheck check = Conversions.serviceCheck(node.name(), service, type, index + 1, types.size());
-                checks.add(keepingStatus(before, check, type, token, origin));
+                checks.add(new LocalCheck(check, type, token, origin, null));
             }
             List<String> gone = replaceExistingChecks ? notAmong(checks, before.checksOf(service.id())) : List.of();
             state.update(snapshot -> {
@@ -76,14 +74,14 @@ public final class Registrar {
                     next = next.withoutCheck(id);
                 }
                 for (LocalCheck check : checks) {
-                    next = next.with(check);
+                    next = withKeptResult(next, check);
                 }
                 return next;
             });
             times.registered(local.id());
             put(local, changes);
             gone.forEach(id -> stop(id, changes));
-            checks.forEach(check -> start(check, changes));
+            checks.forEach(check -> start(check.id(), changes));
         }
         return finish(changes);
     }
@@ -109,9 +107,9 @@ public final class Registrar {
             }
             refuse(runners.refusal(type, origin));
             HealthCheck check = Conversions.check(node.name(), definition, service, origin);
-            LocalCheck local = keepingStatus(before, check, type, token, origin);
-            state.update(snapshot -> snapshot.with(local));
-            start(local, changes);
+            LocalCheck local = new LocalCheck(check, type, token, origin, null);
+            state.update(snapshot -> withKeptResult(snapshot, local));
+            start(local.id(), changes);
         }
         return finish(changes);
     }
@@ -204,12 +202,17 @@ public final class Registrar {
     private Reply<Done> maintenance(HealthCheck check, boolean enable, String token) {
         List<StoreChange> changes = new ArrayList<>();
         synchronized (this) {
-            boolean enabled = state.snapshot().check(check.checkId()) != null;
+            // Another service may have registered an ordinary check under this ID. That must not block maintenance.
+            LocalCheck existing = state.snapshot().check(check.checkId());
+            boolean enabled = existing != null && existing.check().serviceId().equals(check.serviceId());
             if (enable == enabled) {
                 return Reply.of(Done.DONE);
             }
             if (enable) {
                 LocalCheck local = new LocalCheck(check, CheckTypeCodec.ZERO, token, Origin.API, null);
+                if (existing != null) {
+                    stop(existing.id(), changes);
+                }
                 state.update(snapshot -> snapshot.with(local));
                 changes.add(new StoreChange.PutCheck(local));
             } else {
@@ -309,15 +312,8 @@ public final class Registrar {
         store.write(restoration.outdated()).whenDone(outcome -> {});
     }
 
-    private static LocalCheck keepingStatus(
-            LocalSnapshot before, HealthCheck check, CheckType type, String token, Origin origin) {
-        LocalCheck existing = before.check(check.checkId());
-        if (existing == null || !type.status().isEmpty()) {
-            return new LocalCheck(check, type, token, origin, null);
-        }
-        HealthCheck kept =
-                HealthCheckBuilder.from(check).status(existing.check().status()).build();
-        return new LocalCheck(kept, type, token, origin, existing.criticalSinceNanos());
+    private static LocalSnapshot withKeptResult(LocalSnapshot snapshot, LocalCheck check) {
+        return snapshot.with(check.inPlaceOf(snapshot.check(check.id())));
     }
 
     private static List<String> notAmong(List<LocalCheck> wanted, List<LocalCheck> existing) {
@@ -340,7 +336,8 @@ public final class Registrar {
                         : new StoreChange.DropService(service.id()));
     }
 
-    private void start(LocalCheck check, List<StoreChange> changes) {
+    private void start(String checkId, List<StoreChange> changes) {
+        LocalCheck check = Objects.requireNonNull(state.snapshot().check(checkId));
         changes.add(
                 check.origin() == Origin.API ? new StoreChange.PutCheck(check) : new StoreChange.DropCheck(check.id()));
         runners.start(check);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
+import dev.praetor.model.catalog.HealthCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,19 +67,47 @@ class RegistrarTest {
     }
 
     @Test
-    void keepsTheStatusOfAKnownCheckAndClearsItsOutput() {
+    void anExistingCheckKeepsItsStatusAndOutput() {
         register("{\"Name\":\"one\",\"Check\":{\"TTL\":\"1h\"}}");
         assertThat(status("service:one")).isEqualTo("critical");
         show("service:one", "passing");
-        register("{\"Name\":\"one\",\"Check\":{\"TTL\":\"2h\"},\"Tags\":[\"again\"]}");
+        register("{\"Name\":\"one\",\"Check\":{\"TTL\":\"2h\",\"Status\":\"warning\"},\"Tags\":[\"again\"]}");
+        assertThat(state.snapshot().check("service:one").check())
+                .extracting(HealthCheck::status, HealthCheck::output, HealthCheck::serviceTags)
+                .containsExactly("passing", "output", List.of("again"));
+        assertThat(pushes).isEqualTo(2);
+    }
+
+    @Test
+    void registeringAFailedCheckAgainDoesNotRestartItsDeregistrationTimeout() {
+        CheckDefinition check = CheckTypes.definition("\"TTL\":\"1h\",\"Status\":\"passing\"");
+        done(registrar.registerCheck(check, "", Origin.API));
+        assertThat(status("x")).isEqualTo("passing");
+        state.update(snapshot -> snapshot.with(snapshot.check("x").with("critical", "down", 7L)));
+        done(registrar.registerCheck(check, "", Origin.API));
+        assertThat(state.snapshot().check("x"))
+                .extracting(
+                        each -> each.check().status(), each -> each.check().output(), LocalCheck::criticalSinceNanos)
+                .containsExactly("critical", "down", 7L);
+    }
+
+    @Test
+    void aCheckOfAnotherKindStartsWithTheGivenStatus() {
+        register("{\"Name\":\"one\",\"Check\":{\"TCP\":\"127.0.0.1:1\",\"Interval\":\"1h\"}}");
+        show("service:one", "critical");
+        register("{\"Name\":\"one\",\"Check\":{\"TTL\":\"1h\",\"Status\":\"passing\"}}");
         assertThat(status("service:one")).isEqualTo("passing");
-        assertThat(state.snapshot().checks().get("service:one").check().output())
-                .isEmpty();
-        assertThat(state.snapshot().checks().get("service:one").check().serviceTags())
-                .containsExactly("again");
-        register("{\"Name\":\"one\",\"Check\":{\"TTL\":\"2h\",\"Status\":\"warning\"}}");
-        assertThat(status("service:one")).isEqualTo("warning");
-        assertThat(pushes).isEqualTo(3);
+    }
+
+    @Test
+    void aServiceCheckWithTheMaintenanceIdDoesNotBlockNodeMaintenance() {
+        register(
+                "{\"Name\":\"web\",\"Check\":{\"CheckID\":\"_node_maintenance\",\"TTL\":\"1h\",\"Status\":\"passing\"}}");
+        done(registrar.nodeMaintenance(true, "new disk", ""));
+        assertThat(state.snapshot().check("_node_maintenance").check())
+                .extracting(HealthCheck::status, HealthCheck::serviceId)
+                .containsExactly("critical", "");
+        assertThat(runners.calls).endsWith("stop _node_maintenance");
     }
 
     @Test
