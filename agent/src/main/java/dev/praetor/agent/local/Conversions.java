@@ -12,8 +12,10 @@ import dev.praetor.model.catalog.ServiceConnect;
 import dev.praetor.model.catalog.Weights;
 import io.netty.util.NetUtil;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes what goes to the catalog from definitions: default IDs, names, weights, addresses and types (semantics.md 4.12 and 5.10). Pure. */
@@ -76,10 +78,9 @@ public final class Conversions {
      * @param count how many there are
      */
     public static HealthCheck serviceCheck(String node, NodeService service, CheckType type, int place, int count) {
-        String numbered = "service:" + service.id() + (count > 1 ? ":" + place : "");
         return base(node, type)
                 .type(CheckKind.shown(type.probe()).word())
-                .checkId(type.checkId().isEmpty() ? numbered : type.checkId())
+                .checkId(serviceCheckId(service.id(), type, place, count))
                 .name(type.name().isEmpty() ? "Service '" + service.service() + "' check" : type.name())
                 .serviceId(service.id())
                 .serviceName(service.service())
@@ -87,6 +88,18 @@ public final class Conversions {
                 .interval(formatUnlessZero(type.probe().interval()))
                 .timeout(formatUnlessZero(type.probe().timeout()))
                 .build();
+    }
+
+    /** The IDs that the checks of a service definition get. */
+    public static List<String> serviceCheckIds(ServiceDefinition definition) {
+        List<CheckType> types = definition.allChecks();
+        return IntStream.range(0, types.size())
+                .mapToObj(index -> serviceCheckId(definition.effectiveId(), types.get(index), index + 1, types.size()))
+                .toList();
+    }
+
+    private static String serviceCheckId(String serviceId, CheckType type, int place, int count) {
+        return type.checkId().isEmpty() ? "service:" + serviceId + (count > 1 ? ":" + place : "") : type.checkId();
     }
 
     /**

@@ -51,6 +51,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     private final RandomGenerator random;
     private final IntSupplier clusterSize;
     private final SyncJournal journal;
+    private final CatalogWriter writer;
 
     private final Backlog backlog = new Backlog();
     private final TagOverrides tags = new TagOverrides();
@@ -99,6 +100,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         this.local = local;
         this.catalog = new CatalogCalls(node, router, tokens, clock);
         this.journal = new SyncJournal(node.id(), observer);
+        this.writer = new CatalogWriter(catalog, journal);
         this.store = store;
         this.timers = timers;
         this.executor = executor;
@@ -240,6 +242,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
                     return;
                 }
                 takeOut(removals);
+                writer.reset(view);
                 List<TagOverrides.Takeover> takeovers;
                 synchronized (this) {
                     remote = view;
@@ -296,7 +299,9 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
                     new SyncPlan.Rules(outputs::mayWait, service -> !round.all() && tags.areUnsent(service)));
             outputs.defer(plan.deferred());
         }
-        if (!round.all() && plan.services().anyMatch(this::mayHaveOtherTags)) {
+        if (!round.all()
+                && (plan.services().anyMatch(this::mayHaveOtherTags)
+                        || writer.hasNewToken(snapshot, round.change().checks()))) {
             read(new Backlog.Round(round.change(), true, round.waiting()));
             return;
         }
@@ -344,7 +349,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     }
 
     private void write(SyncStep step, Consumer<Boolean> settled) {
-        catalog.write(step).whenDone(outcome -> settled.accept(written(step, outcome)));
+        writer.write(step).whenDone(outcome -> settled.accept(written(step, outcome)));
     }
 
     private boolean written(SyncStep step, Outcome<Nothing> outcome) {

@@ -142,6 +142,10 @@ final class CatalogCalls {
         };
     }
 
+    Reply<Nothing> writeWithAgentToken(HealthCheck check) {
+        return register(tokens.ofAgent(), base().check(check));
+    }
+
     /** What this node says of itself from now on: its metadata may change while it runs. */
     void node(NodeIdentity changed) {
         node = changed;

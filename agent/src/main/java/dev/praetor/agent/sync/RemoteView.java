@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the catalog holds of this node, as far as the agent knows: read from it, then changed along with each write that succeeded. Owned by
- * {@link AntiEntropy}, whose lock guards it.
+ * The catalog's entries for this node, as far as the agent knows: read from the catalog, then updated with each write. Owned by {@link AntiEntropy},
+ * whose lock guards it.
  */
 final class RemoteView {
 
@@ -61,6 +61,11 @@ final class RemoteView {
     @Nullable
     HealthCheck check(String id) {
         return checks.get(id);
+    }
+
+    /** A copy that changes independently. */
+    RemoteView copy() {
+        return new RemoteView(nodeInSync, List.copyOf(services.values()), List.copyOf(checks.values()));
     }
 
     /** Takes over what was written to the catalog. */

@@ -72,6 +72,21 @@ record SyncJournal(String nodeId, AclObserver observer) {
         };
     }
 
+    void syncedWithAgentToken(String checkId) {
+        log.atWarn()
+                .addKeyValue("check", checkId)
+                .log("Synced check status with the agent token because the check's own token was denied."
+                        + " Register the check again with a valid token");
+    }
+
+    void withdrew(String serviceId, String checkId) {
+        log.atError()
+                .addKeyValue("service", serviceId)
+                .addKeyValue("check", checkId)
+                .log("Removed a failing service from the catalog because no token may update its check."
+                        + " Register the service again with a valid token");
+    }
+
     private static void succeeded(SyncStep step) {
         switch (step) {
             case SyncStep.PushNode() -> log.info("Synced node info");

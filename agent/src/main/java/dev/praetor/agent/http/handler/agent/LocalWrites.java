@@ -1,5 +1,7 @@
 package dev.praetor.agent.http.handler.agent;
 
+import dev.praetor.agent.local.Conversions;
+import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.ServiceDefinition;
@@ -20,7 +22,7 @@ final class LocalWrites {
         rights.require(Resource.SERVICE, Access.WRITE, name);
     }
 
-    /** To register a service: also on the one whose place it takes, and on the one that it answers for. */
+    /** Registering a service also needs permission on the service and the checks that it replaces, and on a proxy's destination. */
     static void registration(Rights rights, LocalSnapshot snapshot, ServiceDefinition definition) {
         service(rights, definition.name());
         LocalService replaced = snapshot.service(definition.effectiveId());
@@ -29,6 +31,12 @@ final class LocalWrites {
         }
         if (definition.kind().equals(PROXY) && definition.proxy() != null) {
             service(rights, definition.proxy().destinationServiceName());
+        }
+        for (String checkId : Conversions.serviceCheckIds(definition)) {
+            LocalCheck existing = snapshot.check(checkId);
+            if (existing != null) {
+                check(rights, existing.check());
+            }
         }
     }
 

@@ -1,0 +1,139 @@
+package dev.praetor.agent.sync;
+
+import dev.praetor.agent.acl.AclRefusal;
+import dev.praetor.agent.local.LocalCheck;
+import dev.praetor.agent.local.LocalSnapshot;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.server.route.Nothing;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes sync steps to the catalog, and keeps the catalog truthful when ACLs deny a write. Thread-safe; this object's lock guards its state.
+ *
+ * <ul>
+ *   <li>The token that registered a check may be deleted or narrowed later. A status change of such a check is then written with the agent token. If
+ *       that is denied too and the check is critical, the agent deregisters the instance, for which {@code node:write} is enough.
+ *   <li>Deregistrations use the agent token, so the agent only deregisters what it has seen in the catalog or written there. The catalog ignores the
+ *       case of IDs: otherwise, registering and deregistering {@code DB-1} would remove someone else's {@code db-1}.
+ * </ul>
+ */
+final class CatalogWriter {
+
+    private static final String CRITICAL = "critical";
+
+    private final CatalogCalls catalog;
+    private final SyncJournal journal;
+
+    /** What the catalog really holds. The view that {@link AntiEntropy} plans with also counts denied writes, so that they are not repeated. */
+    private RemoteView stored = new RemoteView(false, null, null);
+
+    /** The tokens that were denied since the catalog was last read, by check ID. */
+    private final Map<String, String> deniedTokens = new HashMap<>();
+
+    CatalogWriter(CatalogCalls catalog, SyncJournal journal) {
+        this.catalog = catalog;
+        this.journal = journal;
+    }
+
+    /** Starts over from entries that were just read. */
+    synchronized void reset(RemoteView read) {
+        stored = read.copy();
+        deniedTokens.clear();
+    }
+
+    /** Whether one of these checks was denied and has another token now. The servers may then accept what they denied before. */
+    synchronized boolean hasNewToken(LocalSnapshot local, Set<String> checkIds) {
+        for (String id : checkIds) {
+            String denied = deniedTokens.get(id);
+            LocalCheck check = local.check(id);
+            if (denied != null && check != null && !check.token().equals(denied)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Fails with the ACL error if the step was denied, or with the error of a fallback that should be retried. */
+    Reply<Nothing> write(SyncStep step) {
+        if (removesNothing(step)) {
+            return Reply.of(Nothing.INSTANCE);
+        }
+        return send(step)
+                .otherwise(cause -> AclRefusal.of(cause) == null
+                        ? Reply.failed(cause)
+                        : reportStatuses(checksOf(step)).then(done -> Reply.failed(cause)));
+    }
+
+    private synchronized boolean removesNothing(SyncStep step) {
+        return (step instanceof SyncStep.DropService(String service) && stored.service(service) == null)
+                || (step instanceof SyncStep.DropCheck(String check) && stored.check(check) == null);
+    }
+
+    private Reply<Nothing> send(SyncStep step) {
+        return catalog.write(step).map(done -> record(step));
+    }
+
+    private synchronized Nothing record(SyncStep step) {
+        stored.written(step);
+        return Nothing.INSTANCE;
+    }
+
+    private static List<LocalCheck> checksOf(SyncStep step) {
+        if (step instanceof SyncStep.PushService push) {
+            return push.checks();
+        }
+        return step instanceof SyncStep.PushCheck(LocalCheck check) ? List.of(check) : List.of();
+    }
+
+    private Reply<Nothing> reportStatuses(List<LocalCheck> checks) {
+        synchronized (this) {
+            checks.forEach(check -> deniedTokens.put(check.id(), check.token()));
+        }
+        Reply<Nothing> all = Reply.of(Nothing.INSTANCE);
+        for (LocalCheck check : checks) {
+            all = all.then(done -> reportStatus(check));
+        }
+        return all;
+    }
+
+    private Reply<Nothing> reportStatus(LocalCheck local) {
+        LocalCheck update = statusUpdate(local);
+        if (update == null) {
+            return Reply.of(Nothing.INSTANCE);
+        }
+        return catalog.writeWithAgentToken(update.check())
+                .map(done -> {
+                    journal.syncedWithAgentToken(update.id());
+                    return record(new SyncStep.PushCheck(update));
+                })
+                .otherwise(cause -> AclRefusal.of(cause) == null ? Reply.failed(cause) : withdraw(update.check()));
+    }
+
+    /** The catalog's own definition with the local result; {@code null} unless the catalog has this check with another status. */
+    private synchronized @Nullable LocalCheck statusUpdate(LocalCheck local) {
+        HealthCheck now = local.check();
+        HealthCheck known = stored.check(local.id());
+        if (known == null
+                || !known.serviceId().equals(now.serviceId())
+                || !known.serviceName().equals(now.serviceName())
+                || known.status().equals(now.status())) {
+            return null;
+        }
+        return new LocalCheck(known, local.type(), "", local.origin(), null).with(now.status(), now.output(), null);
+    }
+
+    private Reply<Nothing> withdraw(HealthCheck check) {
+        if (!check.status().equals(CRITICAL) || check.serviceId().isEmpty()) {
+            return Reply.of(Nothing.INSTANCE);
+        }
+        return send(new SyncStep.DropService(check.serviceId())).map(done -> {
+            journal.withdrew(check.serviceId(), check.checkId());
+            return done;
+        });
+    }
+}
