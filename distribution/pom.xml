@@ -135,6 +135,7 @@
               <arguments>
                 <argument>${project.basedir}/src/main/build/finish.sh</argument>
                 <argument>${project.build.directory}/praetor</argument>
+                <argument>${project.version}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -1,15 +1,15 @@
 package dev.praetor.base;
 
-/** Which release this is, as clients see it: the Consul release whose interfaces are spoken, and this build. */
+/** The Consul release that clients see. {@link Build} has Praetor's own version. */
 public final class Version {
 
     /** The Consul release spoken. */
     public static final String RELEASE = "1.21.4";
 
-    /** The revision of this build's sources, eight hexadecimal digits. */
+    /** A placeholder in the format of Consul's revision. */
     public static final String REVISION = "00000000";
 
-    /** When this build was made, RFC 3339. */
+    /** A placeholder in the format of Consul's build date, RFC 3339. */
     public static final String BUILD_DATE = "1970-01-01T00:00:01Z";
 
     /** The protocol version spoken by default, and the oldest and newest understood. */

@@ -129,7 +129,7 @@ class CommandLineTest {
     @Test
     void printsTheVersionForFlagsToo() {
         assertThat(run("--version")).isZero();
-        assertThat(out()).startsWith("Consul v1.21.4\nRevision ").endsWith("compatible agents)\n\n");
+        assertThat(out()).startsWith("Consul v1.21.4\nRevision ").contains("compatible agents)\nPraetor ");
         assertThat(run("version", "-format=xml")).isEqualTo(1);
         assertThat(error()).isEqualTo("Unknown format: xml\n");
     }

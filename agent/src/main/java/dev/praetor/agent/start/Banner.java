@@ -3,6 +3,7 @@ package dev.praetor.agent.start;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
+import dev.praetor.base.Build;
 import dev.praetor.base.Version;
 
 /** What the agent prints before its log begins (cli.md section 1.5). */
@@ -19,6 +20,10 @@ final class Banner {
         StringBuilder out = new StringBuilder("==> Starting Consul agent...\n");
         line(out, "Version", "'" + Version.RELEASE + "'");
         line(out, "Build Date", "'" + Version.BUILD_DATE.replace('T', ' ').replace("Z", " +0000 UTC") + "'");
+        Build build = Build.current();
+        if (!build.runsAsConsul()) {
+            line(out, "Praetor", "'" + build.label() + "'");
+        }
         line(out, "Node ID", "'" + nodeId + "'");
         line(out, "Node name", "'" + config.node().name() + "'");
         line(out, "Datacenter", "'" + config.node().datacenter() + "' (Segment: '" + (server ? "<all>" : "") + "')");

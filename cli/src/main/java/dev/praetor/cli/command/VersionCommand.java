@@ -1,6 +1,8 @@
 package dev.praetor.cli.command;
 
+import dev.praetor.base.Build;
 import dev.praetor.base.Version;
+import dev.praetor.base.json.JsonText;
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Preparation;
@@ -9,7 +11,7 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
 import java.util.List;
 
-/** {@code version}: which release this is. The first line names Consul's, as tools that ask look for it. */
+/** {@code version}: the first line names the compatible Consul release, which tools parse; Praetor's own version follows. */
 public final class VersionCommand implements Command {
 
     private final FlagSet own = new FlagSet();
@@ -21,8 +23,8 @@ public final class VersionCommand implements Command {
             return 1;
         }
         return switch (format.get()) {
-            case "pretty" -> print(terminal, pretty());
-            case "json" -> print(terminal, json());
+            case "pretty" -> print(terminal, pretty(Build.current()));
+            case "json" -> print(terminal, json(Build.current()));
             default -> {
                 terminal.error().println("Unknown format: " + format.get());
                 yield 1;
@@ -35,18 +37,27 @@ public final class VersionCommand implements Command {
         return 0;
     }
 
-    private static String pretty() {
+    private static String pretty(Build build) {
         return "Consul v" + Version.RELEASE + "\nRevision " + Version.REVISION + "\nBuild Date " + Version.BUILD_DATE
                 + "\nProtocol " + Version.PROTOCOL + " spoken by default, understands " + Version.PROTOCOL_MINIMUM
                 + " to " + Version.PROTOCOL_MAXIMUM
-                + " (agent will automatically use protocol >2 when speaking to compatible agents)\n";
+                + " (agent will automatically use protocol >2 when speaking to compatible agents)\n"
+                + (build.runsAsConsul() ? "" : "Praetor " + build.label() + "\n");
     }
 
-    private static String json() {
+    private static String json(Build build) {
         return "{\n   \"Version\": \"" + Version.RELEASE + "\",\n   \"Revision\": \"" + Version.REVISION
                 + "\",\n   \"Prerelease\": \"\",\n   \"BuildDate\": \"" + Version.BUILD_DATE
                 + "\",\n   \"RPC\": {\n      \"Default\": " + Version.PROTOCOL + ",\n      \"Min\": "
-                + Version.PROTOCOL_MINIMUM + ",\n      \"Max\": " + Version.PROTOCOL_MAXIMUM + "\n   }\n}";
+                + Version.PROTOCOL_MINIMUM + ",\n      \"Max\": " + Version.PROTOCOL_MAXIMUM + "\n   }"
+                + (build.runsAsConsul() ? "" : praetorMember(build)) + "\n}";
+    }
+
+    private static String praetorMember(Build build) {
+        StringBuilder json = new StringBuilder(",\n   \"Praetor\": {\n      \"Version\": ");
+        JsonText.quote(json, build.version());
+        JsonText.quote(json.append(",\n      \"Commit\": "), build.commit());
+        return json.append("\n   }").toString();
     }
 
     @Override
@@ -54,7 +65,7 @@ public final class VersionCommand implements Command {
         return Help.of("""
             Usage: praetor version [options]
 
-              Prints the version, with -format=json for programs.\
+              Prints the compatible Consul version, then Praetor's version and commit.\
             """, new FlagSet(), own);
     }
 }

@@ -211,10 +211,13 @@ record Scenarios(Path scratch, Map<String, String> environment) {
     /** What is wrong with the answers. */
     private List<String> replay(String name) throws IOException, InterruptedException, Json.Malformed {
         String executable = System.getProperty("praetor.golden.executable");
-        Path program = Path.of(executable == null ? Executable.path() : executable);
         ListedSteps listed = ListedSteps.read();
         Map<String, @Nullable Object> scenario = Paths.map(Json.parse(resource(name)));
         Path folder = Files.createDirectory(scratch.resolve(name));
+        // Users run it under this name, where the output must be Consul's.
+        Path program = Files.createSymbolicLink(
+                Files.createDirectory(scratch.resolve(name + "-bin")).resolve("consul"),
+                Path.of(executable == null ? Executable.path() : executable).toAbsolutePath());
         List<String> problems = new ArrayList<>();
         try (Agents agents = new Agents(program, folder, environment)) {
             agents.start(Agents.FIRST, scenario.get("config"), true);

@@ -2,6 +2,7 @@ package dev.praetor.agent.http.page;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.UiConfig;
+import dev.praetor.base.Build;
 import dev.praetor.base.Version;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.model.wire.JsonWriter;
@@ -26,6 +27,8 @@ final class PageSettings {
         text(out, "primaryDatacenter", agent.node().primaryDatacenter());
         text(out, "node", agent.node().name());
         text(out, "version", Version.RELEASE);
+        text(out, "praetorVersion", Build.current().version());
+        text(out, "praetorCommit", Build.current().commit());
         flag(out, "aclsEnabled", agent.acl().enabled());
         text(out, "metricsProvider", ui.metricsProvider());
         out.key("metricsProviderOptions");

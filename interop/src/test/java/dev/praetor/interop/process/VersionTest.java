@@ -1,0 +1,61 @@
+package dev.praetor.interop.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.TestAgent;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Where the packaged binary shows Praetor's own version and commit. */
+class VersionTest {
+
+    private static final Pattern OWN_LINE = Pattern.compile("\nPraetor (\\d+\\.\\d+\\.\\d+\\S*) \\(commit (\\S+)\\)\n");
+
+    @TempDir
+    Path directory;
+
+    private static String output(String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).isZero();
+        return output;
+    }
+
+    @Test
+    void theCommandTheStartupLogAndTheWebUiShowTheSameBuild() throws IOException, InterruptedException {
+        String pretty = output(Executable.path(), "version");
+        assertThat(pretty).startsWith("Consul v1.21.4\n");
+        Matcher own = OWN_LINE.matcher(pretty);
+        assertThat(own.find()).as(pretty).isTrue();
+        String version = own.group(1);
+        String commit = own.group(2);
+        assertThat(commit)
+                .matches(Files.exists(Executable.root().resolve(".git")) ? "[0-9a-f]{8,}(-dirty)?" : "unknown");
+
+        assertThat(output(Executable.path(), "version", "-format=json"))
+                .contains("\"Version\": \"" + version + "\"", "\"Commit\": \"" + commit + "\"");
+        try (TestAgent agent = TestAgent.dev(directory)) {
+            assertThat(agent.log()).contains("Praetor: '" + version + " (commit " + commit + ")'");
+            assertThat(agent.get("/ui/").body()).contains(version, commit);
+        }
+    }
+
+    @Test
+    void outputUnderTheNameConsulDoesNotMentionPraetor() throws IOException, InterruptedException {
+        String consul = Files.createSymbolicLink(directory.resolve("consul"), Path.of(Executable.path()))
+                .toString();
+        assertThat(output(consul, "version")).endsWith("compatible agents)\n\n");
+        assertThat(output(consul, "version", "-format=json")).doesNotContain("Praetor");
+        try (TestAgent agent = TestAgent.start(consul, directory, List.of("-dev"))) {
+            assertThat(agent.log()).contains("Version: '1.21.4'").doesNotContain("Praetor: '");
+        }
+    }
+}
