@@ -6,6 +6,7 @@ import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.Registrar;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
@@ -49,12 +50,16 @@ public final class CriticalServices implements AutoCloseable {
 
     private void sweep() {
         for (Overdue overdue : overdue(state.snapshot(), clock.nanoTime(), settings.deregisterIntervalMinimum())) {
-            Reply<?> removal = registrar.deregisterService(overdue.serviceId());
-            if (removal != null) {
-                removal.whenDone(outcome -> log(overdue));
-            }
+            Tasks.run("deregister_critical_service", () -> remove(overdue));
         }
         start();
+    }
+
+    private void remove(Overdue overdue) {
+        Reply<?> removal = registrar.deregisterService(overdue.serviceId());
+        if (removal != null) {
+            removal.whenDone(outcome -> log(overdue));
+        }
     }
 
     private static void log(Overdue overdue) {

@@ -1,6 +1,7 @@
 package dev.praetor.agent.check;
 
 import dev.praetor.agent.local.LocalCheck;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -57,7 +58,7 @@ final class PeriodicCheck implements RunningCheck {
 
     private synchronized void schedule(Duration delay) {
         if (!stopped) {
-            next = timers.schedule(delay, () -> executor.execute(this::look));
+            next = timers.schedule(delay, () -> executor.execute(() -> Tasks.run("health_check", this::look)));
         }
     }
 

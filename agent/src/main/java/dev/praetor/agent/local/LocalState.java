@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.base.task.Tasks;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
@@ -47,7 +48,7 @@ public final class LocalState {
             snapshot = next.published();
             made = next.change();
         }
-        listeners.forEach(listener -> listener.changed(made));
+        listeners.forEach(listener -> Tasks.run("local_state_listener", () -> listener.changed(made)));
         return true;
     }
 }

@@ -15,6 +15,7 @@ import dev.praetor.agent.local.StoreChange;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.server.route.Nothing;
@@ -41,6 +42,8 @@ import org.slf4j.LoggerFactory;
 public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("agent.anti_entropy");
+
+    private static final String TASK = "anti_entropy";
 
     private final SyncSettings settings;
     private final LocalState local;
@@ -210,11 +213,28 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             again = false;
             round = backlog.take();
         }
-        if (round.all()) {
-            read(round);
-        } else {
-            compare(round);
+        guarded(round, () -> {
+            if (round.all()) {
+                read(round);
+            } else {
+                compare(round);
+            }
+        });
+    }
+
+    /** Runs part of a round. If it throws, the round ends and is retried; otherwise no further round would ever start. */
+    private void guarded(Backlog.Round round, Runnable part) {
+        if (!Tasks.run(TASK, part)) {
+            retryAll(round);
         }
+    }
+
+    private void retryAll(Backlog.Round round) {
+        synchronized (this) {
+            backlog.addAll();
+        }
+        scheduleRetry();
+        endRound(round);
     }
 
     private void read(Backlog.Round round) {
@@ -230,7 +250,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     }
 
     private void read(Backlog.Round round, boolean newest) {
-        catalog.read(newest).whenDone(outcome -> haveRead(outcome, round, newest));
+        catalog.read(newest).whenDone(outcome -> guarded(round, () -> haveRead(outcome, round, newest)));
     }
 
     private void haveRead(Outcome<CatalogCalls.Found> outcome, Backlog.Round round, boolean newest) {
@@ -260,11 +280,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
                     return;
                 }
                 log.atError().addKeyValue("error", cause.getMessage()).log("failed to sync remote state");
-                synchronized (this) {
-                    backlog.addAll();
-                }
-                scheduleRetry();
-                endRound(round);
+                retryAll(round);
             }
         }
     }
@@ -349,7 +365,15 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     }
 
     private void write(SyncStep step, Consumer<Boolean> settled) {
-        writer.write(step).whenDone(outcome -> settled.accept(written(step, outcome)));
+        Reply.done().then(ready -> writer.write(step)).whenDone(outcome -> {
+            boolean done = false;
+            try {
+                done = written(step, outcome);
+            } catch (RuntimeException failure) {
+                Tasks.failed(TASK, failure);
+            }
+            settled.accept(done);
+        });
     }
 
     private boolean written(SyncStep step, Outcome<Nothing> outcome) {

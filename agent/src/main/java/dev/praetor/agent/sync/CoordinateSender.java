@@ -3,6 +3,7 @@ package dev.praetor.agent.sync;
 import dev.praetor.agent.acl.AclRefusal;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.coordinate.CoordinateUpdateRequest;
@@ -66,6 +67,12 @@ public final class CoordinateSender implements AutoCloseable {
     }
 
     private void send() {
+        if (!Tasks.run("coordinate_update", this::call)) {
+            start();
+        }
+    }
+
+    private void call() {
         String token = agentToken.get();
         CoordinateUpdateRequest request = new CoordinateUpdateRequest(
                 node.datacenter(), node.name(), "", coordinate.get(), new WriteRequest(token));

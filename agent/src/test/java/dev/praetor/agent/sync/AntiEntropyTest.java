@@ -14,9 +14,11 @@ import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.removal.PendingRemoval;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -300,5 +302,22 @@ class AntiEntropyTest {
                 .containsExactlyElementsOf(local.snapshot().services().values().stream()
                         .map(LocalService::service)
                         .toList());
+    }
+
+    @Test
+    void aRoundThatThrowsIsCountedAndRetried() {
+        long failures = Tasks.failures().getOrDefault("anti_entropy", 0L);
+        PendingRemoval removal = new PendingRemoval("gone", Duration.ZERO, 1);
+        catalog.removals.add(removal);
+        service("gone");
+        antiEntropy.start(List.of(), (id, nanos) -> {
+            throw new IllegalStateException("cannot deregister");
+        });
+        assertThat(Tasks.failures()).containsEntry("anti_entropy", failures + 1);
+        assertThat(catalog.services).isEmpty();
+
+        catalog.removals.clear();
+        timers.advance(Duration.ofSeconds(30));
+        assertThat(catalog.services).containsOnlyKeys("gone");
     }
 }
