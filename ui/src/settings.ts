@@ -4,7 +4,10 @@ export interface Settings {
     readonly primaryDatacenter: string;
     /** The agent's own node. */
     readonly node: string;
+    /** The compatible Consul version. */
     readonly version: string;
+    readonly praetorVersion: string;
+    readonly praetorCommit: string;
     readonly aclsEnabled: boolean;
     /** The name of the plug-in for metrics; empty for none. */
     readonly metricsProvider: string;
@@ -22,6 +25,8 @@ const DEFAULTS: Settings = {
     primaryDatacenter: 'dc1',
     node: '',
     version: '',
+    praetorVersion: '',
+    praetorCommit: '',
     aclsEnabled: false,
     metricsProvider: '',
     metricsProviderOptions: {},

@@ -1,4 +1,5 @@
 import { session } from '../session/token';
+import { apiRoot } from './apiRoot';
 
 /** An answer that says no, or none at all (status 0). */
 export class ApiError extends Error {
@@ -57,7 +58,7 @@ export async function ask(path: string, call: Call = {}): Promise<Response> {
     }
     let response: Response;
     try {
-        response = await fetch(path, init);
+        response = await fetch((await apiRoot()) + path, init);
     } catch (fault) {
         if (call.signal?.aborted) {
             throw fault;

@@ -45,7 +45,11 @@ export function Frame({ children }: { children: ComponentChildren }): JSX.Elemen
                         <span>{section.name}</span>
                     </Link>
                 ))}
-                <footer class="frame-foot soft">{settings.version && `Version ${settings.version}`}</footer>
+                <footer class="frame-foot soft">
+                    <div>Praetor {settings.praetorVersion}</div>
+                    <div>Commit {settings.praetorCommit}</div>
+                    <div>Consul API {settings.version}</div>
+                </footer>
             </nav>
             {children}
         </div>

@@ -4,6 +4,7 @@ import { Link } from '../route/router';
 import { visible } from '../text/visible';
 import { Icon } from './Icon';
 import './Page.css';
+import { SplitCluster } from './SplitCluster';
 import { Visible } from './Visible';
 
 interface PageProps {
@@ -31,6 +32,7 @@ export function Page({ title, parent, above, beside, actions, isWide, children }
     }, [title]);
     return (
         <main id="main" class={isWide ? 'page page-wide' : 'page'} tabIndex={-1}>
+            <SplitCluster />
             <header class="page-head">
                 {parent && (
                     <Link to={parent.to} class="page-parent">

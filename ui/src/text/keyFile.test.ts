@@ -33,18 +33,29 @@ describe('a file of keys', () => {
     });
 
     it('may have its names in any case, and a key twice', () => {
-        expect(wishesIn(bytesOf('[{"Key":"a","VALUE":"eA"},{"key":"a","value":"eQ=="}]'))).toEqual([
+        expect(wishesIn(bytesOf('[{"Key":"a","VALUE":"eA=="},{"key":"a","value":"eQ=="}]'))).toEqual([
             { key: 'a', flags: '0', value: 'eQ==' },
         ]);
     });
 
+    it('names the position of a byte that is not UTF-8', () => {
+        const file = Uint8Array.from('[\n{"key": "büro"}]', (each) => each.charCodeAt(0));
+        expect(() => wishesIn(file)).toThrow(
+            'Line 2, column 11: the byte 0xfc is not UTF-8 (in Windows-1252 it is ü).',
+        );
+    });
+
     it.each([
-        ['{', 'This file is no JSON.'],
-        ['{"a": 1}', 'This file holds no list of keys as `kv export` writes it.'],
-        ['[null]', 'Entry 1 is no key.'],
+        ['[\n  {"key": "a"},\n]', 'Invalid JSON at line 3, column 1'],
+        ['{"a": 1}', 'Expected a JSON array of keys'],
+        ['[null]', 'Entry 1 is not an object.'],
         ['[{"key":"a"},{"value":""}]', 'Entry 2 has no key.'],
-        ['[{"key":"a","flags":-1}]', 'The flags of "a" are no whole number.'],
-        ['[{"key":"a","value":"?"}]', 'The value of "a" is no base64.'],
+        ['[{"key":"a","flags":-1}]', 'The flags of "a" must be an unsigned 64-bit integer.'],
+        ['[{"key":"a","flags":18446744073709551616}]', 'must be an unsigned 64-bit integer.'],
+        ['[{"key":"a","value":8080}]', 'The value of "a" must be a base64 string, not 8080.'],
+        ['[{"key":"a","value":true}]', 'The value of "a" must be a base64 string, not true.'],
+        ['[{"key":"a","value":"on"}]', 'The value of "a" is not valid base64.'],
+        ['[{"key":"a","value":"?"}]', 'The value of "a" is not valid base64.'],
     ])('%s says what is wrong', (text, fault) => {
         expect(() => wishesIn(bytesOf(text))).toThrow(fault);
     });

@@ -1,5 +1,6 @@
 import type { KeyPair } from '../api/records';
-import { fromBase64, textOf, toBase64 } from './bytes';
+import { bytesOf, fromBase64, toBase64 } from './bytes';
+import { faultOf } from './json';
 import type { Wish } from './keyTransactions';
 
 /** The files that `kv export` writes and `kv import` reads: docs/reference/cli.md. Pure. */
@@ -14,7 +15,7 @@ export function fileOf(pairs: readonly KeyPair[]): string {
 export function wishesIn(bytes: Uint8Array): readonly Wish[] {
     const entries: unknown = parse(decode(bytes));
     if (!Array.isArray(entries)) {
-        throw new Error('This file holds no list of keys as `kv export` writes it.');
+        throw new Error('Expected a JSON array of keys, as written by `kv export`.');
     }
     const wishes = new Map<string, Wish>();
     entries.forEach((entry: unknown, index) => {
@@ -30,20 +31,31 @@ function decode(bytes: Uint8Array): string {
     if (isLittle || (bytes[0] === 0xfe && bytes[1] === 0xff)) {
         return new TextDecoder(isLittle ? 'utf-16le' : 'utf-16be').decode(bytes);
     }
-    return (textOf(bytes) ?? '').replace(/^\ufeff/, '');
+    const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+    const again = bytesOf(text);
+    const offset = bytes.findIndex((byte, index) => byte !== again[index]);
+    if (offset >= 0) {
+        const lines = new TextDecoder().decode(bytes.subarray(0, offset)).split('\n');
+        const byte = bytes.subarray(offset, offset + 1);
+        throw new Error(
+            `Line ${lines.length}, column ${(lines.at(-1) ?? '').length + 1}: the byte 0x${byte[0]?.toString(16)} is not UTF-8 ` +
+                `(in Windows-1252 it is ${new TextDecoder('windows-1252').decode(byte)}). Save the file as UTF-8.`,
+        );
+    }
+    return text.replace(/^\ufeff/, '');
 }
 
 function parse(text: string): unknown {
-    try {
-        return JSON.parse(text.replace(/("flags":\s*)(\d{16,})/gi, '$1"$2"'));
-    } catch {
-        throw new Error('This file is no JSON.');
+    const error = faultOf(text);
+    if (error !== undefined) {
+        throw new Error(`Invalid JSON at line ${error.line}, column ${error.column}: ${error.text}`);
     }
+    return JSON.parse(text.replace(/("flags":\s*)(\d{16,})/gi, '$1"$2"'));
 }
 
 function wishOf(entry: unknown, place: number): Wish {
     if (typeof entry !== 'object' || entry === null) {
-        throw new Error(`Entry ${place} is no key.`);
+        throw new Error(`Entry ${place} is not an object.`);
     }
     const fields = new Map(Object.entries(entry).map(([name, value]) => [name.toLowerCase(), value as unknown]));
     const key = fields.get('key');
@@ -52,13 +64,22 @@ function wishOf(entry: unknown, place: number): Wish {
     if (typeof key !== 'string' || key === '') {
         throw new Error(`Entry ${place} has no key.`);
     }
-    if (!/^\d{1,20}$/.test(String(flags))) {
-        throw new Error(`The flags of ${JSON.stringify(key)} are no whole number.`);
+    if (!/^\d{1,20}$/.test(String(flags)) || BigInt(String(flags)) >= 2n ** 64n) {
+        throw new Error(`The flags of ${JSON.stringify(key)} must be an unsigned 64-bit integer.`);
+    }
+    if (typeof value !== 'string') {
+        throw new Error(
+            `The value of ${JSON.stringify(key)} must be a base64 string, not ${JSON.stringify(value).slice(0, 40)}.`,
+        );
     }
     try {
+        // atob also accepts missing padding and spaces, so it would decode plain text such as "on" or "hello world".
+        if (value.replace(/[\r\n]/g, '').length % 4 !== 0 || /[ \t\f]/.test(value)) {
+            throw new SyntaxError();
+        }
         // Servers answer the same value in the same letters.
-        return { key, flags: String(flags), value: toBase64(fromBase64(String(value))) };
+        return { key, flags: String(flags), value: toBase64(fromBase64(value)) };
     } catch {
-        throw new Error(`The value of ${JSON.stringify(key)} is no base64.`);
+        throw new Error(`The value of ${JSON.stringify(key)} is not valid base64.`);
     }
 }

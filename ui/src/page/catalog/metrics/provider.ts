@@ -1,3 +1,4 @@
+import { apiRoot } from '../../../api/apiRoot';
 import { session } from '../../../session/token';
 import { settings } from '../../../settings';
 import { prometheus } from './prometheus';
@@ -67,13 +68,13 @@ function loadScripts(): Promise<void> {
     });
 }
 
-function askMetrics(path: string, init: RequestInit = {}): Promise<Response> {
+async function askMetrics(path: string, init: RequestInit = {}): Promise<Response> {
     const headers = new Headers(init.headers);
     const token = session()?.secret;
     if (token) {
         headers.set('X-Consul-Token', token);
     }
-    return fetch(`/v1/internal/ui/metrics-proxy${path}`, { ...init, headers });
+    return fetch(`${await apiRoot()}/v1/internal/ui/metrics-proxy${path}`, { ...init, headers });
 }
 
 async function start(): Promise<Provider> {

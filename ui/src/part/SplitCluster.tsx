@@ -1,0 +1,31 @@
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { ask, withQuery } from '../api/client';
+import './Fault.css';
+
+/** Only the response header matters, so the filter keeps the body small. */
+const SERVERS = withQuery('/v1/agent/members', { filter: 'Tags.role == "consul"' });
+
+/** Warns when the servers in this agent's LAN pool belong to different Raft clusters. Any page may then show only part of the data. */
+export function SplitCluster(): JSX.Element | null {
+    const [clusters, setClusters] = useState(0);
+    useEffect(() => {
+        ask(SERVERS).then(
+            (response) => setClusters(Number(response.headers.get('X-Praetor-Raft-Clusters') ?? 0)),
+            // The page reports its own request errors.
+            () => setClusters(0),
+        );
+    }, []);
+    if (clusters < 2) {
+        return null;
+    }
+    return (
+        <div class="fault" role="alert">
+            <strong>The servers belong to {clusters} different Raft clusters and hold different data.</strong>
+            <p>
+                Run <code>praetor members</code> to list them, then follow “Servers belong to different Raft clusters”
+                in the troubleshooting guide.
+            </p>
+        </div>
+    );
+}
