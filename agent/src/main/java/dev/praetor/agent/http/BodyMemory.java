@@ -1,9 +1,11 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.rpc.call.MemoryBudget;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +60,44 @@ final class BodyMemory {
         boolean isLarge() {
             return taken > 0;
         }
+    }
+
+    /** The memory of one request's decoded body. Thread-safe. */
+    final class Reservation implements LongConsumer {
+
+        private final InetSocketAddress client;
+        private long taken;
+        private boolean released;
+
+        private Reservation(InetSocketAddress client) {
+            this.client = client;
+        }
+
+        /** Reserves more bytes, or throws {@link MemoryLimitException}. */
+        @Override
+        public synchronized void accept(long bytes) {
+            if (released) {
+                return;
+            }
+            if (!budget.take(bytes)) {
+                tell(client);
+                throw MemoryLimitException.exhausted(refusal());
+            }
+            taken += bytes;
+        }
+
+        /** Returns the memory; later reservations are ignored. Idempotent. */
+        synchronized void release() {
+            released = true;
+            if (taken > 0) {
+                budget.give(taken);
+                taken = 0;
+            }
+        }
+    }
+
+    Reservation reservation(InetSocketAddress client) {
+        return new Reservation(client);
     }
 
     Share share(InetSocketAddress client) {

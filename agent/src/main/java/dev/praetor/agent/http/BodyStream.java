@@ -10,6 +10,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class BodyStream implements Streaming.Output {
     /** Pieces that may wait; Consul's monitor keeps as many. */
     private static final int MAX_WAITING = 512;
+
+    /** Bytes that may wait, unless they are a single piece. */
+    private static final int MAX_WAITING_BYTES = 512 * 1024;
 
     /** Pieces that may wait when their source waits for the client. */
     private static final int MAX_PUT = 8;
@@ -32,6 +36,7 @@ final class BodyStream implements Streaming.Output {
     private final Runnable wake;
     private final Queue<byte[]> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
+    private final AtomicLong bytes = new AtomicLong();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Semaphore room = new Semaphore(MAX_PUT);
     private volatile boolean metered;
@@ -66,10 +71,15 @@ final class BodyStream implements Streaming.Output {
         if (ended || piece.length == 0) {
             return !ended;
         }
+        long before = bytes.get();
+        if (before > 0 && before + piece.length > MAX_WAITING_BYTES) {
+            return false;
+        }
         if (count.incrementAndGet() > MAX_WAITING) {
             count.decrementAndGet();
             return false;
         }
+        bytes.addAndGet(piece.length);
         waiting.add(piece);
         schedule();
         return true;
@@ -84,6 +94,7 @@ final class BodyStream implements Streaming.Output {
         }
         if (piece.length > 0) {
             count.incrementAndGet();
+            bytes.addAndGet(piece.length);
             waiting.add(piece);
             schedule();
         }
@@ -134,6 +145,7 @@ final class BodyStream implements Streaming.Output {
                 return last;
             }
             count.decrementAndGet();
+            bytes.addAndGet(-piece.length);
             if (metered) {
                 room.release();
             }

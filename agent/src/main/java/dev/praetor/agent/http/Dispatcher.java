@@ -1,5 +1,7 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.base.memory.Headroom;
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.JsonWriter;
@@ -109,6 +111,9 @@ final class Dispatcher {
     }
 
     private Verdict endpoint(RequestHead head, Route route, InetSocketAddress remote) {
+        if (QueryString.hasTooManyParameters(head.target().query())) {
+            return refused(Response.text(400, "Too many query parameters: the limit is " + QueryString.MAX_PARAMETERS));
+        }
         QueryString parameters = QueryString.parse(head.target().query());
         if (!route.isApi()) {
             return new Verdict.Served(route, parameters == null ? QueryString.NONE : parameters);
@@ -176,6 +181,8 @@ final class Dispatcher {
                         case Outcome.Success<Response> success -> success.value();
                         case Outcome.Failure<Response> failure -> failed(request, failure.cause());
                     });
+        } catch (MemoryLimitException cause) {
+            return Answer.of(failed(request, cause), Answer.Scope.ENDPOINT);
         } catch (RuntimeException | Error cause) {
             return Answer.of(StatusMapping.answer(cause), Answer.Scope.ENDPOINT);
         }
@@ -253,6 +260,7 @@ final class Dispatcher {
         if (!newline) {
             return indented;
         }
+        Headroom.PROCESS.require(indented.length, "the response");
         byte[] more = Arrays.copyOf(indented, indented.length + 1);
         more[indented.length] = '\n';
         return more;

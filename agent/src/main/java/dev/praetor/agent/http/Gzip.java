@@ -1,5 +1,6 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.base.memory.Headroom;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,6 +50,8 @@ public final class Gzip {
 
     /** Blocks for as long as the processor needs. */
     public static byte[] compress(byte[] bytes) {
+        // Data that compresses badly makes the buffer grow to the input size, and it is then copied.
+        Headroom.PROCESS.require(bytes.length * 3L / 2, "the compressed response");
         ByteArrayOutputStream out = new ByteArrayOutputStream(Math.max(512, bytes.length / 4));
         try (GZIPOutputStream gzip = new GZIPOutputStream(out, 4096)) {
             gzip.write(bytes);

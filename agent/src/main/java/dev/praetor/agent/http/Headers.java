@@ -38,6 +38,11 @@ final class Headers {
         return this;
     }
 
+    /** The memory that the headers use, in bytes. */
+    long size() {
+        return bytes.length + (long) places.length * Integer.BYTES;
+    }
+
     /** The first value of a header, one character for each byte. */
     @Nullable
     String first(String name) {

@@ -50,6 +50,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private Verdict.@Nullable Served served;
     /** The request that an endpoint is answering. */
     private @Nullable Exchange exchange;
+    /** The estimated size of the head of the request that is being answered or streamed, in bytes. */
+    private long headSize;
+
+    /** The memory of that request's decoded body; {@code null} if it has no body. */
+    private BodyMemory.@Nullable Reservation decoded;
+
     /** The body that an endpoint reads while it comes. */
     private @Nullable BodyInput feeding;
     /** Whether such a body was not sent as it should be: the connection ends with the answer. */
@@ -133,6 +139,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (pending != null) {
             pending.cancel();
         }
+        releaseDecoded();
         memory.hold(0);
         edge.limits().release(remote);
     }
@@ -197,12 +204,20 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         Exchange pending = exchange;
         return (long) input.count()
                 + parser.held()
-                + (pending == null ? 0 : pending.request().body().length);
+                + (pending == null ? 0 : pending.request().body().length)
+                + (pending != null || sender.isStreaming() ? headSize : 0);
+    }
+
+    private void releaseDecoded() {
+        if (decoded != null) {
+            decoded.release();
+            decoded = null;
+        }
     }
 
     /** Whether a large request has come in part. */
     private boolean waitsForMore() {
-        return memory.isLarge() && exchange == null && !finished;
+        return memory.isLarge() && exchange == null && !sender.isStreaming() && !finished;
     }
 
     private void giveUp() {
@@ -331,7 +346,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         BodyInput body = new BodyInput(this::resumeFeeding);
         feeding = body;
         parser.passBody(body::add);
-        start(new HttpRequest(head, endpoint.route(), endpoint.parameters(), NOTHING, 0, remote, body));
+        start(new HttpRequest(head, endpoint.route(), endpoint.parameters(), NOTHING, 0, remote, body, _ -> {}));
     }
 
     /** A body is complete: an endpoint waits for it, or it was read over. */
@@ -371,13 +386,32 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private void serve(byte[] body, long length) {
         Verdict.Served endpoint = served();
         served = null;
-        HttpRequest request =
-                new HttpRequest(parser.head(), endpoint.route(), endpoint.parameters(), body, length, remote);
+        BodyMemory.Reservation reservation =
+                body.length == 0 ? null : edge.memory().reservation(remote);
+        decoded = reservation;
+        HttpRequest request = reservation == null
+                ? new HttpRequest(parser.head(), endpoint.route(), endpoint.parameters(), body, length, remote)
+                : new HttpRequest(
+                        parser.head(),
+                        endpoint.route(),
+                        endpoint.parameters(),
+                        body,
+                        length,
+                        remote,
+                        null,
+                        reservation);
         parser.forget();
         start(request);
     }
 
     private void start(HttpRequest request) {
+        headSize = request.headSize();
+        if (!memory.hold(headSize + request.body().length)) {
+            breakFeeding("rejected");
+            Response rejection = Response.text(503, edge.memory().refusal());
+            send(request.head(), Answer.of(rejection, Answer.Scope.ENDPOINT), false);
+            return;
+        }
         Exchange started = new Exchange(this, loop, edge, request);
         exchange = started;
         started.start();
@@ -389,6 +423,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         exchange = null;
+        releaseDecoded();
         HttpRequest request = answered.request();
         RequestHead head = request.head();
         breakFeeding("answered");

@@ -1,14 +1,17 @@
 package dev.praetor.agent.http;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.wire.DecodeBudget;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A request as its endpoint sees it.
  *
  * @param stream the body when it comes while the endpoint works, else null
+ * @param reserve reserves memory for the decoded body, or throws {@link dev.praetor.base.memory.MemoryLimitException}
  */
 record HttpRequest(
         RequestHead head,
@@ -17,9 +20,19 @@ record HttpRequest(
         byte[] body,
         long bodyLength,
         InetSocketAddress remoteAddress,
-        @Nullable BodyInput stream)
+        @Nullable BodyInput stream,
+        LongConsumer reserve)
         implements Request {
     private static final int QUICK_BYTES = 16 * 1024;
+
+    /** The path and query are held as sent, decoded, in the RPC request and in the key of a watch. */
+    private static final int TARGET_COPIES = 4;
+
+    /** The estimated size of a query parameter without its text, in bytes. */
+    private static final int PARAMETER = 192;
+
+    /** The estimated size of a compiled filter expression, per character. */
+    private static final int FILTER_CHARACTER = 32;
 
     HttpRequest(
             RequestHead head,
@@ -28,7 +41,23 @@ record HttpRequest(
             byte[] body,
             long bodyLength,
             InetSocketAddress remoteAddress) {
-        this(head, route, parameters, body, bodyLength, remoteAddress, null);
+        this(head, route, parameters, body, bodyLength, remoteAddress, null, _ -> {});
+    }
+
+    @Override
+    public DecodeBudget decodeBudget() {
+        return DecodeBudget.forRequest(reserve);
+    }
+
+    /** The estimated size of the request line, headers and parameters, in bytes. */
+    long headSize() {
+        RequestTarget target = head.target();
+        byte[] filter = parameters.firstBytes("filter");
+        return head.headers().size()
+                + (long) TARGET_COPIES
+                        * (target.escapedPath().length() + target.query().length())
+                + (long) PARAMETER * parameters.count()
+                + (filter == null ? 0 : (long) FILTER_CHARACTER * filter.length);
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class JsonBody {
 
     private static <T> T read(Request request, Codec<T> codec, JsonMode mode, String prefix, T onto) {
         try {
-            return JsonReader.decode(request.body(), codec, mode, onto);
+            return JsonReader.decode(request.body(), codec, mode, onto, request.decodeBudget());
         } catch (JsonException cause) {
             throw new HttpError(400, prefix + cause.getMessage());
         }

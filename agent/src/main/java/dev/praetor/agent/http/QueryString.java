@@ -11,6 +11,9 @@ final class QueryString implements Parameters {
     /** No parameters. */
     static final QueryString NONE = new QueryString(List.of());
 
+    /** The maximum number of parameters in a request. */
+    static final int MAX_PARAMETERS = 10_000;
+
     /** One parameter, decoded. */
     private record Parameter(String name, byte[] value) {
         String text() {
@@ -50,6 +53,24 @@ final class QueryString implements Parameters {
             start = end + 1;
         }
         return new QueryString(parameters);
+    }
+
+    /** Whether a query string has more than {@link #MAX_PARAMETERS}. Allocates nothing. */
+    static boolean hasTooManyParameters(String query) {
+        if (query.length() <= 2 * MAX_PARAMETERS) {
+            return false;
+        }
+        int count = 0;
+        for (int at = 0; at < query.length(); at++) {
+            if (query.charAt(at) != '&' && (at == 0 || query.charAt(at - 1) == '&')) {
+                count++;
+            }
+        }
+        return count > MAX_PARAMETERS;
+    }
+
+    int count() {
+        return parameters.size();
     }
 
     private static @Nullable Parameter parameter(String text) {

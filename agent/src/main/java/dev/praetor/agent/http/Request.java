@@ -1,6 +1,7 @@
 package dev.praetor.agent.http;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.wire.DecodeBudget;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -52,6 +53,9 @@ public interface Request {
 
     /** The length of the body that the client announced or sent; larger than {@code body().length} only above the route's own limit. */
     long bodyLength();
+
+    /** A budget for decoding the body. The memory counts against the agent's limit for requests until this request is answered. */
+    DecodeBudget decodeBudget();
 
     /** Where the request comes from; an unresolved {@code @} for a Unix socket. */
     InetSocketAddress remoteAddress();

@@ -1,5 +1,7 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.base.memory.MemoryLimitException;
+import dev.praetor.base.text.Excerpt;
 import dev.praetor.server.route.RpcException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -8,12 +10,16 @@ import org.slf4j.LoggerFactory;
 final class StatusMapping {
     private static final Logger LOG = LoggerFactory.getLogger(StatusMapping.class);
 
+    /** Characters of an error message, which may quote the request. */
+    private static final int MAX_MESSAGE = 128 * 1024;
+
     private StatusMapping() {}
 
     static Response answer(Throwable cause) {
         return switch (cause) {
             case HttpError error -> Response.text(error.status(), message(error));
             case RpcException error -> Response.text(status(message(error)), message(error));
+            case MemoryLimitException error -> Response.text(error.isTemporary() ? 503 : 413, message(error));
             default -> {
                 LOG.error("request failed unexpectedly", cause);
                 yield Response.text(500, "internal error: " + cause);
@@ -23,7 +29,7 @@ final class StatusMapping {
 
     private static String message(Throwable cause) {
         String message = cause.getMessage();
-        return message == null ? "" : message;
+        return message == null ? "" : Excerpt.of(message, MAX_MESSAGE);
     }
 
     private static int status(String message) {

@@ -1,5 +1,6 @@
 package dev.praetor.model.wire;
 
+import dev.praetor.base.memory.Headroom;
 import java.util.Arrays;
 
 /**
@@ -8,18 +9,38 @@ import java.util.Arrays;
  */
 abstract sealed class GrowingBuffer permits ValueWriter, JsonIndent {
 
+    private static final int DOUBLING_LIMIT = 8 << 20;
+    private static final int MAX_ARRAY = Integer.MAX_VALUE - 16;
+
     byte[] buffer;
     int length;
 
-    GrowingBuffer(byte[] buffer) {
+    /** Whether a large allocation fails with {@link dev.praetor.base.memory.MemoryLimitException} if the heap has no room for it. */
+    boolean checksHeadroom;
+
+    GrowingBuffer(byte[] buffer, boolean checksHeadroom) {
+        this.checksHeadroom = checksHeadroom;
         this.buffer = buffer;
     }
 
     /** Makes room for so many bytes more. */
     final void ensure(int more) {
         if (buffer.length - length < more) {
-            buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, length + more));
+            grow(more);
         }
+    }
+
+    private void grow(int more) {
+        // Large buffers grow in smaller steps, so that a larger result fits in the heap.
+        long grown = buffer.length < DOUBLING_LIMIT ? buffer.length * 2L : buffer.length * 3L / 2;
+        buffer = copy(Math.max(Math.min(grown, MAX_ARRAY), (long) length + more));
+    }
+
+    private byte[] copy(long size) {
+        if (checksHeadroom) {
+            Headroom.PROCESS.require(size, "the encoded message");
+        }
+        return Arrays.copyOf(buffer, Math.toIntExact(size));
     }
 
     /** Appends bytes as they are. */
@@ -36,7 +57,7 @@ abstract sealed class GrowingBuffer permits ValueWriter, JsonIndent {
 
     /** What was written so far. */
     public final byte[] toByteArray() {
-        return Arrays.copyOf(buffer, length);
+        return copy(length);
     }
 
     /** What was written; the buffer goes back to where spare ones are kept, and this must not be used any more. */

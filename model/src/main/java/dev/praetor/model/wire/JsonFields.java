@@ -66,6 +66,10 @@ public final class JsonFields {
         folded.putIfAbsent(fold(key), found);
     }
 
+    int count() {
+        return names.size();
+    }
+
     String goName() {
         return goName;
     }

@@ -9,7 +9,7 @@ final class JsonIndent extends GrowingBuffer {
     private int depth;
 
     private JsonIndent(byte[] indentation, byte[] buffer) {
-        super(buffer);
+        super(buffer, true);
         this.indentation = indentation;
     }
 

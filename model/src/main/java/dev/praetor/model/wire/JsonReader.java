@@ -31,7 +31,16 @@ public interface JsonReader {
      * @throws JsonException with Go's words when there is none, or it is not of that type
      */
     static <T> T decode(byte[] sent, Codec<T> codec, JsonMode mode, T onto) {
-        return JsonTextReader.decode(sent, codec, mode, onto);
+        return decode(sent, codec, mode, onto, DecodeBudget.unlimited());
+    }
+
+    /**
+     * Like {@link #decode(byte[], Codec, JsonMode, Object)}, for untrusted input.
+     *
+     * @throws dev.praetor.base.memory.MemoryLimitException if decoding needs more memory than the budget allows
+     */
+    static <T> T decode(byte[] sent, Codec<T> codec, JsonMode mode, T onto, DecodeBudget budget) {
+        return JsonTextReader.decode(sent, codec, mode, onto, budget);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.go.GoUtf8;
+import dev.praetor.base.text.Excerpt;
 import dev.praetor.base.text.SavedText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by whoever made it; one
  * thread. Go's own limit on nesting is 10,000; what is decoded rather than passed over may nest {@link #MAX_DEPTH}
  * deep, so that no input exhausts the
- * stack. The caller bounds the length of the input.
+ * stack. A {@link DecodeBudget} bounds the memory.
  *
  * <p>Above 500 lines because every type of Go has its method here, all upon the same place in the input.
  */
@@ -43,6 +44,7 @@ final class JsonTextReader implements JsonReader {
 
     private final byte[] input;
     private final int endOfValue;
+    private final DecodeBudget budget;
     private int at;
     private @Nullable String error;
     private final boolean refuseUnknown;
@@ -65,7 +67,8 @@ final class JsonTextReader implements JsonReader {
         }
     }
 
-    private JsonTextReader(byte[] input, int endOfValue, JsonMode mode) {
+    private JsonTextReader(byte[] input, int endOfValue, JsonMode mode, DecodeBudget budget) {
+        this.budget = budget;
         this.input = input;
         this.endOfValue = endOfValue;
         this.refuseUnknown = mode == JsonMode.STRICT;
@@ -78,7 +81,7 @@ final class JsonTextReader implements JsonReader {
      * @throws JsonException with Go's words when there is none, or it is not of that type
      */
     static <T> T decode(byte[] input, Codec<T> codec, JsonMode mode) {
-        return decode(input, codec, mode, codec.zero());
+        return decode(input, codec, mode, codec.zero(), DecodeBudget.unlimited());
     }
 
     /**
@@ -87,10 +90,10 @@ final class JsonTextReader implements JsonReader {
      *
      * @throws JsonException with Go's words when there is none, or it is not of that type
      */
-    static <T> T decode(byte[] sent, Codec<T> codec, JsonMode mode, T onto) {
+    static <T> T decode(byte[] sent, Codec<T> codec, JsonMode mode, T onto, DecodeBudget budget) {
         byte[] input = SavedText.withoutMark(sent);
         int end = JsonScanner.endOfValue(input, 0);
-        JsonTextReader in = new JsonTextReader(input, end, mode);
+        JsonTextReader in = new JsonTextReader(input, end, mode, budget);
         T value = in.value(onto, codec);
         if (in.error != null) {
             throw new JsonException(in.error);
@@ -134,6 +137,7 @@ final class JsonTextReader implements JsonReader {
             wrongType(fields.goType());
             return false;
         }
+        budget.chargeStruct(fields.count());
         open();
         frames.add(new Frame(fields, strict));
         if (fields.ownDecoder()) {
@@ -183,8 +187,8 @@ final class JsonTextReader implements JsonReader {
         String key = text();
         colon();
         found = fields.findInAnyCase(key);
-        if (found == null && strict) {
-            note("json: unknown field " + GoQuote.quote(key));
+        if (found == null && strict && error == null) {
+            note("json: unknown field " + GoQuote.quote(Excerpt.of(key)));
         }
         return found;
     }
@@ -192,6 +196,16 @@ final class JsonTextReader implements JsonReader {
     private void colon() {
         peek();
         at++;
+    }
+
+    private <T extends @Nullable Object> T element(Codec<T> codec) {
+        budget.charge(peek() == 'n' ? DecodeBudget.NULL_ELEMENT : DecodeBudget.ELEMENT);
+        return value(codec.zero(), codec);
+    }
+
+    private void openContainer() {
+        budget.charge(DecodeBudget.CONTAINER);
+        open();
     }
 
     /** Enters a list or object. */
@@ -352,9 +366,11 @@ final class JsonTextReader implements JsonReader {
         int start = at;
         boolean number = isNumber(peek());
         skip();
+        budget.chargeString(at - start);
         String written = new String(input, start, at - start, StandardCharsets.UTF_8);
         if (!number) {
-            throw new JsonException("strconv.ParseFloat: parsing " + GoQuote.quote(written) + ": invalid syntax");
+            throw new JsonException(
+                    "strconv.ParseFloat: parsing " + GoQuote.quote(Excerpt.of(written)) + ": invalid syntax");
         }
         return nanoseconds(written);
     }
@@ -412,10 +428,10 @@ final class JsonTextReader implements JsonReader {
             wrongType(goType);
             return current;
         }
-        open();
+        openContainer();
         List<T> values = new ArrayList<>();
         while (nextMember(values.isEmpty())) {
-            values.add(value(codec.zero(), codec));
+            values.add(element(codec));
         }
         return Collections.unmodifiableList(values);
     }
@@ -430,12 +446,12 @@ final class JsonTextReader implements JsonReader {
             wrongType(goType);
             return current;
         }
-        open();
+        openContainer();
         SortedMapOfText.Collector<T> values = new SortedMapOfText.Collector<>();
         for (boolean first = true; nextMember(first); first = false) {
             String key = text();
             colon();
-            values.put(key, value(codec.zero(), codec));
+            values.put(key, element(codec));
         }
         return values.finish();
     }
@@ -456,20 +472,22 @@ final class JsonTextReader implements JsonReader {
     }
 
     private List<@Nullable Object> anyList() {
-        open();
+        openContainer();
         List<@Nullable Object> values = new ArrayList<>();
         while (nextMember(values.isEmpty())) {
+            budget.charge(DecodeBudget.ELEMENT);
             values.add(any());
         }
         return Collections.unmodifiableList(values);
     }
 
     private Map<String, @Nullable Object> anyMap() {
-        open();
+        openContainer();
         SortedMapOfText.Collector<@Nullable Object> values = new SortedMapOfText.Collector<>();
         for (boolean first = true; nextMember(first); first = false) {
             String key = text();
             colon();
+            budget.charge(DecodeBudget.ELEMENT);
             values.put(key, any());
         }
         return values.finish();
@@ -546,8 +564,9 @@ final class JsonTextReader implements JsonReader {
         if (error != null) {
             return;
         }
-        StringBuilder message =
-                new StringBuilder("json: cannot unmarshal ").append(found).append(" into Go ");
+        StringBuilder message = new StringBuilder("json: cannot unmarshal ")
+                .append(Excerpt.of(found))
+                .append(" into Go ");
         if (frames.isEmpty()) {
             message.append("value");
         } else {
@@ -580,6 +599,7 @@ final class JsonTextReader implements JsonReader {
     private String literal() {
         int start = at;
         skipLiteral();
+        budget.chargeString(at - start);
         return new String(input, start, at - start, StandardCharsets.US_ASCII);
     }
 
@@ -605,6 +625,7 @@ final class JsonTextReader implements JsonReader {
             at++;
         }
         int end = at++;
+        budget.chargeString(end - start);
         return plain ? GoUtf8.decode(input, start, end) : JsonStrings.unescape(input, start, end);
     }
 }

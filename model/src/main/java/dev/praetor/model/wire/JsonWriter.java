@@ -5,6 +5,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoFloat;
 import dev.praetor.base.go.GoUtf8;
 import dev.praetor.base.json.JsonNumber;
+import dev.praetor.base.memory.Headroom;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -43,11 +44,12 @@ public final class JsonWriter extends ValueWriter {
     }
 
     public JsonWriter(int expectedLength) {
-        this(new byte[expectedLength]);
+        // The expectation may be far too high, and only growth is checked against the heap.
+        this(new byte[Math.clamp(expectedLength, 0, Headroom.LARGE)]);
     }
 
     private JsonWriter(byte[] buffer) {
-        super(buffer);
+        super(buffer, true);
     }
 
     /** The compact JSON of one value. */

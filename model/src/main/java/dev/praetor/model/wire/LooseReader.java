@@ -5,6 +5,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoFloat;
 import dev.praetor.base.go.GoNumbers;
 import dev.praetor.base.go.GoParseException;
+import dev.praetor.base.text.Excerpt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * written in any case and in snake_case. One thread.
  */
 public final class LooseReader implements JsonReader {
+
+    /** How many errors, and how many unknown keys, are reported. The rest is dropped to bound memory. */
+    private static final int MAX_REPORTED = 100;
 
     private final List<String> errors = new ArrayList<>();
     private final List<String> unknownKeys = new ArrayList<>();
@@ -59,16 +63,26 @@ public final class LooseReader implements JsonReader {
         return new LooseValue<>(read, List.copyOf(in.unknownKeys));
     }
 
+    private void error(String message) {
+        report(errors, message);
+    }
+
+    private static void report(List<String> reported, String text) {
+        if (reported.size() < MAX_REPORTED) {
+            reported.add(Excerpt.of(text, 4096));
+        }
+    }
+
     @Override
     public void note(String message) {
-        errors.add("error decoding '" + path + "': " + message);
+        error("error decoding '" + path + "': " + message);
     }
 
     @Override
     public boolean beginObject(JsonFields fields) {
         Object value = single();
         if (!(value instanceof Map<?, ?> map)) {
-            errors.add("'" + path + "' expected a map, got '" + kind(value) + "'");
+            error("'" + path + "' expected a map, got '" + kind(value) + "'");
             return false;
         }
         frames.push(new Frame(fields, new TreeMap<>(map).entrySet().iterator(), path, new ArrayList<>()));
@@ -86,14 +100,14 @@ public final class LooseReader implements JsonReader {
                 found = frame.fields.findInAnyCase(key.replace("_", ""));
             }
             if (found == null) {
-                frame.unknownKeys.add(within(frame.path, key));
+                report(frame.unknownKeys, within(frame.path, Excerpt.of(key)));
             } else if (found.index() != JsonFields.DROPPED) {
                 path = within(frame.path, frame.fields.name(found.index()));
                 next = entry.getValue();
                 return found.index();
             }
         }
-        unknownKeys.addAll(frame.unknownKeys);
+        frame.unknownKeys.forEach(key -> report(unknownKeys, key));
         frames.pop();
         return -1;
     }
@@ -156,7 +170,7 @@ public final class LooseReader implements JsonReader {
     }
 
     private <T> T unparsable(String goType, GoParseException malformed, T current) {
-        errors.add("cannot parse '" + path + "' as " + goType + ": " + malformed.getMessage());
+        error("cannot parse '" + path + "' as " + goType + ": " + malformed.getMessage());
         return current;
     }
 
@@ -164,7 +178,7 @@ public final class LooseReader implements JsonReader {
     public int int32(int current, String goType) {
         long value = int64(current, "int");
         if (value != (int) value) {
-            errors.add("cannot parse '" + path + "', " + value + " overflows int");
+            error("cannot parse '" + path + "', " + value + " overflows int");
             return current;
         }
         return (int) value;
@@ -196,7 +210,7 @@ public final class LooseReader implements JsonReader {
     public long uint64(long current, String goType) {
         long value = int64(current, "uint");
         if (value < 0 && current >= 0) {
-            errors.add("cannot parse '" + path + "', " + value + " overflows uint");
+            error("cannot parse '" + path + "', " + value + " overflows uint");
             return current;
         }
         return value;
@@ -285,11 +299,11 @@ public final class LooseReader implements JsonReader {
         SortedMapOfText.Collector<T> values = new SortedMapOfText.Collector<>();
         for (Object part : parts) {
             if (!(part instanceof Map<?, ?> map)) {
-                errors.add("'" + whole + "' expected a map, got '" + kind(next) + "'");
+                error("'" + whole + "' expected a map, got '" + kind(next) + "'");
                 return current;
             }
             for (Map.Entry<?, ?> entry : map.entrySet()) {
-                path = whole + "[" + entry.getKey() + "]";
+                path = whole + "[" + Excerpt.of((String) entry.getKey()) + "]";
                 next = entry.getValue();
                 values.put((String) entry.getKey(), value(codec.zero(), codec));
             }
@@ -350,7 +364,7 @@ public final class LooseReader implements JsonReader {
             case Map<?, ?> map -> "map[string]interface {}";
             case null, default -> kind(value);
         };
-        errors.add("'" + path + "' expected type '" + goType + "', got unconvertible type '" + type + "', value: '"
+        error("'" + path + "' expected type '" + goType + "', got unconvertible type '" + type + "', value: '"
                 + printed(value) + "'");
     }
 

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * missing keys are zero values and unknown ones are passed over. Owned by whoever made it; one thread.
  *
  * <p>A list or map is never believed larger than the bytes that are left could hold, and nesting is bounded by {@link
- * #MAX_DEPTH}, so that memory
- * stays in proportion to the input.
+ * #MAX_DEPTH}. Pass a {@link DecodeBudget} to bound the memory that untrusted input may allocate.
  *
  * <p>Above 500 lines because every form of the dialect has its method here, all upon the same place in the input.
  */
@@ -31,6 +30,7 @@ public final class MsgpackReader {
 
     private final byte[] input;
     private final int end;
+    private final DecodeBudget budget;
     private int at;
     private int depth;
     private Frame[] frames = new Frame[4];
@@ -55,6 +55,16 @@ public final class MsgpackReader {
     }
 
     public MsgpackReader(byte[] input, int from, int to) {
+        this(input, from, to, DecodeBudget.unlimited());
+    }
+
+    /** A reader whose methods throw {@link dev.praetor.base.memory.MemoryLimitException} when the budget is used up. */
+    public MsgpackReader(byte[] input, DecodeBudget budget) {
+        this(input, 0, input.length, budget);
+    }
+
+    private MsgpackReader(byte[] input, int from, int to, DecodeBudget budget) {
+        this.budget = budget;
         this.input = input;
         this.at = from;
         this.end = to;
@@ -91,6 +101,7 @@ public final class MsgpackReader {
             throw refused(
                     "Only encoded map or array can be decoded into a struct. (valueType: " + valueType(type) + ")");
         }
+        budget.chargeStruct(fields.count());
         enter();
         if (depth >= frames.length) {
             frames = Arrays.copyOf(frames, Math.max(frames.length * 2, depth + 1));
@@ -139,6 +150,7 @@ public final class MsgpackReader {
             return "";
         }
         int size = rawLength(type);
+        budget.chargeString(size);
         at += size;
         return GoUtf8.decode(input, at - size, at);
     }
@@ -149,6 +161,7 @@ public final class MsgpackReader {
             return Bytes.EMPTY;
         }
         int size = rawLength(type);
+        budget.chargeBytes(size);
         at += size;
         return Bytes.copyOf(input, at - size, at);
     }
@@ -165,12 +178,15 @@ public final class MsgpackReader {
         at++;
         int size = type == 0xc4 ? big(1) : type == 0xc5 ? big(2) : type == 0xc6 ? length32() : rawLength(type);
         require(size);
+        budget.chargeBytes(size);
         at += size;
         return Bytes.copyOf(input, at - size, at);
     }
 
     private Bytes bytesOfNumbers() {
-        byte[] bytes = new byte[arrayCount(take())];
+        int size = arrayCount(take());
+        budget.chargeBytes(size);
+        byte[] bytes = new byte[size];
         for (int index = 0; index < bytes.length; index++) {
             bytes[index] = (byte) uint64();
         }
@@ -325,10 +341,10 @@ public final class MsgpackReader {
             return null;
         }
         int count = arrayCount(type);
-        enter();
+        enterContainer();
         List<T> values = new ArrayList<>(Math.min(count, 64));
         for (int index = 0; index < count; index++) {
-            values.add(value(codec, codec.zero()));
+            values.add(element(codec));
         }
         depth--;
         return Collections.unmodifiableList(values);
@@ -340,10 +356,10 @@ public final class MsgpackReader {
             return null;
         }
         int count = mapCount(type);
-        enter();
+        enterContainer();
         SortedMapOfText.Collector<T> values = new SortedMapOfText.Collector<>();
         for (int index = 0; index < count; index++) {
-            values.put(string(), value(codec, codec.zero()));
+            values.put(string(), element(codec));
         }
         depth--;
         return values.finish();
@@ -386,9 +402,10 @@ public final class MsgpackReader {
 
     private Map<String, @Nullable Object> anyMap() {
         int count = mapCount(take());
-        enter();
+        enterContainer();
         SortedMapOfText.Collector<@Nullable Object> values = new SortedMapOfText.Collector<>();
         for (int index = 0; index < count; index++) {
+            budget.charge(DecodeBudget.ELEMENT);
             values.put(string(), any());
         }
         depth--;
@@ -397,9 +414,10 @@ public final class MsgpackReader {
 
     private List<@Nullable Object> anyList() {
         int count = arrayCount(take());
-        enter();
+        enterContainer();
         List<@Nullable Object> values = new ArrayList<>(Math.min(count, 64));
         for (int index = 0; index < count; index++) {
+            budget.charge(DecodeBudget.ELEMENT);
             values.add(any());
         }
         depth--;
@@ -413,17 +431,17 @@ public final class MsgpackReader {
             return;
         }
         int count = mapCount(type);
-        enter();
+        enterContainer();
         for (int index = 0; index < count; index++) {
-            K key = value(keys, keys.zero());
-            taker.accept(key, value(values, values.zero()));
+            K key = element(keys);
+            taker.accept(key, element(values));
         }
         depth--;
     }
 
     /** What {@link MsgpackWriter#nested} wrote. */
     public MsgpackReader nested() {
-        return new MsgpackReader(rawString().array());
+        return new MsgpackReader(rawString().array(), budget);
     }
 
     /** Whether the next value is nil, which is then taken. */
@@ -473,6 +491,16 @@ public final class MsgpackReader {
         require(size);
         at += size;
         return 0;
+    }
+
+    private <T extends @Nullable Object> T element(Codec<T> codec) {
+        budget.charge(peek() == 0xc0 ? DecodeBudget.NULL_ELEMENT : DecodeBudget.ELEMENT);
+        return value(codec, codec.zero());
+    }
+
+    private void enterContainer() {
+        budget.charge(DecodeBudget.CONTAINER);
+        enter();
     }
 
     private void enter() {

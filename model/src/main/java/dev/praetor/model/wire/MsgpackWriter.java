@@ -28,12 +28,21 @@ public final class MsgpackWriter extends ValueWriter {
         return writer;
     }
 
+    /**
+     * Makes this writer fail with {@link dev.praetor.base.memory.MemoryLimitException} instead of exhausting the heap. For RPC messages only: the state
+     * machine and snapshots must not depend on free memory.
+     */
+    public MsgpackWriter checkingHeadroom() {
+        checksHeadroom = true;
+        return this;
+    }
+
     public MsgpackWriter(int expectedLength) {
         this(new byte[expectedLength]);
     }
 
     private MsgpackWriter(byte[] buffer) {
-        super(buffer);
+        super(buffer, false);
     }
 
     /** The msgpack of one value. */
@@ -196,6 +205,7 @@ public final class MsgpackWriter extends ValueWriter {
     public void nested(Consumer<MsgpackWriter> content) {
         MsgpackWriter inner = new MsgpackWriter();
         inner.leavesTokenOut = leavesTokenOut;
+        inner.checksHeadroom = checksHeadroom;
         content.accept(inner);
         raw(inner.finish());
     }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** What the writers of all wire forms share: values that may be missing, and numbers that are others in disguise. */
 abstract sealed class ValueWriter extends GrowingBuffer permits JsonWriter, MsgpackWriter {
 
-    ValueWriter(byte[] buffer) {
-        super(buffer);
+    ValueWriter(byte[] buffer, boolean checksHeadroom) {
+        super(buffer, checksHeadroom);
     }
 
     /** Nothing, Go's nil. */

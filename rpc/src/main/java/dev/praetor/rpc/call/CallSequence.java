@@ -2,6 +2,7 @@ package dev.praetor.rpc.call;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.text.Excerpt;
 import dev.praetor.model.request.RequestHeader;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.rpc.CallHandler;
@@ -31,6 +32,9 @@ final class CallSequence {
 
     /** What a caller is told when replies that nobody fetches take too much memory; Consul's agents try again upon it. */
     private static final String NO_ROOM = "rate limit exceeded, try again later or against a different server";
+
+    /** Characters of an error message, which may quote the request. */
+    private static final int MAX_ERROR = 128 * 1024;
 
     private final CallHandler handler;
     private final CallOrigin origin;
@@ -149,11 +153,26 @@ final class CallSequence {
                 }
             }
         } catch (UndecodableException cause) {
+            if (cause.isOverLimit()) {
+                reportLimit(String.valueOf(cause.getMessage()));
+            }
             broken("rpc: server cannot decode request: " + cause.getMessage());
         } finally {
             working = false;
         }
         return at;
+    }
+
+    /** Tells the caller which limit its request exceeded, if the header of the request is readable. */
+    private void reportLimit(String text) {
+        byte[] head = reader.bufferedHeader();
+        try {
+            if (head != null) {
+                error(Headers.request(head), text);
+            }
+        } catch (MsgpackException unreadable) {
+            // The stream ends without a response, as for any other unreadable header.
+        }
     }
 
     private void begin() {
@@ -221,7 +240,7 @@ final class CallSequence {
     }
 
     private void fail(RequestHeader header, Throwable cause) {
-        String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        String text = Excerpt.of(cause.getMessage() == null ? cause.toString() : cause.getMessage(), MAX_ERROR);
         if (cause instanceof RefusedCallException || cause instanceof MsgpackException) {
             refuse(header, text);
             return;

@@ -4,6 +4,7 @@ import dev.praetor.model.request.RequestHeader;
 import dev.praetor.model.request.RequestHeaderCodec;
 import dev.praetor.model.request.ResponseHeader;
 import dev.praetor.model.request.ResponseHeaderCodec;
+import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 
@@ -13,6 +14,9 @@ public final class Headers {
     /** The body of an error and of a reply that says nothing. */
     private static final byte[] EMPTY_MAP = {(byte) 0x80};
 
+    /** In bytes. A request header holds only a method name and a sequence number, and the response repeats it. */
+    private static final int MAX_REQUEST_HEADER = 4096;
+
     private Headers() {}
 
     public static byte[] emptyMap() {
@@ -20,6 +24,10 @@ public final class Headers {
     }
 
     public static RequestHeader request(byte[] bytes) {
+        if (bytes.length > MAX_REQUEST_HEADER) {
+            throw new MsgpackException(
+                    "the request header has " + bytes.length + " bytes, the limit is " + MAX_REQUEST_HEADER);
+        }
         return MsgpackReader.decode(bytes, RequestHeaderCodec.INSTANCE);
     }
 

@@ -1,7 +1,10 @@
 package dev.praetor.rpc.call;
 
+import dev.praetor.base.memory.Headroom;
+import dev.praetor.base.memory.MemoryLimitException;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Puts messages together, each a header value and a body value back to back, from bytes that come in pieces. A message that is there at once is copied once; of
@@ -59,7 +62,11 @@ public final class MessageReader {
 
     private int keep(ByteBuf bytes, int from, int to) throws UndecodableException {
         if (size + (to - from) + scanner.needs() > limit) {
-            throw new UndecodableException("a message of more than " + limit + " bytes is not taken");
+            if (headerSize > size) {
+                // The caller can only be told about the limit if its header is known.
+                append(bytes, from, from + headerSize - size);
+            }
+            throw UndecodableException.overLimit("a message of more than " + limit + " bytes is not taken");
         }
         append(bytes, from, to);
         return to;
@@ -69,8 +76,9 @@ public final class MessageReader {
         int more = to - from;
         if (size + more > held.length) {
             int grown = Math.max(Math.max(FIRST_SIZE, size + more), (int) Math.min(limit, held.length * 2L));
+            requireHeadroom(grown);
             if (!budget.take(grown - held.length)) {
-                throw new UndecodableException("messages under way take more memory than there is for them");
+                throw UndecodableException.overLimit("messages under way take more memory than there is for them");
             }
             held = Arrays.copyOf(held, grown);
         }
@@ -80,7 +88,7 @@ public final class MessageReader {
 
     private void finish(ByteBuf bytes, int from, int end) throws UndecodableException {
         if (size + (end - from) > limit) {
-            throw new UndecodableException("a message of more than " + limit + " bytes is not taken");
+            throw UndecodableException.overLimit("a message of more than " + limit + " bytes is not taken");
         }
         if (size == 0) {
             header = new byte[headerSize];
@@ -89,12 +97,26 @@ public final class MessageReader {
             bytes.getBytes(from + headerSize, body);
         } else {
             append(bytes, from, end);
+            requireHeadroom(size);
             header = Arrays.copyOf(held, headerSize);
             body = Arrays.copyOfRange(held, headerSize, size);
             release();
         }
         headerSize = -1;
         complete = true;
+    }
+
+    private static void requireHeadroom(int bytes) throws UndecodableException {
+        try {
+            Headroom.PROCESS.require(bytes, "the RPC message");
+        } catch (MemoryLimitException full) {
+            throw UndecodableException.overLimit(String.valueOf(full.getMessage()));
+        }
+    }
+
+    /** The header of the incomplete message; {@code null} if it has not been buffered. */
+    byte @Nullable [] bufferedHeader() {
+        return headerSize > 0 && headerSize <= size ? Arrays.copyOf(held, headerSize) : null;
     }
 
     /** Whether a message is there to be fetched. */

@@ -1,11 +1,27 @@
 package dev.praetor.rpc.call;
 
-/** What came in is no message, or a larger one than is taken: nothing after it can be read. */
+/** The next message on a stream cannot be read, so the stream is unusable. */
 public final class UndecodableException extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    UndecodableException(String text) {
-        super(text, null, false, false);
+    private final boolean overLimit;
+
+    UndecodableException(String message) {
+        this(message, false);
+    }
+
+    private UndecodableException(String message, boolean overLimit) {
+        super(message, null, false, false);
+        this.overLimit = overLimit;
+    }
+
+    /** The message may be well-formed, but it needs more memory than allowed. */
+    static UndecodableException overLimit(String message) {
+        return new UndecodableException(message, true);
+    }
+
+    boolean isOverLimit() {
+        return overLimit;
     }
 }

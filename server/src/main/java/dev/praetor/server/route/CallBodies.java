@@ -1,6 +1,7 @@
 package dev.praetor.server.route;
 
 import dev.praetor.model.wire.Codec;
+import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 
@@ -19,12 +20,17 @@ final class CallBodies {
     }
 
     private static <T> byte[] encode(T value, Codec<T> codec, MsgpackWriter out) {
-        out.value(value, codec);
+        out.checkingHeadroom().value(value, codec);
         return out.toByteArray();
     }
 
     /** @throws dev.praetor.model.wire.MsgpackException when the bytes are no such value */
     static <T> T decode(byte[] body, Codec<T> codec) {
-        return new MsgpackReader(body).value(codec, codec.zero());
+        return decode(body, codec, DecodeBudget.forResponse());
+    }
+
+    /** @throws dev.praetor.base.memory.MemoryLimitException if decoding needs more memory than the budget allows */
+    static <T> T decode(byte[] body, Codec<T> codec, DecodeBudget budget) {
+        return new MsgpackReader(body, budget).value(codec, codec.zero());
     }
 }

@@ -1,7 +1,10 @@
 package dev.praetor.server.route;
 
+import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.CatalogAnswer;
+import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
@@ -12,6 +15,7 @@ public final class RpcCalls implements CallHandler {
 
     private final Services services;
     private final Router router;
+    private final CallMemory memory = new CallMemory(HeapShare.of(4));
 
     public RpcCalls(Services services, Router router) {
         this.services = services;
@@ -31,15 +35,18 @@ public final class RpcCalls implements CallHandler {
         }
         try {
             return call(found, body, origin);
-        } catch (RpcException | MsgpackException refusal) {
+        } catch (RpcException | MsgpackException | MemoryLimitException refusal) {
             return Reply.failed(refusal);
         }
     }
 
     private <Q, R> Reply<byte[]> call(Method<Q, R> method, byte[] body, CallOrigin origin) {
-        Q request = CallBodies.decode(body, method.requestCodec());
+        DecodeBudget budget = DecodeBudget.forRequest();
+        Q request = CallBodies.decode(body, method.requestCodec(), budget);
         Caller caller = new Caller(origin.address().getAddress().getHostAddress());
-        return router.call(method, request, caller).map(answer -> encoded(method, answer));
+        return memory.run(
+                        budget.spent(), method.routing().optionsOf(request), () -> router.call(method, request, caller))
+                .map(answer -> encoded(method, answer));
     }
 
     /** What many ask for is encoded once for all, except where the meta is another one each time, as it is at servers that follow. */

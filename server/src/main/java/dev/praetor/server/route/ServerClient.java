@@ -1,5 +1,6 @@
 package dev.praetor.server.route;
 
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -50,13 +51,14 @@ public final class ServerClient {
      */
     <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, boolean repeatable, Duration timeout) {
         ServerAddress server;
+        byte[] body;
         try {
             server = destination.server();
-        } catch (TryAgainException | RpcException nobody) {
-            return Reply.failed(nobody);
+            body = CallBodies.encode(request, method.requestCodec());
+        } catch (TryAgainException | RpcException | MemoryLimitException unsent) {
+            return Reply.failed(unsent);
         }
-        Reply<byte[]> sent =
-                client.call(server, method.name(), CallBodies.encode(request, method.requestCodec()), timeout);
+        Reply<byte[]> sent = client.call(server, method.name(), body, timeout);
         PendingReply<Answer<R>> answer = new PendingReply<>(sent::cancel);
         sent.whenDone(outcome -> {
             Outcome<Answer<R>> told = answer(method, outcome, repeatable);
@@ -80,6 +82,8 @@ public final class ServerClient {
             return new Outcome.Success<>(replies.read(method, body));
         } catch (MsgpackException damaged) {
             return new Outcome.Failure<>(new RpcException(CALLING + damaged.getMessage()));
+        } catch (MemoryLimitException tooLarge) {
+            return new Outcome.Failure<>(tooLarge);
         }
     }
 

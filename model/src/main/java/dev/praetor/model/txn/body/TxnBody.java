@@ -3,6 +3,7 @@ package dev.praetor.model.txn.body;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.Codecs;
+import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
@@ -23,7 +24,7 @@ public final class TxnBody {
      * @throws JsonException with Go's words, without the {@code Failed to parse body: } that the endpoint puts in front
      */
     public static List<TxnOp> decode(byte[] body) {
-        return JsonReader.decode(body, OPERATIONS, JsonMode.STRICT, List.of()).stream()
+        return JsonReader.decode(body, OPERATIONS, JsonMode.STRICT, List.of(), DecodeBudget.forRequest()).stream()
                 .map(Operation::toTxnOp)
                 .toList();
     }

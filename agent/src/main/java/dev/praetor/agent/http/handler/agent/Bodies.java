@@ -19,7 +19,7 @@ final class Bodies {
      */
     static <T> T read(Request request, Codec<T> codec, JsonMode mode) {
         try {
-            return JsonReader.decode(request.body(), codec, mode);
+            return JsonReader.decode(request.body(), codec, mode, codec.zero(), request.decodeBudget());
         } catch (JsonException cause) {
             throw new HttpError(400, "Request decode failed: " + cause.getMessage());
         }

@@ -1,0 +1,113 @@
+package dev.praetor.model.wire;
+
+import dev.praetor.base.memory.Headroom;
+import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.memory.MemoryLimitException;
+import java.util.function.LongConsumer;
+
+/**
+ * Bounds the memory that decoding one message may allocate. The length of a message is no such bound: one byte of msgpack can stand for a struct with
+ * dozens of fields.
+ *
+ * <p>Readers charge an estimate before they allocate. The estimate also covers the copies that handling a request makes, such as encoding it again with all
+ * field names or quoting it in an error. Log entries and snapshots are decoded without a budget, because applying them must not depend on the heap size of a
+ * server. Not thread-safe.
+ */
+public final class DecodeBudget {
+
+    /** The limit for one request, in bytes: an eighth of the heap. */
+    public static final long REQUEST_LIMIT = Math.max(8L << 20, HeapShare.of(8));
+
+    /** A list or map without its elements. */
+    static final int CONTAINER = 192;
+
+    /** An element of a list or an entry of a map, without its strings. */
+    static final int ELEMENT = 64;
+
+    /** A null element. It stands for a zero value, which may be a large struct when it is encoded again. */
+    static final int NULL_ELEMENT = 1024;
+
+    private static final int STRING = 48;
+    private static final int STRING_BYTE = 4;
+    private static final int STRUCT = 64;
+    private static final int FIELD = 48;
+
+    private final long limit;
+    private final long step;
+    private final LongConsumer reserve;
+
+    private long spent;
+    private long reserved;
+
+    private DecodeBudget(long limit, long step, LongConsumer reserve) {
+        this.limit = limit;
+        this.step = step;
+        this.reserve = reserve;
+    }
+
+    /** A budget with a fixed limit in bytes. */
+    public static DecodeBudget of(long limit) {
+        return new DecodeBudget(limit, Long.MAX_VALUE, _ -> {});
+    }
+
+    /** No limit, for data that the cluster has already accepted and for local files. */
+    public static DecodeBudget unlimited() {
+        return of(Long.MAX_VALUE);
+    }
+
+    /** The budget for a request. It also fails when the heap is nearly full. */
+    public static DecodeBudget forRequest() {
+        return forRequest(_ -> {});
+    }
+
+    /**
+     * The budget for a request that also draws on memory shared with other requests.
+     *
+     * @param reserve takes more bytes from the shared memory, or throws {@link MemoryLimitException}; not called for small requests
+     */
+    public static DecodeBudget forRequest(LongConsumer reserve) {
+        return new DecodeBudget(REQUEST_LIMIT, 64 * 1024, bytes -> {
+            reserve.accept(bytes);
+            Headroom.PROCESS.require(bytes, "the request");
+        });
+    }
+
+    /** The budget for a server's response. Its size depends on the stored data, so only a nearly full heap rejects it. */
+    public static DecodeBudget forResponse() {
+        // Responses are not copied as requests are, and most of their fields are shared zero values.
+        int overestimate = STRING_BYTE;
+        return new DecodeBudget(
+                Long.MAX_VALUE,
+                (long) overestimate * Headroom.LARGE,
+                bytes -> Headroom.PROCESS.require(bytes / overestimate, "the response"));
+    }
+
+    /** The estimate so far, in bytes. */
+    public long spent() {
+        return spent;
+    }
+
+    void chargeStruct(int fields) {
+        charge(STRUCT + (long) FIELD * fields);
+    }
+
+    void chargeString(int length) {
+        charge(STRING + (long) STRING_BYTE * length);
+    }
+
+    void chargeBytes(int length) {
+        charge(STRING + (long) length);
+    }
+
+    void charge(long bytes) {
+        spent += bytes;
+        if (spent > limit) {
+            throw MemoryLimitException.tooLarge("Request too large: decoding it needs more than the limit of " + limit
+                    + " bytes of memory. Send fewer or shorter values; " + HeapShare.REMEDY);
+        }
+        if (spent - reserved >= step) {
+            reserve.accept(spent - reserved);
+            reserved = spent;
+        }
+    }
+}

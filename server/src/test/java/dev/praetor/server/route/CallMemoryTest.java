@@ -1,0 +1,53 @@
+package dev.praetor.server.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.base.memory.MemoryLimitException;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import org.junit.jupiter.api.Test;
+
+/** The memory limit for RPC requests in progress. */
+class CallMemoryTest {
+
+    private static final QueryOptions BLOCKING =
+            new QueryOptionsBuilder().minQueryIndex(1).build();
+
+    private final CallMemory memory = new CallMemory(100_000);
+
+    private Reply<String> park(long bytes, Reply<String> call) {
+        return memory.run(bytes, BLOCKING, () -> call);
+    }
+
+    @Test
+    void rejectsBlockingQueriesOverTheLimitButServesSmallRequests() {
+        for (int query = 0; query < 50; query++) {
+            park(2_000, new PendingReply<>());
+        }
+        assertThatThrownBy(() -> park(2_000, new PendingReply<>()))
+                .isInstanceOf(MemoryLimitException.class)
+                .hasMessageContainingAll("rate limit exceeded, try again later", "100000 bytes");
+        assertThatThrownBy(() -> memory.run(20_000, null, () -> Reply.of("large")))
+                .isInstanceOf(MemoryLimitException.class);
+
+        Reply<String> small = Reply.of("small");
+        assertThat(memory.run(2_000, null, () -> small)).isSameAs(small);
+    }
+
+    @Test
+    void releasesTheMemoryHoweverTheCallEnds() {
+        PendingReply<String> answered = new PendingReply<>();
+        park(100_000, answered);
+        answered.succeed("done");
+        park(100_000, new PendingReply<>()).cancel();
+        memory.run(100_000, null, () -> {
+            throw new RpcException("rejected");
+        });
+
+        park(100_000, new PendingReply<>());
+        assertThatThrownBy(() -> park(1, new PendingReply<>())).isInstanceOf(MemoryLimitException.class);
+    }
+}
