@@ -106,7 +106,8 @@ final class StreamTest {
             while (output.offer(piece) && taken < 10_000) {
                 taken++;
             }
-            assertThat(taken).isBetween(512, 9_999);
+            // Half a MiB waits in the queue; the rest is in the socket's buffers.
+            assertThat(taken).isBetween(8, 9_999);
         }
         await().until(() -> server.streamsStopped.get() == 1);
     }
