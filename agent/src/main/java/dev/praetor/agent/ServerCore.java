@@ -100,6 +100,11 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
         Router limited = new LimitedRouter(routerOf(config, node), limiter);
         ServerCore core = new ServerCore(node, network, new MeteredServer(limited, metrics), limiter);
         node.consensus().onLeadership(new LeadershipTelemetry(metrics));
+        if (config.node().devMode()) {
+            // An in-memory log is never shared with another process.
+            gossip.advertiseCluster(nodeId);
+        }
+        node.consensus().onCluster(gossip::advertiseCluster);
         new ServerTelemetry(metrics, config.node().datacenter(), gossip.pools().lan(), node);
         if (network != null) {
             core.open(network, config);

@@ -52,6 +52,12 @@ public interface Consensus extends AutoCloseable {
     /** Calls the listener with the present leadership, then with each change, one at a time and in order. */
     void onLeadership(Consumer<Leadership> listener);
 
+    /**
+     * Calls the listener once with the ID of this member's cluster, as soon as it belongs to one. The listener must not
+     * block. Never called where the log is in memory.
+     */
+    default void onCluster(Consumer<String> listener) {}
+
     /** The members, voters and others, of the newest configuration in the log. */
     List<Member> members();
 

@@ -27,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +40,15 @@ public final class GossipPools implements AutoCloseable {
     private final LanServers servers;
     private final RetryJoin lanJoin;
     private final @Nullable WideJoining wide;
+    private final Consumer<String> clusterTag;
 
-    private GossipPools(Pools pools, LanServers servers, RetryJoin lanJoin, @Nullable WideJoining wide) {
+    private GossipPools(
+            Pools pools,
+            LanServers servers,
+            RetryJoin lanJoin,
+            @Nullable WideJoining wide,
+            Consumer<String> clusterTag) {
+        this.clusterTag = clusterTag;
         this.pools = pools;
         this.servers = servers;
         this.lanJoin = lanJoin;
@@ -82,6 +90,7 @@ public final class GossipPools implements AutoCloseable {
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
         servers.look();
+        events.add(SplitClusterAlarm.of(lan::members, timers, metrics));
         Pool wan = null;
         PoolHub wideEvents = new PoolHub();
         try {
@@ -111,7 +120,8 @@ public final class GossipPools implements AutoCloseable {
                 new Pools(lan, events, wan, wideEvents),
                 servers,
                 joining("LAN", lan, gossip.lan(), attempted, timers, fatal),
-                wide);
+                wide,
+                advertisement::cluster);
     }
 
     /**
@@ -129,7 +139,7 @@ public final class GossipPools implements AutoCloseable {
                 timers,
                 () -> {},
                 reason -> {});
-        return new GossipPools(pools, servers, nobody, null);
+        return new GossipPools(pools, servers, nobody, null, _ -> {});
     }
 
     /** How the wide pool gets members, once it is known who is in the local one. */
@@ -169,8 +179,9 @@ public final class GossipPools implements AutoCloseable {
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
         servers.look();
+        events.add(SplitClusterAlarm.of(lan::members, timers, metrics));
         RetryJoin join = joining("LAN", lan, config.gossip().lan(), () -> {}, timers, fatal);
-        return new GossipPools(new Pools(lan, events, null, new PoolHub()), servers, join, null);
+        return new GossipPools(new Pools(lan, events, null, new PoolHub()), servers, join, null, _ -> {});
     }
 
     private static RetryJoin joining(
@@ -233,6 +244,11 @@ public final class GossipPools implements AutoCloseable {
     /** The pools as the server uses them. */
     public Pools pools() {
         return pools;
+    }
+
+    /** Gossips the ID of this server's Raft cluster from now on. Does not block. */
+    public void advertiseCluster(String id) {
+        clusterTag.accept(id);
     }
 
     /** The servers of this datacenter. */

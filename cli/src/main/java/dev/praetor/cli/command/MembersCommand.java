@@ -6,6 +6,7 @@ import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
@@ -13,9 +14,11 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.format.SplitClusterWarning;
 import dev.praetor.cli.format.Table;
 import dev.praetor.model.filter.GoRegexp;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -63,24 +66,54 @@ public final class MembersCommand implements Command {
             target.with("filter", filter.get());
         }
         List<MemberRow> members = new ArrayList<>();
+        HttpAnswer response;
         try {
-            for (Map<String, @Nullable Object> member :
-                    Fields.objects(agent.get(target).json())) {
-                MemberRow row = MemberRow.of(member);
-                if (wanted.isFoundIn(row.status())) {
-                    members.add(row);
-                }
+            response = agent.get(target);
+            for (Map<String, @Nullable Object> member : Fields.objects(response.json())) {
+                members.add(MemberRow.of(member));
             }
         } catch (ClientException e) {
             terminal.error().println("Error retrieving members: " + e.getMessage());
             return 1;
         }
-        if (members.isEmpty()) {
-            return NOBODY;
-        }
         members.sort(MemberRow.ORDER);
-        terminal.out().print(table(members));
-        return 0;
+        List<MemberRow> shown = members.stream()
+                .filter(member -> wanted.isFoundIn(member.status()))
+                .toList();
+        if (!shown.isEmpty()) {
+            terminal.out().print(table(shown));
+            terminal.out().flush();
+        }
+        if (members.isEmpty() && isHiddenByAcls(response)) {
+            terminal.error()
+                    .println("No members are visible: listing a member requires an ACL token with node:read on it."
+                            + " Pass one with -token or CONSUL_HTTP_TOKEN.");
+        }
+        String clusters = response.headers().get("x-praetor-raft-clusters");
+        if (clusters != null) {
+            terminal.error().println(SplitClusterWarning.of(clusters, serversByCluster(members)));
+        }
+        return shown.isEmpty() ? NOBODY : 0;
+    }
+
+    /**
+     * Whether ACLs explain an empty response. The agent tells only callers that have a token, but an agent is always a
+     * member of its own LAN pool, so nothing else can empty an unfiltered list.
+     */
+    private boolean isHiddenByAcls(HttpAnswer response) {
+        return response.headers().containsKey("x-consul-results-filtered-by-acls")
+                || (!wan.get() && filter.get().isEmpty());
+    }
+
+    private static List<List<String>> serversByCluster(List<MemberRow> members) {
+        Map<String, List<String>> names = new LinkedHashMap<>();
+        for (MemberRow member : members) {
+            String cluster = member.tag("praetor_cluster");
+            if (!cluster.isEmpty() && member.status().equals("alive")) {
+                names.computeIfAbsent(cluster, _ -> new ArrayList<>()).add(member.name());
+            }
+        }
+        return List.copyOf(names.values());
     }
 
     private String table(List<MemberRow> members) {

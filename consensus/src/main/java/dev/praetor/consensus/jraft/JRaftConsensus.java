@@ -352,6 +352,11 @@ public final class JRaftConsensus implements Consensus {
     }
 
     @Override
+    public void onCluster(Consumer<String> listener) {
+        cluster.onName(listener);
+    }
+
+    @Override
     public List<Member> members() {
         return membership.members();
     }

@@ -1,5 +1,6 @@
 package dev.praetor.model.operator;
 
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param healthy whether each of them is healthy
  * @param failureTolerance how many may fail at the same time without the loss of the quorum
+ * @param raftClusters the Raft clusters in the LAN pool if there are several, otherwise {@code null}
  */
 @GoStruct("AutopilotHealthReply")
 public record AutopilotHealthReply(
-        boolean healthy, int failureTolerance, @Nullable List<AutopilotServerHealth> servers) {}
+        boolean healthy,
+        int failureTolerance,
+        @Nullable List<AutopilotServerHealth> servers,
+        @Addition @Nullable List<RaftCluster> raftClusters) {}

@@ -1,5 +1,6 @@
 package dev.praetor.model.operator;
 
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param servers by ID
  * @param leader the ID of the leader, empty when there is none
  * @param voters the IDs of those that vote
+ * @param raftClusters the Raft clusters in the LAN pool if there are several, otherwise {@code null}
  */
 @GoStruct(value = "autopilot.State", nilFields = "Ext")
 public record AutopilotState(
@@ -18,4 +20,5 @@ public record AutopilotState(
         int failureTolerance,
         @Nullable Map<String, AutopilotServerState> servers,
         String leader,
-        @Nullable List<String> voters) {}
+        @Nullable List<String> voters,
+        @Addition @Nullable List<RaftCluster> raftClusters) {}

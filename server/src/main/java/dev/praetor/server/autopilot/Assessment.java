@@ -88,6 +88,7 @@ record Assessment(
 
     private boolean isHealthy(KnownServer server, ServerStats told) {
         return server.status() == MemberStatus.ALIVE
+                && !server.inOtherCluster()
                 && !silent.contains(server.id())
                 && !told.lastContact().isNegative()
                 && told.lastContact().minus(silence).compareTo(config.lastContactThreshold()) <= 0

@@ -11,6 +11,7 @@ import dev.praetor.consensus.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
+import dev.praetor.model.operator.RaftCluster;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.leader.LeaderDuty;
 import dev.praetor.server.leader.LeaderWrites;
@@ -123,6 +124,12 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         PendingReply<Overview> reply = new PendingReply<>();
         executor.execute(() -> survey.ask(() -> reply.succeed(overview)));
         return reply;
+    }
+
+    /** The Raft clusters in the LAN pool if there are several, otherwise {@code null}. Thread-safe. */
+    public @Nullable List<RaftCluster> conflictingClusters() {
+        List<RaftCluster> clusters = directory.conflictingClusters();
+        return clusters.isEmpty() ? null : clusters;
     }
 
     /** How the servers were at the last look. Any thread. */

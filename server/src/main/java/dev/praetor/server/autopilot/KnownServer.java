@@ -12,13 +12,21 @@ import dev.praetor.gossip.MemberStatus;
  * @param version the release that it says it is
  * @param raftVersion the version of Raft that it speaks
  * @param mayVote whether it is one to become a voter
+ * @param inOtherCluster whether it belongs to a different Raft cluster than this server
  */
 public record KnownServer(
-        String id, String name, String address, MemberStatus status, String version, int raftVersion, boolean mayVote) {
+        String id,
+        String name,
+        String address,
+        MemberStatus status,
+        String version,
+        int raftVersion,
+        boolean mayVote,
+        boolean inOtherCluster) {
 
     /** A member of the log's configuration that gossip does not know. */
     static KnownServer stranger(String id, String address) {
-        return new KnownServer(id, "", address, MemberStatus.NONE, "", 0, false);
+        return new KnownServer(id, "", address, MemberStatus.NONE, "", 0, false, false);
     }
 
     /** Whether gossip says that it is gone. */

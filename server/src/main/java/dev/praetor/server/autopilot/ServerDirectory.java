@@ -4,7 +4,9 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.model.catalog.Node;
+import dev.praetor.model.operator.RaftCluster;
 import dev.praetor.server.leader.ServerRule;
+import dev.praetor.server.members.RaftClusters;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.state.catalog.CatalogReads;
 import java.util.ArrayList;
@@ -39,6 +41,10 @@ public final class ServerDirectory {
         return servers;
     }
 
+    List<RaftCluster> conflictingClusters() {
+        return RaftClusters.conflicting(lan.members());
+    }
+
     /** What the catalog says of a server's node at this moment. */
     Map<String, String> meta(String nodeName) {
         Node node = CatalogReads.node(consensus.snapshot(), nodeName);
@@ -46,7 +52,7 @@ public final class ServerDirectory {
         return meta == null ? Map.of() : meta;
     }
 
-    private static KnownServer known(ServerMember server) {
+    private KnownServer known(ServerMember server) {
         return new KnownServer(
                 server.id(),
                 server.name(),
@@ -54,6 +60,7 @@ public final class ServerDirectory {
                 server.status(),
                 server.build(),
                 server.raftVersion(),
-                !server.nonVoter());
+                !server.nonVoter(),
+                RaftClusters.differ(lan.self(), server.member()));
     }
 }

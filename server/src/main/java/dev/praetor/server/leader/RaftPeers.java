@@ -5,6 +5,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
+import dev.praetor.server.members.RaftClusters;
 import dev.praetor.server.members.ServerMember;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -48,7 +49,9 @@ final class RaftPeers {
             done.accept(true);
             return;
         }
-        String refusal = rule.refusal(server);
+        String refusal = RaftClusters.differ(lan.self(), server.member())
+                ? "it belongs to a different Raft cluster"
+                : rule.refusal(server);
         if (!refusal.isEmpty()) {
             LOG.atError()
                     .addKeyValue("server", server.name())

@@ -41,8 +41,8 @@ public final class Advertisement implements PoolListener {
     }
 
     private final String datacenter;
-    private final Map<String, String> tags;
     private final Stage stage;
+    private Map<String, String> tags;
     private boolean shown;
     private boolean looked;
     private boolean alone = true;
@@ -76,6 +76,14 @@ public final class Advertisement implements PoolListener {
     public synchronized void joined() {
         looked = true;
         look();
+    }
+
+    /** Gossips the ID of this server's Raft cluster from now on. */
+    public synchronized void cluster(String id) {
+        Map<String, String> changed = new TreeMap<>(tags);
+        changed.put(RaftClusters.TAG, id);
+        tags = changed;
+        stage.local(first());
     }
 
     /** In a large pool most members are clients, which change nothing. */

@@ -31,6 +31,7 @@ public final class PraetorMark {
         }
         Map<String, String> shown = new TreeMap<>(tags);
         shown.remove(TAG);
+        shown.remove(RaftClusters.TAG);
         return shown;
     }
 

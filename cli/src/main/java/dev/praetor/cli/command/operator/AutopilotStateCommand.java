@@ -11,6 +11,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
+import dev.praetor.cli.format.SplitClusterWarning;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -57,10 +58,23 @@ public final class AutopilotStateCommand implements Command {
                     return 1;
                 }
             }
+            warnIfSplit(state, terminal);
             return 0;
         } catch (ClientException e) {
             terminal.error().println("Error querying Autopilot state: " + e.getMessage());
             return 1;
+        }
+    }
+
+    private static void warnIfSplit(Map<String, @Nullable Object> state, Terminal terminal) {
+        List<List<String>> servers = Fields.objects(state.get("RaftClusters")).stream()
+                .map(cluster -> cluster.get("Servers") instanceof List<?> names
+                        ? names.stream().map(String::valueOf).toList()
+                        : List.<String>of())
+                .toList();
+        if (!servers.isEmpty()) {
+            terminal.out().flush();
+            terminal.error().println(SplitClusterWarning.of(Integer.toString(servers.size()), servers));
         }
     }
 

@@ -22,6 +22,7 @@ public final class ClusterIdentity {
     private String name;
     private Supplier<List<String>> beginners = List::of;
     private Consumer<List<String>> told = _ -> {};
+    private Consumer<String> named = _ -> {};
 
     /**
      * What members tell each other.
@@ -51,6 +52,15 @@ public final class ClusterIdentity {
     public synchronized void connect(Supplier<List<String>> known, Consumer<List<String>> learnt) {
         beginners = known;
         told = learnt;
+    }
+
+    /** Calls the listener once, as soon as the member belongs to a cluster. The listener must not block. */
+    public synchronized void onName(Consumer<String> listener) {
+        if (name.isEmpty()) {
+            named = named.andThen(listener);
+            return;
+        }
+        listener.accept(name);
     }
 
     private static String name(Collection<String> ids) {
@@ -98,6 +108,7 @@ public final class ClusterIdentity {
         if (name.isEmpty() && !other.isEmpty()) {
             store.accept(other);
             name = other;
+            named.accept(other);
         }
         return other.isEmpty() || name.equals(other);
     }

@@ -34,7 +34,12 @@ public record OperatorAutopilotState(Autopilot autopilot) implements ServiceMeth
         Map<String, AutopilotServerState> servers = new TreeMap<>();
         overview.servers().forEach((id, server) -> servers.put(id, state(server, autopilot.meta(server.known()))));
         return Answers.own(new AutopilotState(
-                overview.healthy(), overview.failureTolerance(), servers, overview.leader(), overview.voters()));
+                overview.healthy(),
+                overview.failureTolerance(),
+                servers,
+                overview.leader(),
+                overview.voters(),
+                autopilot.conflictingClusters()));
     }
 
     private static AutopilotServerState state(Overview.Server server, Map<String, String> meta) {

@@ -22,14 +22,15 @@ public record OperatorServerHealth(Autopilot autopilot)
     @Override
     public Reply<Answer<AutopilotHealthReply>> call(DCSpecificRequest request, Rights rights) {
         rights.require(Resource.OPERATOR, Access.READ);
-        return autopilot.lookNow().map(OperatorServerHealth::answer);
+        return autopilot.lookNow().map(this::answer);
     }
 
-    private static Answer<AutopilotHealthReply> answer(Overview overview) {
+    private Answer<AutopilotHealthReply> answer(Overview overview) {
         List<AutopilotServerHealth> servers = overview.servers().values().stream()
                 .map(OperatorServerHealth::health)
                 .toList();
-        return Answers.own(new AutopilotHealthReply(overview.healthy(), overview.failureTolerance(), servers));
+        return Answers.own(new AutopilotHealthReply(
+                overview.healthy(), overview.failureTolerance(), servers, autopilot.conflictingClusters()));
     }
 
     private static AutopilotServerHealth health(Overview.Server server) {

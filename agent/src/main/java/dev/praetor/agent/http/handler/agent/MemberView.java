@@ -4,7 +4,9 @@ import dev.praetor.base.go.GoAddress;
 import dev.praetor.gossip.Member;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.server.members.PraetorMark;
+import dev.praetor.server.members.RaftClusters;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A member of the gossip pool as clients see it (http-api.md 3.11).
@@ -27,12 +29,25 @@ public record MemberView(
 
     /** A member at this moment. */
     public static MemberView of(Member member) {
+        return of(member, PraetorMark.without(member.tags()));
+    }
+
+    /** Like {@link #of(Member)}, but keeps the tag that names a server's Raft cluster. */
+    static MemberView withCluster(Member member) {
+        Map<String, String> tags = new TreeMap<>(PraetorMark.without(member.tags()));
+        if (!member.tag(RaftClusters.TAG).isEmpty()) {
+            tags.put(RaftClusters.TAG, member.tag(RaftClusters.TAG));
+        }
+        return of(member, tags);
+    }
+
+    private static MemberView of(Member member, Map<String, String> tags) {
         Member.Versions versions = member.versions();
         return new MemberView(
                 member.name(),
                 GoAddress.text(member.address().getAddress()),
                 member.address().getPort(),
-                PraetorMark.without(member.tags()),
+                tags,
                 member.status().number(),
                 versions.protocolMin(),
                 versions.protocolMax(),

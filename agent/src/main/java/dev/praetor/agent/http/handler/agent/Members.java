@@ -14,10 +14,14 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.auth.Rights;
+import dev.praetor.server.members.RaftClusters;
 import java.util.List;
 import java.util.function.Function;
 
-/** {@code GET /v1/agent/members}. */
+/**
+ * {@code GET /v1/agent/members}. While servers of different Raft clusters share the pool, a header gives the number of
+ * clusters and each server has a tag that names its cluster.
+ */
 public final class Members implements LocalHandler {
 
     private final CommonParameters parameters;
@@ -49,10 +53,14 @@ public final class Members implements LocalHandler {
                 .filter(member -> rights.allows(Resource.NODE, Access.READ, member.name()))
                 .toList();
         Filter<MemberView> filter = CommonParameters.filter(request, MemberSelectors.ALL);
-        List<MemberView> shown =
-                visible.stream().map(MemberView::of).filter(filter).toList();
+        int clusters = RaftClusters.conflicting(all).size();
+        List<MemberView> shown = visible.stream()
+                .map(clusters == 0 ? MemberView::of : MemberView::withCluster)
+                .filter(filter)
+                .toList();
         JsonWriter out = new JsonWriter();
         out.list(pool == null && !agent.server() ? null : shown, MemberViewCodec.INSTANCE);
-        return Meta.filtered(Response.json(out.toByteArray()), rights, visible.size() < all.size());
+        Response response = Meta.filtered(Response.json(out.toByteArray()), rights, visible.size() < all.size());
+        return clusters == 0 ? response : response.with("X-Praetor-Raft-Clusters", Integer.toString(clusters));
     }
 }

@@ -26,6 +26,7 @@ final class AutopilotHealthForm {
         out.int32(reply.failureTolerance());
         out.key("Servers");
         writeServers(reply.servers() == null ? List.of() : reply.servers(), out);
+        RaftClustersForm.write(reply.raftClusters(), out);
         out.endObject();
         // As Consul says the status before it knows that JSON follows.
         return reply.healthy()

@@ -36,6 +36,7 @@ final class AutopilotStateForm {
         text(out, "Leader", state.leader());
         out.key("Voters");
         out.list(state.voters() == null ? List.of() : state.voters(), Codecs.STRING);
+        RaftClustersForm.write(state.raftClusters(), out);
         out.endObject();
         return Response.json(out.toByteArray());
     }

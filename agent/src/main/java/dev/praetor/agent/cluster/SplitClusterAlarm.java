@@ -1,0 +1,108 @@
+package dev.praetor.agent.cluster;
+
+import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.time.Timers;
+import dev.praetor.gossip.Member;
+import dev.praetor.gossip.MemberEvent;
+import dev.praetor.gossip.PoolListener;
+import dev.praetor.gossip.UserEvent;
+import dev.praetor.model.operator.RaftCluster;
+import dev.praetor.server.members.RaftClusters;
+import dev.praetor.server.members.ServerMember;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs an error, repeatedly, while servers of different Raft clusters share the LAN pool. Thread-safe. */
+final class SplitClusterAlarm implements PoolListener {
+
+    static final Duration INTERVAL = Duration.ofSeconds(30);
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
+    private static final String FIX = "choose the cluster to keep; stop all servers of the other clusters, remove"
+            + " bootstrap from their configuration, move the consensus directory out of their data directories, and"
+            + " start them again (see \"Servers belong to different Raft clusters\" in troubleshooting.md)";
+
+    private final Supplier<List<Member>> members;
+    private final Timers timers;
+    private final Consumer<String> report;
+    private List<RaftCluster> conflicting = List.of();
+    private boolean everRaised;
+    private Timers.@Nullable Timeout repeat;
+
+    /** Creates an alarm that passes the server names, grouped by cluster, to {@code report}. */
+    SplitClusterAlarm(Supplier<List<Member>> members, Timers timers, Consumer<String> report) {
+        this.members = members;
+        this.timers = timers;
+        this.report = report;
+    }
+
+    /** Creates an alarm that reports to the log and to the gauge {@code raft.clusters}. */
+    static SplitClusterAlarm of(Supplier<List<Member>> members, Timers timers, Metrics metrics) {
+        SplitClusterAlarm alarm = new SplitClusterAlarm(
+                members,
+                timers,
+                clusters -> LOG.atError()
+                        .addKeyValue("clusters", clusters)
+                        .addKeyValue("fix", FIX)
+                        .log("servers of different Raft clusters share this gossip pool; each cluster has its own"
+                                + " leader and data"));
+        metrics.collector(() -> alarm.measure(metrics));
+        alarm.check();
+        return alarm;
+    }
+
+    /** The gauge appears with the first conflict, so a healthy agent has only Consul's metrics. */
+    private void measure(Metrics metrics) {
+        int count = clusters();
+        if (count > 0) {
+            metrics.gauge("raft.clusters").set(count);
+        }
+    }
+
+    /** The number of clusters: 0 if there never was a conflict, 1 once it is resolved. */
+    synchronized int clusters() {
+        return everRaised ? Math.max(1, conflicting.size()) : 0;
+    }
+
+    @Override
+    public synchronized void member(MemberEvent event) {
+        if (!conflicting.isEmpty() || event.member().tag("role").equals(ServerMember.ROLE)) {
+            check();
+        }
+    }
+
+    private synchronized void check() {
+        List<RaftCluster> found = RaftClusters.conflicting(members.get());
+        if (found.equals(conflicting)) {
+            return;
+        }
+        conflicting = found;
+        if (found.isEmpty()) {
+            LOG.info("all live servers belong to one Raft cluster again");
+        }
+        raise();
+    }
+
+    private synchronized void raise() {
+        if (repeat != null) {
+            repeat.cancel();
+        }
+        if (conflicting.isEmpty()) {
+            return;
+        }
+        everRaised = true;
+        report.accept(conflicting.stream()
+                .map(cluster -> cluster.servers().toString())
+                .collect(Collectors.joining(" ")));
+        repeat = timers.schedule(INTERVAL, this::raise);
+    }
+
+    @Override
+    public void event(UserEvent event) {}
+}

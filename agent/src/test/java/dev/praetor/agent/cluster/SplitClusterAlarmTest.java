@@ -1,0 +1,67 @@
+package dev.praetor.agent.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
+import dev.praetor.gossip.Member;
+import dev.praetor.gossip.MemberEvent;
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.server.members.RaftClusters;
+import dev.praetor.server.members.ServerTags;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class SplitClusterAlarmTest {
+
+    private final ManualTimers timers = new ManualTimers(new ManualClock());
+    private final Map<String, Member> members = new TreeMap<>();
+    private final List<String> reports = new ArrayList<>();
+    private final SplitClusterAlarm alarm =
+            new SplitClusterAlarm(() -> List.copyOf(members.values()), timers, reports::add);
+
+    private void server(String name, String cluster, MemberStatus status) {
+        Map<String, String> tags = new ServerTags("dc1", name, 8300, 0, 0, 0, false, 3, false, false).lan();
+        if (!cluster.isEmpty()) {
+            tags.put(RaftClusters.TAG, cluster);
+        }
+        Member member = ServerTags.member(name, new InetSocketAddress("127.0.0.1", 8301), tags)
+                .with(status);
+        members.put(name, member);
+        alarm.member(new MemberEvent(MemberEvent.Kind.UPDATED, member));
+    }
+
+    @Test
+    void ignoresServersOfOlderReleasesAndFailedServers() {
+        server("s1", "a", MemberStatus.ALIVE);
+        server("s2", "a", MemberStatus.ALIVE);
+        server("older", "", MemberStatus.ALIVE);
+        server("gone", "b", MemberStatus.FAILED);
+        timers.advance(SplitClusterAlarm.INTERVAL);
+
+        assertThat(reports).isEmpty();
+        assertThat(alarm.clusters()).isZero();
+    }
+
+    @Test
+    void repeatsUntilTheConflictIsResolved() {
+        server("s1", "b", MemberStatus.ALIVE);
+        server("s2", "b", MemberStatus.ALIVE);
+        server("s3", "a", MemberStatus.ALIVE);
+        server("s3", "a", MemberStatus.ALIVE);
+        assertThat(reports).containsExactly("[s1, s2] [s3]");
+        assertThat(alarm.clusters()).isEqualTo(2);
+
+        timers.advance(SplitClusterAlarm.INTERVAL);
+        assertThat(reports).containsExactly("[s1, s2] [s3]", "[s1, s2] [s3]");
+
+        server("s3", "b", MemberStatus.ALIVE);
+        timers.advance(SplitClusterAlarm.INTERVAL);
+        assertThat(reports).hasSize(2);
+        assertThat(alarm.clusters()).isEqualTo(1);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.praetor.interop.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.Ports;
+import dev.praetor.interop.agent.TestAgent;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two servers that each bootstrapped a cluster meet in one gossip pool, and troubleshooting.md's fix merges them. */
+final class SplitClusterTest {
+
+    private static final String HEADER = "X-Praetor-Raft-Clusters";
+    private static final String HEALTH = "/v1/operator/autopilot/health";
+
+    @TempDir
+    private Path directory;
+
+    private final List<Integer> ports = Ports.free(6);
+
+    private TestAgent server(int number, String flag) {
+        return TestAgent.start(
+                directory,
+                List.of(
+                        "-server",
+                        flag,
+                        "-node=s" + number,
+                        "-data-dir=" + directory.resolve("s" + number),
+                        "-server-port=" + ports.get(3 * number - 3),
+                        "-serf-lan-port=" + ports.get(3 * number - 2),
+                        "-serf-wan-port=" + ports.get(3 * number - 1),
+                        "-hcl=telemetry { prometheus_retention_time = \"1m\" disable_hostname = true }"));
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(Duration.ofSeconds(90));
+    }
+
+    private String command(TestAgent agent, String... words) {
+        String[] command = new String[words.length + 1];
+        command[0] = Executable.path();
+        System.arraycopy(words, 0, command, 1, words.length);
+        return OutsideProgram.run(directory, agent.environment(), command);
+    }
+
+    private static String metrics(TestAgent agent) {
+        return agent.get("/v1/agent/metrics?format=prometheus").body();
+    }
+
+    @Test
+    void isReportedEverywhereUntilItIsFixed() throws IOException {
+        String join = "127.0.0.1:" + ports.get(1);
+        try (TestAgent kept = server(1, "-bootstrap")) {
+            kept.put("/v1/kv/owner", "s1");
+            assertThat(metrics(kept)).doesNotContain("raft_clusters");
+            try (TestAgent other = server(2, "-bootstrap")) {
+                other.put("/v1/kv/owner", "s2");
+                assertThat(other.put("/v1/agent/join/" + join, "").statusCode()).isEqualTo(200);
+                assertReported(kept);
+                await().until(() -> other.log().contains("servers of different Raft clusters"));
+                other.terminate();
+            }
+
+            Files.move(directory.resolve("s2/consensus"), directory.resolve("s2-consensus"));
+            try (TestAgent other = server(2, "-retry-join=" + join)) {
+                await().until(() -> kept.get(HEALTH).statusCode() == 200);
+                await().until(() -> other.get("/v1/kv/owner?raw&stale").body().equals("s1"));
+                assertThat(kept.get(HEALTH).body()).contains("\"s2\"").doesNotContain("RaftClusters");
+                HttpResponse<String> members = kept.get("/v1/agent/members");
+                assertThat(members.headers().firstValue(HEADER)).isEmpty();
+                assertThat(members.body()).doesNotContain("praetor");
+                assertThat(metrics(kept)).contains("consul_raft_clusters 1");
+            }
+        }
+    }
+
+    private void assertReported(TestAgent server) {
+        await().untilAsserted(() -> assertThat(server.log())
+                .containsPattern("\\[ERROR] agent: servers of different Raft clusters.*\\[s1] \\[s2].*fix="));
+        HttpResponse<String> health = server.get(HEALTH);
+        assertThat(health.statusCode()).isEqualTo(429);
+        assertThat(health.body()).contains("\"RaftClusters\":[", "\"Servers\":[\"s1\"]", "\"Servers\":[\"s2\"]");
+        assertThat(server.get("/v1/agent/members").headers().firstValue(HEADER)).hasValue("2");
+        assertThat(metrics(server)).contains("consul_raft_clusters 2");
+        String warning = "WARNING: The servers belong to 2 different Raft clusters: [s1] [s2].";
+        assertThat(command(server, "members")).contains(warning);
+        assertThat(command(server, "operator", "autopilot", "state")).contains(warning);
+    }
+}
