@@ -1,5 +1,7 @@
 package dev.praetor.server.endpoint.acl;
 
+import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,19 +22,25 @@ public record ResetFile(@Nullable Path directory) {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.acl");
     private static final String NAME = "acl-bootstrap-reset";
 
-    /** The index in the file; 0 when there is none. */
+    /** The first number in the file, which may have been appended to more than once; 0 if there is none. */
     long index() {
         if (directory == null) {
             return 0;
         }
         Path file = directory.resolve(NAME);
         try {
-            return Long.parseUnsignedLong(
-                    Files.readString(file, StandardCharsets.UTF_8).strip());
+            String content = new String(SavedText.read(file), StandardCharsets.UTF_8);
+            return Long.parseUnsignedLong(content.strip().split("\\s", 2)[0]);
         } catch (NoSuchFileException absent) {
             return 0;
-        } catch (IOException | NumberFormatException unusable) {
-            LOG.error("failed to read bootstrap reset index from {}: {}", file, unusable.getMessage());
+        } catch (NumberFormatException | TextException malformed) {
+            LOG.error(
+                    "failed to read bootstrap reset index from {}: the file must start with the reset index that `acl"
+                            + " bootstrap` reports",
+                    file);
+            return 0;
+        } catch (IOException unreadable) {
+            LOG.error("failed to read bootstrap reset index from {}: {}", file, unreadable.toString());
             return 0;
         }
     }
