@@ -55,7 +55,7 @@ final class HclScanner implements Scanner {
             case '+' -> TokenKind.ADD;
             case '-' -> Digits.isDecimal(input.peek()) ? number(input.next()) : TokenKind.SUB;
             default -> {
-                input.fault("illegal char");
+                input.fault("illegal char" + QuoteHint.of(first));
                 yield TokenKind.ILLEGAL;
             }
         };

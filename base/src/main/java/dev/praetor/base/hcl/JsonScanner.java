@@ -46,7 +46,7 @@ final class JsonScanner implements Scanner {
             case ':' -> TokenKind.COLON;
             case '-' -> negative();
             default -> {
-                input.fault("illegal char: " + Character.toString(first));
+                input.fault("illegal char: " + Character.toString(first) + QuoteHint.of(first));
                 yield TokenKind.ILLEGAL;
             }
         };

@@ -111,7 +111,7 @@ public final class ClientFlags {
 
     private String secret(Terminal terminal) throws ClientException {
         if (!tokenFile.get().isEmpty()) {
-            String content = tokenFrom(tokenFile.get());
+            String content = tokenFrom(tokenFile.get(), terminal);
             if (!content.isEmpty()) {
                 return content;
             }
@@ -121,7 +121,7 @@ public final class ClientFlags {
         }
         String file = terminal.variable("CONSUL_HTTP_TOKEN_FILE");
         if (!file.isEmpty()) {
-            String content = tokenFrom(file);
+            String content = tokenFrom(file, terminal);
             if (!content.isEmpty()) {
                 return content;
             }
@@ -129,7 +129,15 @@ public final class ClientFlags {
         return terminal.variable("CONSUL_HTTP_TOKEN");
     }
 
-    private static String tokenFrom(String file) throws ClientException {
+    private static String tokenFrom(String file, Terminal terminal) throws ClientException {
+        String content = read(file);
+        if (content.isEmpty()) {
+            terminal.error().println("Warning: the token file " + GoQuote.quote(file) + " is empty and is ignored");
+        }
+        return content;
+    }
+
+    private static String read(String file) throws ClientException {
         String start = "Error loading token file " + file + " : open " + file + ": ";
         try {
             return new String(SavedText.read(Path.of(file)), StandardCharsets.UTF_8).strip();

@@ -35,6 +35,16 @@ class ClientFlagsTest {
     }
 
     @Test
+    void warnsAboutAnEmptyTokenFileAndUsesTheNextSource(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("token"), "\n");
+        try (FakeAgent agent = new FakeAgent().answer("PUT /v1/agent/leave", "")) {
+            assertThat(agent.run("leave", "-token-file=" + file, "-token=abc").error())
+                    .isEqualTo("Warning: the token file \"" + file + "\" is empty and is ignored\n");
+            assertThat(agent.lastHeader("X-Consul-Token")).isEqualTo("abc");
+        }
+    }
+
+    @Test
     void readsTokenFilesOfOtherSystems(@TempDir Path folder) throws IOException {
         Path file = Files.write(folder.resolve("token"), "\ufeffabc\r\n".getBytes(StandardCharsets.UTF_16LE));
         try (FakeAgent agent = new FakeAgent().answer("PUT /v1/agent/leave", "")) {

@@ -60,6 +60,18 @@ class PolicyCommandsTest {
     }
 
     @Test
+    void warnsAboutUnknownRulesAndSucceeds() {
+        knowPolicies();
+        agent.answer("PUT /v1/acl/policy", POLICY);
+        agent.answer("PUT /v1/acl/policy/" + ID, POLICY);
+        for (String command : new String[] {"create", "update"}) {
+            Ended ended = agent.run("acl", "policy", command, "-name=app", "-rules=keys \"a\" { policy = \"deny\" }");
+            assertThat(ended.code()).isZero();
+            assertThat(ended.error()).isEqualTo("Warning: unknown rule \"keys\" is ignored\n");
+        }
+    }
+
+    @Test
     void readsRulesThatWindowsSaved() throws IOException {
         agent.answer("PUT /v1/acl/policy", POLICY);
         Path rules = Files.write(directory.resolve("r.hcl"), "\ufeffkey \"ä\" {}".getBytes(StandardCharsets.UTF_16LE));

@@ -6,18 +6,42 @@ import java.util.List;
 public final class RuleSet {
 
     private final List<Rule> rules;
+    private final List<String> warnings;
 
-    private RuleSet(List<Rule> rules) {
+    RuleSet(List<Rule> rules, List<String> warnings) {
+        this.warnings = warnings;
         this.rules = List.copyOf(rules);
     }
 
     /**
-     * Reads the rules of a policy, HCL or JSON (semantics.md 11.1). Resources, keys and levels may be written in any case; what is unknown is left out.
+     * Reads the rules of a policy, HCL or JSON (semantics.md 11.1). Resources, keys and levels may be written in any case; anything unknown is ignored with a warning.
      *
      * @throws RulesException with Consul's text, from {@code Failed to parse ACL rules: …} or {@code Invalid … policy: …} on
      */
     public static RuleSet parse(String rules) throws RulesException {
-        return new RuleSet(RulesReader.read(rules));
+        return RulesReader.read(rules);
+    }
+
+    /** The {@link #warnings} of a policy's rules; none if they cannot be parsed. */
+    public static List<String> warningsOf(String rules) {
+        try {
+            return parse(rules).warnings();
+        } catch (RulesException invalid) {
+            return List.of();
+        }
+    }
+
+    /** What is accepted but has no effect, such as a misspelled rule. Each message is one line of ASCII. */
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    /** An estimate of the heap that the rules take, for caches that are bounded in bytes. */
+    public long retainedBytes() {
+        return 64
+                + rules.stream()
+                        .mapToLong(rule -> 80 + 2L * rule.name().length())
+                        .sum();
     }
 
     /** In no particular order; the same name may come several times. */

@@ -19,12 +19,13 @@ final class RulesReader {
 
     private final Map<String, Object> tree;
     private final List<Rule> rules = new ArrayList<>();
+    private final RuleWarnings warnings = new RuleWarnings();
 
     private RulesReader(Map<String, Object> tree) {
         this.tree = tree;
     }
 
-    static List<Rule> read(String text) throws RulesException {
+    static RuleSet read(String text) throws RulesException {
         RulesReader reader = new RulesReader(parse(text));
         reader.readScalar(Resource.ACL);
         for (BlockKind kind : BlockKind.ALL) {
@@ -33,7 +34,19 @@ final class RulesReader {
         for (Resource resource : LAST) {
             reader.readScalar(resource);
         }
-        return reader.rules;
+        reader.findUnknownRules();
+        return new RuleSet(reader.rules, reader.warnings.messages());
+    }
+
+    private void findUnknownRules() {
+        for (String key : tree.keySet()) {
+            boolean known = key.equalsIgnoreCase(Resource.ACL.text())
+                    || LAST.stream().anyMatch(resource -> key.equalsIgnoreCase(resource.text()))
+                    || BlockKind.ALL.stream().anyMatch(kind -> key.equalsIgnoreCase(kind.key()));
+            if (!known) {
+                warnings.unknownRule(key);
+            }
+        }
     }
 
     private static Map<String, Object> parse(String text) throws RulesException {
@@ -66,6 +79,8 @@ final class RulesReader {
         // Consul takes such a level and does nothing with it. A denial is meant all the same.
         if (level == Level.DENY || policy.equals(level.text())) {
             rules.add(Rule.ofAll(resource, level));
+        } else {
+            warnings.ignoredLevel(resource, policy, level);
         }
     }
 
@@ -86,12 +101,22 @@ final class RulesReader {
     /** Without braces around it a value is taken as if it stood in braces of its own, under its key. */
     private void readNamed(BlockKind kind, String name, Object value) throws RulesException {
         List<Map<String, Object>> bodies = value instanceof HclBlocks blocks ? blocks : List.of(Map.of(name, value));
+        if (!(value instanceof HclBlocks)) {
+            warnings.missingName(kind, name);
+        }
         for (Map<String, Object> body : bodies) {
             readBody(kind, name, body);
         }
     }
 
     private void readBody(BlockKind kind, String name, Map<String, Object> body) throws RulesException {
+        for (String field : body.keySet()) {
+            boolean known = field.equalsIgnoreCase("policy")
+                    || (kind.resource() == Resource.SERVICE && field.equalsIgnoreCase("intentions"));
+            if (!known) {
+                warnings.unknownField(kind, name, field);
+            }
+        }
         String path = "root." + kind.key() + "." + name;
         String policy = field(body, "policy", path);
         String intentions = kind.resource() == Resource.SERVICE ? field(body, "intentions", path) : "";

@@ -25,10 +25,13 @@ import dev.praetor.state.command.MessageType;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates, replaces and removes policies (http-api.md rows 6, 8 and 9). Any thread. */
 final class PolicyWriter {
 
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.acl");
     private static final int LONGEST_NAME = 128;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+(/[A-Za-z0-9_-]*)?|/[A-Za-z0-9_-]*");
 
@@ -56,14 +59,23 @@ final class PolicyWriter {
                         "Invalid Policy: A policy with name " + GoQuote.quote(policy.name()) + " already exists");
             }
         }
-        requireRules(policy.rules());
+        List<String> warnings = parse(policy.rules()).warnings();
         ACLPolicy written = ContentHash.with(policy);
         return tools.write(
-                MessageType.ACL_POLICY_SET,
-                new ACLPolicyBatchSetRequest(List.of(written)),
-                "policy upsert",
-                AclTables.POLICIES,
-                written.id());
+                        MessageType.ACL_POLICY_SET,
+                        new ACLPolicyBatchSetRequest(List.of(written)),
+                        "policy upsert",
+                        AclTables.POLICIES,
+                        written.id())
+                .map(answer -> {
+                    for (String warning : warnings) {
+                        LOG.atWarn()
+                                .addKeyValue("policy", written.name())
+                                .addKeyValue("warning", warning)
+                                .log("ACL policy has a rule without effect");
+                    }
+                    return answer;
+                });
     }
 
     private static void requireName(String name) {
@@ -108,9 +120,9 @@ final class PolicyWriter {
         return list == null ? List.of() : list;
     }
 
-    private static void requireRules(String rules) {
+    private static RuleSet parse(String rules) {
         try {
-            RuleSet.parse(rules);
+            return RuleSet.parse(rules);
         } catch (RulesException wrong) {
             throw new RpcException(String.valueOf(wrong.getMessage()));
         }

@@ -14,6 +14,7 @@ import dev.praetor.model.acl.ACLPolicyGetRequest;
 import dev.praetor.model.acl.ACLPolicyListRequest;
 import dev.praetor.model.acl.ACLPolicyListStubCodec;
 import dev.praetor.model.acl.ACLPolicySetRequest;
+import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.server.route.AclMethods;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.List;
 /** {@code /v1/acl/policy} and {@code /v1/acl/policies} (http-api.md rows 5 to 10). */
 record PolicyEndpoints(AclApi acl) {
 
+    private static final String WARNING = "X-Praetor-Warning";
     private static final String DECODING = "Policy decoding failed: ";
 
     void register(Routes routes) {
@@ -72,7 +74,14 @@ record PolicyEndpoints(AclApi acl) {
     private Reply<Response> write(Request request, ACLPolicy policy) {
         ACLPolicySetRequest call =
                 new ACLPolicySetRequest(policy, acl.common().datacenter(request), acl.writer(request));
-        return acl.write(AclMethods.POLICY_SET, call, request, ACLPolicyCodec.INSTANCE);
+        return acl.write(AclMethods.POLICY_SET, call, request, ACLPolicyCodec.INSTANCE)
+                .map(response -> response.with(warnings(policy)));
+    }
+
+    private static List<Response.Header> warnings(ACLPolicy policy) {
+        return RuleSet.warningsOf(policy.rules()).stream()
+                .map(warning -> new Response.Header(WARNING, warning))
+                .toList();
     }
 
     private Reply<Response> delete(Request request, String id) {

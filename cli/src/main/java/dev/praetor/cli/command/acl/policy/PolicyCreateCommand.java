@@ -55,6 +55,7 @@ public final class PolicyCreateCommand implements Command {
                 agent,
                 agent.write(new Target("/v1/acl/policy"), policy, "Failed to create new policy"),
                 new PolicyView());
+        PolicyWarnings.print(agent.terminal(), policy);
     }
 
     @Override

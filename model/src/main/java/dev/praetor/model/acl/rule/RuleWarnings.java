@@ -1,0 +1,58 @@
+package dev.praetor.model.acl.rule;
+
+import dev.praetor.base.go.GoQuote;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects the parts of a policy that are accepted but have no effect. The messages are short and ASCII, so that they fit in headers and logs. Not thread-safe. */
+final class RuleWarnings {
+
+    private static final int MAX_WARNINGS = 10;
+    private static final int MAX_NAME_LENGTH = 64;
+
+    private final List<String> messages = new ArrayList<>(0);
+    private int omitted;
+
+    void unknownRule(String key) {
+        add("unknown rule " + quoted(key) + " is ignored");
+    }
+
+    void unknownField(BlockKind kind, String name, String field) {
+        add("unknown field " + quoted(field) + " in " + kind.key() + " " + quoted(name) + " is ignored");
+    }
+
+    void missingName(BlockKind kind, String takenAs) {
+        add("a " + kind.key() + " rule has no name and applies only to " + quoted(takenAs) + "; write " + kind.key()
+                + " \"NAME\" { ... }");
+    }
+
+    void ignoredLevel(Resource resource, String written, Level level) {
+        add(resource.text() + " = " + quoted(written) + " is ignored; write " + quoted(level.text()));
+    }
+
+    List<String> messages() {
+        List<String> all = new ArrayList<>(messages);
+        if (omitted > 0) {
+            all.add(omitted + " more warnings are not shown");
+        }
+        return List.copyOf(all);
+    }
+
+    private void add(String message) {
+        if (messages.size() < MAX_WARNINGS) {
+            messages.add(message);
+        } else {
+            omitted++;
+        }
+    }
+
+    private static String quoted(String name) {
+        String shortened = name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) + "..." : name;
+        StringBuilder ascii = new StringBuilder();
+        GoQuote.quote(shortened)
+                .chars()
+                .forEach(letter ->
+                        ascii.append(letter <= '~' ? Character.toString(letter) : "\\u%04x".formatted(letter)));
+        return ascii.toString();
+    }
+}
