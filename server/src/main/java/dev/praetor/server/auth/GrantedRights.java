@@ -8,17 +8,13 @@ import dev.praetor.server.route.RpcException;
 import dev.praetor.state.acl.Builtin;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Makes the rights of tokens from the policies that they name. Rules are parsed once, and tokens with the same rules share one authorizer. Any thread. */
 public final class GrantedRights {
 
-    /** Above this many kept tokens, or sets of rules, all are forgotten: an attacker who makes tokens cannot fill the memory. */
-    private static final int MOST_KEPT = 200_000;
-
     private final boolean allowByDefault;
     private final GrantedRules rules;
-    private final ConcurrentHashMap<List<RuleSet>, Authorizer> authorizers = new ConcurrentHashMap<>();
+    private final CacheBudget.Cache<List<RuleSet>, Authorizer> authorizers;
 
     /**
      * Makes none yet.
@@ -27,8 +23,13 @@ public final class GrantedRights {
      * @param allowByDefault whether that is allowed which no rule is about
      */
     public GrantedRights(String datacenter, boolean allowByDefault) {
+        this(datacenter, allowByDefault, CacheBudget.ofHeap());
+    }
+
+    GrantedRights(String datacenter, boolean allowByDefault, CacheBudget budget) {
         this.allowByDefault = allowByDefault;
-        this.rules = new GrantedRules(datacenter, MOST_KEPT);
+        this.rules = new GrantedRules(datacenter, budget);
+        this.authorizers = budget.newCache();
     }
 
     /**
@@ -63,14 +64,7 @@ public final class GrantedRights {
             return known;
         }
         Authorizer made = Authorizer.of(sets, allowByDefault);
-        keep(authorizers, sets, made);
+        authorizers.put(sets, made, made.retainedBytes() + (long) Long.BYTES * sets.size());
         return made;
-    }
-
-    static <K, V> void keep(ConcurrentHashMap<K, V> kept, K key, V value) {
-        if (kept.size() >= MOST_KEPT) {
-            kept.clear();
-        }
-        kept.put(key, value);
     }
 }

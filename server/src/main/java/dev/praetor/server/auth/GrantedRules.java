@@ -2,6 +2,7 @@ package dev.praetor.server.auth;
 
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLPolicy;
+import dev.praetor.model.acl.ACLPolicyBuilder;
 import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.rule.NamedRules;
@@ -12,21 +13,20 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gathers the rules that count for a token in one datacenter: of its policies, of its roles, and those that identities stand for. Any thread. */
 public final class GrantedRules {
 
     private final String datacenter;
-    private final int mostKept;
 
     /** By their text, so that equal rules are the same object. */
-    private final ConcurrentHashMap<String, RuleSet> parsed = new ConcurrentHashMap<>();
+    private final CacheBudget.Cache<String, RuleSet> parsed;
 
-    GrantedRules(String datacenter, int mostKept) {
+    GrantedRules(String datacenter, CacheBudget budget) {
         this.datacenter = datacenter;
-        this.mostKept = mostKept;
+        this.parsed = budget.newCache();
     }
 
     /**
@@ -57,12 +57,28 @@ public final class GrantedRules {
     private static Map<String, ACLPolicy> gathered(AclLookup lookup, ACLToken token) {
         Map<String, ACLPolicy> policies = new LinkedHashMap<>();
         addLinked(lookup, token.policies(), policies);
-        IdentityPolicies.of(token).forEach(policy -> policies.put(policy.id(), policy));
+        IdentityPolicies.of(token).forEach(policy -> policies.merge(policy.id(), policy, GrantedRules::inBoth));
         for (ACLRole role : roles(lookup, token)) {
             addLinked(lookup, role.policies(), policies);
-            IdentityPolicies.of(role).forEach(policy -> policies.put(policy.id(), policy));
+            IdentityPolicies.of(role).forEach(policy -> policies.merge(policy.id(), policy, GrantedRules::inBoth));
         }
         return policies;
+    }
+
+    /** The same identity can be granted several times, for different datacenters. Such grants add up. */
+    private static ACLPolicy inBoth(ACLPolicy first, ACLPolicy second) {
+        List<String> some = first.datacenters();
+        List<String> others = second.datacenters();
+        if (some == null || some.isEmpty()) {
+            return first;
+        }
+        if (others == null || others.isEmpty()) {
+            return second;
+        }
+        return ACLPolicyBuilder.from(first)
+                .datacenters(
+                        Stream.concat(some.stream(), others.stream()).distinct().toList())
+                .build();
     }
 
     /** The roles of a token that exist. */
@@ -101,10 +117,7 @@ public final class GrantedRules {
         } catch (RulesException damaged) {
             throw new RpcException(String.valueOf(damaged.getMessage()));
         }
-        if (parsed.size() >= mostKept) {
-            parsed.clear();
-        }
-        RuleSet first = parsed.putIfAbsent(rules, read);
-        return first == null ? read : first;
+        parsed.put(rules, read, 2L * rules.length() + read.retainedBytes());
+        return read;
     }
 }

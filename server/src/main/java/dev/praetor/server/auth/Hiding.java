@@ -30,6 +30,11 @@ public record Hiding<T>(List<Resource> resources, BiFunction<Authorizer, T, T> v
         }
 
         @Override
+        public long retainedBytes() {
+            return authorizer.retainedBytes();
+        }
+
+        @Override
         public String toString() {
             return "Sight[" + hiding.resources() + "]";
         }

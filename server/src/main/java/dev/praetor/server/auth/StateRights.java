@@ -8,8 +8,8 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ApplyBootstrap;
 import dev.praetor.state.acl.Builtin;
+import java.lang.ref.WeakReference;
 import java.time.Instant;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,21 +19,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateRights implements TokenRights {
 
+    /** A cache entry without its secret and its authorizer, which is counted where it is made. */
+    private static final long ENTRY_BYTES = 256;
+
     private final Supplier<StateSnapshot> state;
     private final Clock clock;
     private final GrantedRights granted;
-    private final ConcurrentHashMap<String, Known> tokens = new ConcurrentHashMap<>();
+    private final CacheBudget.Cache<String, Known> tokens;
 
-    /** What a token came to, with all that it depends on. */
+    /** What a token came to, with all that it depends on. The row is held weakly, so that deleting the token frees it. */
     private record Known(
-            ACLToken token,
+            WeakReference<ACLToken> token,
             @Unsigned long policies,
             @Unsigned long roles,
             Rights rights) {
 
-        @SuppressWarnings("ReferenceEquality") // a row that was written again is another object
         boolean holds(ACLToken row, StateSnapshot now) {
-            return token == row
+            return token.refersTo(row)
                     && policies == now.table(AclTables.POLICIES).lastChange()
                     && roles == now.table(AclTables.ROLES).lastChange();
         }
@@ -47,9 +49,15 @@ public final class StateRights implements TokenRights {
      * @param allowByDefault whether that is allowed which no rule is about
      */
     public StateRights(Supplier<StateSnapshot> state, Clock clock, String datacenter, boolean allowByDefault) {
+        this(state, clock, datacenter, allowByDefault, CacheBudget.ofHeap());
+    }
+
+    StateRights(
+            Supplier<StateSnapshot> state, Clock clock, String datacenter, boolean allowByDefault, CacheBudget budget) {
         this.state = state;
         this.clock = clock;
-        this.granted = new GrantedRights(datacenter, allowByDefault);
+        this.granted = new GrantedRights(datacenter, allowByDefault, budget);
+        this.tokens = budget.newCache();
     }
 
     @Override
@@ -71,15 +79,25 @@ public final class StateRights implements TokenRights {
             return known.rights();
         }
         Known found = new Known(
-                row,
+                new WeakReference<>(row),
                 now.table(AclTables.POLICIES).lastChange(),
                 now.table(AclTables.ROLES).lastChange(),
                 granted.of(AclLookup.in(now), row));
         if (known != null && known.rights().equals(found.rights())) {
-            found = new Known(row, found.policies(), found.roles(), known.rights());
+            found = new Known(found.token(), found.policies(), found.roles(), known.rights());
         }
-        GrantedRights.keep(tokens, row.secretId(), found);
+        tokens.put(row.secretId(), found, ENTRY_BYTES + row.secretId().length());
         return found.rights();
+    }
+
+    /** Whether this server's state has a token, expired or not. */
+    boolean has(String token) {
+        return has(state.get(), token);
+    }
+
+    /** Whether a state has a token, expired or not. */
+    public static boolean has(StateSnapshot state, String token) {
+        return row(state, token) != null;
     }
 
     /** Whether a token is one of this datacenter alone, as far as a state tells. */

@@ -12,7 +12,7 @@ public interface TokenRights {
     TokenRights OFF = token -> Rights.UNLIMITED;
 
     /**
-     * The rights of a token; the very same object as long as they stay the same.
+     * The rights of a token; usually the same object for as long as they do not change.
      *
      * @param token the secret, empty for the anonymous token
      * @throws RpcException {@code ACL not found} when there is no such token, or no more

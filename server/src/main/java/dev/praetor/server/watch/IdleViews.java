@@ -14,7 +14,11 @@ final class IdleViews {
     /** Characters of the question, names and filter together. */
     private static final int LONGEST_QUESTION = 4096;
 
+    /** Each view holds an authorizer, which is large for a large policy and differs for each version of it. */
+    private static final long MAX_PERMISSION_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
     private final int capacity;
+    private long permissionBytes;
     private final ArrayDeque<View<?, ?>> queue = new ArrayDeque<>();
 
     IdleViews(int capacity) {
@@ -41,13 +45,15 @@ final class IdleViews {
             }
             view.kept = true;
             queue.add(view);
-            while (queue.size() > capacity) {
+            permissionBytes += view.permissionBytes();
+            while (queue.size() > capacity || permissionBytes > MAX_PERMISSION_BYTES) {
                 View<?, ?> oldest = queue.remove();
                 if (oldest.read && oldest != view) {
                     oldest.read = false;
                     queue.add(oldest);
                 } else {
                     oldest.kept = false;
+                    permissionBytes -= oldest.permissionBytes();
                     dropped.add(oldest);
                 }
             }
@@ -65,6 +71,7 @@ final class IdleViews {
                     return false;
                 }
                 view.kept = false;
+                permissionBytes -= view.permissionBytes();
                 dropped.add(view);
                 return true;
             });

@@ -55,6 +55,11 @@ final class View<T, V> {
                 + rule.toString().length();
     }
 
+    /** The heap taken by the permissions of this view, which may outlive the policies they came from. */
+    long permissionBytes() {
+        return sight.retainedBytes();
+    }
+
     /** Whether what is seen of the newest snapshot is known. */
     boolean isCurrent() {
         Seen<T, V> known = seen;

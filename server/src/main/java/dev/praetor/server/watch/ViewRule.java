@@ -15,6 +15,11 @@ public interface ViewRule<T, V> {
      */
     V see(T value);
 
+    /** An estimate of the heap that the rule keeps alive, not counting the text of the request. */
+    default long retainedBytes() {
+        return 0;
+    }
+
     /** Everything. */
     record Everything<T>() implements ViewRule<T, T> {
 

@@ -120,6 +120,15 @@ public final class Authorizer {
         return AllowedNames.of(tree(resource), access);
     }
 
+    /** An estimate of the heap that this authorizer takes, for caches that are bounded in bytes. */
+    public long retainedBytes() {
+        long bytes = 128;
+        for (RuleTree tree : trees.values()) {
+            bytes += tree.retainedBytes();
+        }
+        return bytes;
+    }
+
     private RuleTree tree(Resource resource) {
         return of(trees, resource);
     }

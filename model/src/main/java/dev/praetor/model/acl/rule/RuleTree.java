@@ -39,6 +39,11 @@ final class RuleTree {
         return new RuleTree(new byte[1], new int[] {1, 1}, new Level[] {level}, new Level[] {level});
     }
 
+    /** An estimate of the heap that the tree takes: five arrays, with an element per node in each. */
+    long retainedBytes() {
+        return 144 + 17L * at.length;
+    }
+
     /** Children have higher numbers than their parents. */
     private static Level[] lowest(int[] children, Level[] at, Level[] beyond) {
         Level[] lowest = new Level[at.length];
