@@ -116,6 +116,12 @@ public final class GuardedCalls {
         List.copyOf(waiting).forEach(Guarded::look);
     }
 
+    /** Resolves a token again if another server has to be asked for that; {@code null} if {@link #rights} is already current. */
+    @Nullable
+    Reply<Rights> refresh(String token) {
+        return tokens.ask(token);
+    }
+
     Rights rights(String token) {
         return tokens.of(token);
     }

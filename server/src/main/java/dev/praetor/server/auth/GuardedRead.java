@@ -72,6 +72,15 @@ final class GuardedRead<Q, R> implements Guarded {
         if (!take(with)) {
             return;
         }
+        Reply<Rights> refreshed = outcome instanceof Outcome.Success<Answer<R>> ? calls.refresh(token) : null;
+        if (refreshed == null) {
+            finish(with, outcome);
+        } else {
+            refreshed.whenDone(_ -> finish(with, outcome));
+        }
+    }
+
+    private void finish(Rights with, Outcome<Answer<R>> outcome) {
         if (outcome instanceof Outcome.Success<Answer<R>>) {
             Rights now;
             try {

@@ -22,6 +22,7 @@ import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.GrantedRights;
 import dev.praetor.server.auth.GrantedRules;
 import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.StateRights;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.watch.Read;
@@ -53,6 +54,16 @@ final class TokenReads {
     /** One token: by its secret for whoever knows that, by its accessor for who may read access control. */
     Reply<Answer<ACLTokenResponse>> one(ACLTokenGetRequest request, Rights rights) {
         boolean bySecret = !request.tokenIdType().equals(ACLTokenGetRequest.ACCESSOR);
+        // Client agents resolve tokens with stale reads, which can reach a follower before a new token does.
+        boolean missing =
+                bySecret && request.options().allowStale() && !StateRights.has(tools.state(), request.tokenId());
+        Reply<Rights> replicated = missing ? tools.tokens().ask(request.tokenId()) : null;
+        return replicated == null
+                ? read(request, bySecret, rights)
+                : replicated.otherwise(_ -> Reply.of(rights)).then(_ -> read(request, true, rights));
+    }
+
+    private Reply<Answer<ACLTokenResponse>> read(ACLTokenGetRequest request, boolean bySecret, Rights rights) {
         if (!bySecret) {
             rights.require(Resource.ACL, Access.READ);
             AclIds.require(request.tokenId(), "token");

@@ -1,0 +1,52 @@
+package dev.praetor.server.route;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Timers;
+import dev.praetor.model.acl.ACLTokenGetRequest;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.server.ServerLinks;
+import dev.praetor.server.auth.FollowerRights;
+import dev.praetor.server.auth.StateRights;
+import dev.praetor.server.auth.TokenRights;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up tokens on the leader for a follower. Thread-safe. */
+public final class LeaderTokens implements FollowerRights.Leader {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    private final OtherLeader leader;
+    private final ServerClient client;
+
+    private LeaderTokens(OtherLeader leader, ServerClient client) {
+        this.leader = leader;
+        this.client = client;
+    }
+
+    /**
+     * Makes a server wait for tokens that it has not replicated yet.
+     *
+     * @param links {@code null}, like {@code leader}, for a server that is always alone
+     */
+    public static TokenRights awaited(
+            StateRights local, @Nullable ServerLinks links, @Nullable OtherLeader leader, Timers timers) {
+        return links == null || leader == null
+                ? local
+                : new FollowerRights(local, new LeaderTokens(leader, new ServerClient(links.calls(), leader)), timers);
+    }
+
+    @Override
+    public boolean isRemote() {
+        String id = leader.consensus().leadership().leaderId();
+        return !id.isEmpty() && !id.equals(leader.self());
+    }
+
+    @Override
+    public Reply<?> find(String secret) {
+        QueryOptions options = new QueryOptionsBuilder().token(secret).build();
+        ACLTokenGetRequest request = new ACLTokenGetRequest(secret, ACLTokenGetRequest.SECRET, false, "", options);
+        return client.call(AclMethods.TOKEN_READ, request, true, TIMEOUT);
+    }
+}
