@@ -23,6 +23,7 @@ import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.auth.remote.AnswerTimes;
 import dev.praetor.server.leader.LeaderDuty;
 import dev.praetor.server.leader.LeaderObserver;
+import dev.praetor.server.leader.LeaderObserver.Work;
 import dev.praetor.server.route.AclMethods;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
@@ -226,9 +227,10 @@ class AclReplicationTest {
     @Test
     void aTokenThatMayNotReadSecretsCopiesNoTokensAndRemovesNone() {
         ACLToken reader = token(set("reader", "acl = \"read\""), false);
+        var laterPolicy = set("later", "");
         lead();
         secret = reader.secretId();
-        ACLToken later = token(set("later", ""), false);
+        ACLToken later = token(laterPolicy, false);
         copy.pass(Duration.ofMinutes(10));
         token(set("latest", ""), false);
         copy.pass(Duration.ofMinutes(10));

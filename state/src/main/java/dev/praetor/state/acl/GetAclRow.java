@@ -12,7 +12,7 @@ import dev.praetor.state.table.Table;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row of a table of access control, null when there is none. Its index is that of the table, as Consul's.
+ * One row of a table of access control, null when there is none. Its index is that of the table and of the tables that the row can link to.
  *
  * @param order another order than that of the table's own keys, by which the row is looked up; {@code null} for those
  * @param name the ID, name or secret
@@ -24,7 +24,7 @@ public record GetAclRow<R>(Table<R> table, @Nullable Index<R> order, String name
         R row = order == null
                 ? snapshot.table(table).rows().get(AclTables.key(name))
                 : snapshot.table(table).rows(order).get(key());
-        long index = snapshot.table(table).lastChange();
+        long index = LinkedTables.index(snapshot, table);
         return row == null ? snapshot.absent(index) : snapshot.indexed(index, linked(snapshot, row));
     }
 
@@ -45,7 +45,7 @@ public record GetAclRow<R>(Table<R> table, @Nullable Index<R> order, String name
 
     @Override
     public Interest interest() {
-        return new Interest.Table(table.name());
+        return LinkedTables.interest(table);
     }
 
     /** Names the table only: the name may be a secret. */

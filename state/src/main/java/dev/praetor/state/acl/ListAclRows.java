@@ -29,11 +29,11 @@ public record ListAclRows<R>(Table<R> table, @Nullable Index<R> order) implement
         OrderedTree<R> ordered = order == null ? rowsOfTable.rows() : rowsOfTable.rows(order);
         List<R> rows = new ArrayList<>(ordered.prefix(new byte[0]).toList());
         rows.replaceAll(row -> GetAclRow.linked(snapshot, row));
-        return snapshot.indexed(snapshot.table(table).lastChange(), List.copyOf(rows));
+        return snapshot.indexed(LinkedTables.index(snapshot, table), List.copyOf(rows));
     }
 
     @Override
     public Interest interest() {
-        return new Interest.Table(table.name());
+        return LinkedTables.interest(table);
     }
 }
