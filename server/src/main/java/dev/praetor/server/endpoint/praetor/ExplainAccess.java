@@ -9,6 +9,7 @@ import dev.praetor.model.acl.rule.AccessExplainer;
 import dev.praetor.model.acl.rule.AccessQuestion;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.explain.ExplainAccessRequest;
+import dev.praetor.model.explain.ExplainLimits;
 import dev.praetor.model.explain.ExplainedAccess;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.AclSettings;
@@ -49,6 +50,11 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
             rights.require(Resource.ACL, Access.READ);
         }
         List<ACLAuthorizationRequest> questions = request.requests() == null ? List.of() : request.requests();
+        try {
+            ExplainLimits.check(questions);
+        } catch (IllegalArgumentException tooLarge) {
+            throw new RpcException(String.valueOf(tooLarge.getMessage()));
+        }
         return watches.once(
                 state -> {
                     Function<AccessQuestion, AccessReason> reasons =

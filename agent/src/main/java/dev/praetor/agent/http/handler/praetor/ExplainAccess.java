@@ -12,6 +12,7 @@ import dev.praetor.model.acl.ACLAuthorizationRequest;
 import dev.praetor.model.acl.ACLAuthorizationRequestCodec;
 import dev.praetor.model.acl.rule.AccessQuestion;
 import dev.praetor.model.explain.ExplainAccessRequest;
+import dev.praetor.model.explain.ExplainLimits;
 import dev.praetor.model.explain.ExplainedAccess;
 import dev.praetor.model.explain.ExplainedAccessCodec;
 import dev.praetor.model.wire.Codecs;
@@ -22,14 +23,13 @@ import java.util.List;
 /** {@code /v1/praetor/explain/access}: why a token may do something or not. A body may ask for several things at once. */
 record ExplainAccess(OwnCalls calls) implements Handler {
 
-    private static final int MOST_QUESTIONS = 64;
     private static final String UNKNOWN_TOKEN = "does not exist: ACL not found";
 
     @Override
     public Reply<Response> handle(Request request) {
         boolean one = request.method().equals("GET");
         List<ACLAuthorizationRequest> questions = one ? List.of(question(request.parameters())) : questions(request);
-        questions.forEach(ExplainAccess::check);
+        check(questions);
         ExplainAccessRequest call = new ExplainAccessRequest(
                 calls.common().datacenter(request),
                 request.parameters().text("accessor"),
@@ -49,18 +49,15 @@ record ExplainAccess(OwnCalls calls) implements Handler {
     }
 
     private static List<ACLAuthorizationRequest> questions(Request request) {
-        List<ACLAuthorizationRequest> questions = JsonBody.strict(
+        return JsonBody.strict(
                 request, Codecs.list(ACLAuthorizationRequestCodec.INSTANCE), "Failed to decode request body: ");
-        if (questions.size() > MOST_QUESTIONS) {
-            throw new HttpError(400, "Refusing to explain more than " + MOST_QUESTIONS + " things at once");
-        }
-        return questions;
     }
 
     /** Servers check this too, but their refusal would be a fault of theirs. */
-    private static void check(ACLAuthorizationRequest question) {
+    private static void check(List<ACLAuthorizationRequest> questions) {
         try {
-            AccessQuestion.of(question);
+            ExplainLimits.check(questions);
+            questions.forEach(AccessQuestion::of);
         } catch (IllegalArgumentException wrong) {
             throw new HttpError(400, String.valueOf(wrong.getMessage()));
         }

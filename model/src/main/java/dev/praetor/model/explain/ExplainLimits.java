@@ -1,0 +1,33 @@
+package dev.praetor.model.explain;
+
+import dev.praetor.model.acl.ACLAuthorizationRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Limits on a request to explain access. An explanation takes many times the memory of the name it is about. */
+public final class ExplainLimits {
+
+    private static final int MAX_QUESTIONS = 64;
+    private static final int MAX_SEGMENT_BYTES = 16 * 1024;
+
+    private ExplainLimits() {}
+
+    /**
+     * Rejects a request that is too large.
+     *
+     * @throws IllegalArgumentException naming the limit that is exceeded
+     */
+    public static void check(List<ACLAuthorizationRequest> questions) {
+        if (questions.size() > MAX_QUESTIONS) {
+            throw new IllegalArgumentException("Refusing to explain more than " + MAX_QUESTIONS + " things at once");
+        }
+        for (int index = 0; index < questions.size(); index++) {
+            String segment = questions.get(index).segment();
+            if (segment.length() > MAX_SEGMENT_BYTES
+                    || segment.getBytes(StandardCharsets.UTF_8).length > MAX_SEGMENT_BYTES) {
+                throw new IllegalArgumentException(
+                        "The Segment at index " + index + " exceeds the limit of " + MAX_SEGMENT_BYTES + " bytes");
+            }
+        }
+    }
+}

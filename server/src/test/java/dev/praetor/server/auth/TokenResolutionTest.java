@@ -1,0 +1,131 @@
+package dev.praetor.server.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.model.acl.ACLLink;
+import dev.praetor.model.acl.ACLPolicy;
+import dev.praetor.model.acl.ACLPolicyBuilder;
+import dev.praetor.model.acl.ACLRole;
+import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenListStub;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.server.route.AclMethods;
+import dev.praetor.server.route.PraetorMethods;
+import java.lang.ref.WeakReference;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How the grants of a token are combined, cached and shown. */
+class TokenResolutionTest {
+
+    private final AclServer acl = new AclServer();
+
+    @AfterEach
+    void close() {
+        acl.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"['dc1']", "[]"})
+    void grantForAnotherDatacenterTakesNothingAway(String here) {
+        String identity = "'ServiceIdentities': [{'ServiceName': 'web', 'Datacenters': %s}]";
+        for (List<String> scopes : List.of(List.of(here, "['dc2']"), List.of("['dc2']", here))) {
+            ACLRole role = acl.asRoot(
+                    AclMethods.ROLE_SET,
+                    "'Role': {'Name': 'r" + acl.state().index() + "', " + identity.formatted(scopes.getFirst()) + "}");
+            String secret = acl.token(identity.formatted(scopes.getLast()) + ", 'Roles': [{'ID': '" + role.id() + "'}]")
+                    .secretId();
+            assertThat(in("dc1").of(secret).allows(Resource.SERVICE, Access.WRITE, "web"))
+                    .isTrue();
+            assertThat(in("dc2").of(secret).allows(Resource.SERVICE, Access.WRITE, "web"))
+                    .isTrue();
+            assertThat(in("dc3").of(secret).allows(Resource.SERVICE, Access.WRITE, "web"))
+                    .isEqualTo(here.equals("[]"));
+        }
+    }
+
+    @Test
+    void oldPolicyVersionsAreReleasedEvenIfTheirTokenIsIdle() {
+        StateRights rights = new StateRights(acl::state, acl.server.clock, "dc1", false, new CacheBudget(100_000));
+        ACLPolicy policy = acl.policy("");
+        String link = "'Policies': [{'ID': '" + policy.id() + "'}]";
+        WeakReference<Authorizer> first =
+                new WeakReference<>(rights.of(acl.token(link).secretId()).authorizer());
+        String busy = acl.token(link).secretId();
+        for (int version = 0; version < 10; version++) {
+            String key = version + "x".repeat(1000);
+            acl.write(ACLPolicyBuilder.from(policy)
+                    .rules("key \"" + key + "\" { policy = \"read\" }")
+                    .build());
+            assertThat(rights.of(busy).allows(Resource.KEY, Access.READ, key)).isTrue();
+        }
+        System.gc();
+        assertThat(first.get()).isNull();
+    }
+
+    @Test
+    void deletedAndRenamedLinksShowAtOnce() {
+        ACLPolicy policy = acl.policy("");
+        String policies = "'Policies': [{'ID': '" + policy.id() + "'}]";
+        ACLRole role = acl.asRoot(AclMethods.ROLE_SET, "'Role': {'Name': 'role', " + policies + "}");
+        ACLToken token = acl.token(policies + ", 'Roles': [{'ID': '" + role.id() + "'}]");
+        assertLinks(token, List.of(policy.name()), List.of("role"));
+
+        acl.write(ACLPolicyBuilder.from(policy).name("renamed").build());
+        assertLinks(token, List.of("renamed"), List.of("role"));
+        assertThat(acl.asRoot(AclMethods.ROLE_LIST, "").roles().getFirst().policies())
+                .hasSize(1);
+
+        acl.asRoot(AclMethods.POLICY_DELETE, "'PolicyID': '" + policy.id() + "'");
+        assertLinks(token, List.of(), List.of("role"));
+        assertThat(acl.asRoot(AclMethods.ROLE_LIST, "").roles().getFirst().policies())
+                .isEmpty();
+
+        acl.asRoot(AclMethods.ROLE_DELETE, "'RoleID': '" + role.id() + "'");
+        assertLinks(token, List.of(), List.of());
+    }
+
+    @Test
+    void explainingAccessIsBounded() {
+        String question = "{'Resource': 'key', 'Access': 'read', 'Segment': '%s'}";
+        assertThat(acl.call(
+                        PraetorMethods.EXPLAIN_ACCESS,
+                        "",
+                        "'Requests': [" + question.formatted("k".repeat(16_384)) + "]"))
+                .hasSize(1);
+        assertThat(acl.start(
+                                PraetorMethods.EXPLAIN_ACCESS,
+                                "",
+                                "'Requests': [" + question.formatted("k".repeat(16_385)) + "]")
+                        .error())
+                .isEqualTo("The Segment at index 0 exceeds the limit of 16384 bytes");
+        String many = String.join(",", Collections.nCopies(65, question.formatted("k")));
+        assertThat(acl.start(PraetorMethods.EXPLAIN_ACCESS, "", "'Requests': [" + many + "]")
+                        .error())
+                .contains("more than 64");
+    }
+
+    private void assertLinks(ACLToken token, List<String> policies, List<String> roles) {
+        ACLToken read = acl.asRoot(
+                        AclMethods.TOKEN_READ, "'TokenIDType': 'accessor', 'TokenID': '" + token.accessorId() + "'")
+                .token();
+        ACLTokenListStub listed = acl.asRoot(AclMethods.TOKEN_LIST, "").tokens().stream()
+                .filter(stub -> stub.accessorId().equals(token.accessorId()))
+                .findFirst()
+                .orElseThrow();
+        assertThat(read.policies()).extracting(ACLLink::name).isEqualTo(policies);
+        assertThat(read.roles()).extracting(ACLLink::name).isEqualTo(roles);
+        assertThat(listed.policies()).isEqualTo(read.policies());
+        assertThat(listed.roles()).isEqualTo(read.roles());
+    }
+
+    private StateRights in(String datacenter) {
+        return new StateRights(acl::state, acl.server.clock, datacenter, false);
+    }
+}
