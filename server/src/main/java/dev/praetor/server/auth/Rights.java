@@ -68,8 +68,16 @@ public record Rights(Authorizer authorizer, String accessorId, boolean atOnce) {
      * @param name of what was to be touched; empty for resources without names and for the beginning of all keys
      */
     public RpcException refusal(Resource resource, Access access, String name) {
-        String lacks = " lacks permission '" + resource.text() + ":" + access.text() + "'"
-                + (name.isEmpty() ? "" : " on \"" + name + "\"");
+        return denial(resource, access, name.isEmpty() ? "" : " on \"" + name + "\"");
+    }
+
+    /** The error for a stored object whose name the token may not read. */
+    public RpcException refusalOnHidden(Resource resource, Access access) {
+        return denial(resource, access, " on the existing " + resource.text() + " that the request refers to");
+    }
+
+    private RpcException denial(Resource resource, Access access, String target) {
+        String lacks = " lacks permission '" + resource.text() + ":" + access.text() + "'" + target;
         return new RpcException(
                 isNamed()
                         ? "Permission denied: token with AccessorID '" + accessorId + "'" + lacks

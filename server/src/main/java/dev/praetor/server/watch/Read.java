@@ -1,9 +1,13 @@
 package dev.praetor.server.watch;
 
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.server.auth.Hiding;
 import dev.praetor.server.auth.Rights;
+import dev.praetor.state.catalog.Imported;
 import dev.praetor.state.interest.Query;
+import java.util.Map;
 
 /**
  * A read as an endpoint asks for it.
@@ -61,6 +65,23 @@ public record Read<T, V, R>(
         Assembly<V, R> told =
                 rights.isNamed() ? assembly : (data, meta) -> assembly.reply(data, meta.filteredByAcls(false));
         return new Read<>(query, hiding.sightOf(rights.authorizer()), rule, told, listing, rights.atOnce());
+    }
+
+    /** The same catalog read over the data imported from a peer; this read if the name is empty. */
+    public Read<T, V, R> ofPeer(String peerName) {
+        return peerName.isEmpty() ? this : new Read<>(new Imported<>(query), sight, rule, assembly, listing, atOnce);
+    }
+
+    /**
+     * For a query that filters by node metadata before ACLs are applied. Whether rows were hidden would then reveal the metadata of hidden nodes, so a token
+     * that cannot read every node is always told that the result may be incomplete.
+     */
+    public Read<T, V, R> filteredByNodeMeta(Rights rights, Map<String, String> nodeMeta) {
+        if (nodeMeta.isEmpty() || rights.authorizer().allowsAll(Resource.NODE, Access.READ)) {
+            return this;
+        }
+        Assembly<V, R> flagged = (data, meta) -> assembly.reply(data, meta.filteredByAcls(true));
+        return new Read<>(query, sight, rule, flagged, listing, atOnce);
     }
 
     /** The same read for a caller who was found to be allowed to make it, and then sees everything. */

@@ -10,6 +10,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.search.IndexedSearchAnswer;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
@@ -196,6 +197,10 @@ class RightsTableTest {
         if (refusal >= 0) {
             return reply.substring(refusal, reply.indexOf("\"}", refusal)).replace("\\\"", "\"");
         }
+        if (call.value() instanceof IndexedSearchAnswer search) {
+            // Whether a search is flagged as filtered depends on the rules alone.
+            return search.answer().matches().isEmpty() ? "hidden" : "";
+        }
         if (reply.contains("\"ServiceNodes\":[]") && reply.contains("\"KnownLeader\":false")) {
             return "nothing";
         }
@@ -225,7 +230,7 @@ class RightsTableTest {
     private void prepare() {
         asRoot(Methods.CATALOG_DEREGISTER, "{\"Node\": \"n1\"}");
         asRoot(Methods.CATALOG_DEREGISTER, "{\"Node\": \"n2\"}");
-        asRoot(Methods.KVS_APPLY, "{\"Op\": \"set\", \"DirEnt\": {\"Key\": \"k/1\"}}");
+        asRoot(Methods.KVS_APPLY, "{\"Op\": \"set\", \"DirEnt\": {\"Key\": \"k/1\", \"Value\": \"ay8x\"}}");
         asRoot(
                 Methods.CATALOG_REGISTER,
                 "{\"Node\": \"n1\", \"Address\": \"10.0.0.1\", \"Service\": {\"Service\": \"web\"}, \"Checks\": ["

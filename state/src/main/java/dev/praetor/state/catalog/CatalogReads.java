@@ -51,6 +51,20 @@ public final class CatalogReads {
         return state.table(CatalogTables.SERVICES).rows().get(CatalogTables.serviceKey(node, id));
     }
 
+    /**
+     * A stored spelling of a service name, which lookups match in any letter case. Returns the given name if an instance spells it exactly that way, or if
+     * the service has no instances.
+     */
+    public static String serviceSpelling(StateReader state, String name) {
+        if (state.table(CatalogTables.SERVICE_NAMES).rows().get(CatalogTables.summaryKey(name)) != null) {
+            return name;
+        }
+        Cursor<ServiceInstance> instances = state.table(CatalogTables.SERVICES)
+                .rows(CatalogTables.SERVICES_BY_NAME)
+                .prefix(new KeyBuilder().name(name).build());
+        return instances.next() ? instances.value().service().service() : name;
+    }
+
     /** The instances on a node, by ID. */
     public static List<ServiceInstance> services(StateReader state, String node) {
         return state.table(CatalogTables.SERVICES)

@@ -24,7 +24,6 @@ public final class Search {
     private final Bounds bounds;
     private int rows;
     private long valueBytes;
-    private boolean hidden;
 
     /**
      * How much is looked through at once. The row that exceeds a bound is still looked at.
@@ -37,7 +36,7 @@ public final class Search {
     /**
      * What came of it.
      *
-     * @param hidden whether the caller may not see all of what is there
+     * @param hidden whether the caller's permissions exclude any name of the searched kinds, existing or not
      */
     public record Result(SearchAnswer answer, boolean hidden) {}
 
@@ -75,7 +74,22 @@ public final class Search {
         } else if (end != null) {
             next = new Stretch(end, null, null).text();
         }
-        return new Result(new SearchAnswer(best.matches(), next, stretch.last() == null ? rows : 0), hidden);
+        return new Result(new SearchAnswer(best.matches(), next, stretch.last() == null ? rows : 0), isRestricted());
+    }
+
+    /** Depends on the permissions alone. If it depended on the rows, a forged cursor could probe for hidden names. */
+    private boolean isRestricted() {
+        return !question.kinds().stream().allMatch(this::readsAll);
+    }
+
+    private boolean readsAll(Kind kind) {
+        return switch (kind) {
+            case SERVICE, INSTANCE ->
+                rights.allowsAll(Resource.SERVICE, Access.READ) && rights.allowsAll(Resource.NODE, Access.READ);
+            case NODE -> rights.allowsAll(Resource.NODE, Access.READ);
+            case SESSION -> rights.allowsAll(Resource.SESSION, Access.READ);
+            case KEY, VALUE -> rights.allowsAll(Resource.KEY, ofKeys);
+        };
     }
 
     private @Nullable Place lookThrough(Kind kind) {
@@ -106,7 +120,6 @@ public final class Search {
             R row = cursor.value();
             byte[] visible = of.visibleFrom(key, row);
             if (!Arrays.equals(visible, key)) {
-                hidden = true;
                 if (visible == null) {
                     return null;
                 }

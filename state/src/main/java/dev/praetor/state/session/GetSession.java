@@ -7,14 +7,20 @@ import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.system.MarkKind;
 import dev.praetor.state.system.Marks;
+import dev.praetor.state.table.StateReader;
 import org.jspecify.annotations.Nullable;
 
 /** One session, null when there is none. */
 public record GetSession(String id) implements Query<@Nullable Session> {
 
+    /** The session with an ID; {@code null} if there is none. */
+    public static @Nullable Session find(StateReader state, String id) {
+        return state.table(SessionTables.SESSIONS).rows().get(SessionTables.sessionKey(id));
+    }
+
     @Override
     public Indexed<@Nullable Session> run(StateSnapshot snapshot) {
-        Session session = snapshot.table(SessionTables.SESSIONS).rows().get(SessionTables.sessionKey(id));
+        Session session = find(snapshot, id);
         long index = Marks.index(snapshot, MarkKind.SESSION, id);
         return session == null ? snapshot.absent(index) : snapshot.indexed(index, session);
     }

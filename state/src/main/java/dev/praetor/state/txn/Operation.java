@@ -1,8 +1,6 @@
 package dev.praetor.state.txn;
 
 import dev.praetor.model.txn.TxnOp;
-import dev.praetor.model.txn.TxnResult;
-import java.util.List;
 
 /** Runs one operation of a transaction. */
 interface Operation {
@@ -12,5 +10,5 @@ interface Operation {
      *
      * @throws dev.praetor.state.command.Refusal with the text of its error when it fails
      */
-    void run(TxnOp operation, List<TxnResult> results);
+    void run(TxnOp operation, TxnResults results);
 }

@@ -3,7 +3,6 @@ package dev.praetor.state.txn;
 import dev.praetor.model.txn.TxnError;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnResponse;
-import dev.praetor.model.txn.TxnResult;
 import dev.praetor.state.command.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,7 @@ final class Operations {
     private Operations() {}
 
     static TxnResponse run(@Nullable List<TxnOp> operations, Operation runner) {
-        List<TxnResult> results = new ArrayList<>();
+        TxnResults results = new TxnResults();
         List<TxnError> errors = new ArrayList<>();
         int position = 0;
         for (TxnOp operation : operations == null ? List.<TxnOp>of() : operations) {

@@ -11,9 +11,9 @@ import dev.praetor.model.txn.TxnResult;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.Refusal;
+import dev.praetor.state.kv.KeyRange;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.table.StateReader;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The reading verbs of a transaction (http-api.md section 2.5.1), in a snapshot or in the midst of a command. */
@@ -30,7 +30,7 @@ final class ReadOperations {
     /**
      * Runs an operation if it reads; false, and nothing done, when it writes. The first family that is present counts.
      */
-    boolean run(TxnOp operation, List<TxnResult> results) {
+    boolean run(TxnOp operation, TxnResults results) {
         if (operation.kv() != null) {
             return key(operation.kv(), results);
         }
@@ -51,13 +51,13 @@ final class ReadOperations {
         return operation.session() == null;
     }
 
-    private boolean key(TxnKVOp operation, List<TxnResult> results) {
+    private boolean key(TxnKVOp operation, TxnResults results) {
         DirEntry asked = operation.dirEnt();
         DirEntry present = KeyReads.get(state, asked.key());
         switch (operation.verb()) {
             case GET -> results.add(of(require(present, "", asked.key())));
             case "get-or-empty" -> results.add(present == null ? withoutValue(asked) : of(present));
-            case "get-tree" -> KeyReads.list(state, asked.key()).forEach(entry -> results.add(of(entry)));
+            case "get-tree" -> results.addRange(KeyRange.of(state, asked.key()));
             case "check-session" -> {
                 DirEntry held = require(present, "failed to check session, ", asked.key());
                 requireSession(held, asked);

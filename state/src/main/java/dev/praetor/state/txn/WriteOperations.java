@@ -22,7 +22,6 @@ import dev.praetor.state.command.Refusal;
 import dev.praetor.state.kv.KeyStore;
 import dev.praetor.state.session.SessionStore;
 import dev.praetor.state.table.Transaction;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** All verbs of a transaction (http-api.md section 2.5.1), within a protected one. Runs on the apply thread. */
@@ -45,7 +44,7 @@ final class WriteOperations implements Operation {
     }
 
     @Override
-    public void run(TxnOp operation, List<TxnResult> results) {
+    public void run(TxnOp operation, TxnResults results) {
         if (reads.run(operation, results)) {
             return;
         }

@@ -1,6 +1,8 @@
 package dev.praetor.server.endpoint.catalog;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Answers;
@@ -24,6 +26,12 @@ public final class CatalogDeregister implements ServiceMethod<DeregisterRequest,
     public Reply<Answer<Nothing>> call(DeregisterRequest request, Rights rights) {
         if (request.node().isEmpty()) {
             return Reply.failed(new RpcException("Must provide node"));
+        }
+        if (!request.peerName().isEmpty()) {
+            // Nothing is imported from peers, so there is nothing to remove. Applying the command would remove local
+            // rows.
+            rights.require(Resource.NODE, Access.WRITE, request.node());
+            return Reply.of(Answers.own(Nothing.INSTANCE));
         }
         CatalogRights.require(rights, request, proposals.state());
         DeregisterRequest logged = new DeregisterRequest(

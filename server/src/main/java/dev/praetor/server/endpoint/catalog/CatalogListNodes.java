@@ -43,6 +43,7 @@ public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, 
                                                 Filters.orEmpty(request.nodeMetaFilters()),
                                                 Filters.expression(request.options(), NodeSelectors.ALL)),
                                         IndexedNodes::new)
+                                .ofPeer(request.peerName())
                                 .seenBy(rights, Visible.NODES),
                         request.options()),
                 request.source(),

@@ -43,11 +43,14 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
                                     new ListInstances(Filters.orEmpty(request.nodeMetaFilters())),
                                     new ByName(expression),
                                     IndexedServices::new)
-                            .seenBy(rights, Visible.INSTANCES),
+                            .ofPeer(request.peerName())
+                            .seenBy(rights, Visible.INSTANCES)
+                            .filteredByNodeMeta(rights, Filters.orEmpty(request.nodeMetaFilters())),
                     request.options());
         }
         return watches.read(
                 Read.listing(new ListServices(Filters.orEmpty(request.nodeMetaFilters())), IndexedServices::new)
+                        .ofPeer(request.peerName())
                         .seenBy(rights, Visible.SERVICE_NAMES),
                 request.options());
     }

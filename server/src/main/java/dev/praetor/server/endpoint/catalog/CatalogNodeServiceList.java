@@ -2,8 +2,6 @@ package dev.praetor.server.endpoint.catalog;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.IndexedNodeServiceList;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceList;
@@ -14,6 +12,7 @@ import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.Visible;
 import dev.praetor.server.endpoint.removal.Marks;
 import dev.praetor.server.route.Answer;
@@ -49,9 +48,11 @@ public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificR
                                 new ListNodeServices(request.node()),
                                 new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
                                 IndexedNodeServiceList::new)
+                        .ofPeer(request.peerName())
                         .seenBy(rights, Visible.NODE_SERVICE_LIST),
                 request.options());
-        return rights.allows(Resource.NODE, Access.WRITE, request.node())
+        return request.peerName().isEmpty()
+                        && new StoredPermissions(rights, proposals.state()).allowsNodeWrite(request.node())
                 ? services.map(answer -> withRemovals(answer, request.node()))
                 : services;
     }

@@ -40,6 +40,7 @@ public final class CatalogNodeServices implements ServiceMethod<NodeSpecificRequ
                                 new GetNodeServices(request.node()),
                                 new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
                                 IndexedNodeServices::new)
+                        .ofPeer(request.peerName())
                         .seenBy(rights, Visible.NODE_SERVICES),
                 request.options());
     }

@@ -8,6 +8,7 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.RegisterRequest;
 import dev.praetor.server.auth.Rights;
+import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
@@ -19,9 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Which changes of the catalog a set of rights allows: nodes and their own checks by {@code node}, services and their checks by {@code service}, of what is written
  * and of what it replaces.
  */
-public final class CatalogRights {
-
-    private static final String CONNECT_PROXY = "connect-proxy";
+final class CatalogRights {
 
     private CatalogRights() {}
 
@@ -31,12 +30,13 @@ public final class CatalogRights {
      * @throws RpcException when something in it is not allowed, or belongs to a service that does not exist
      */
     static void require(Rights rights, RegisterRequest request, StateReader state) {
+        StoredPermissions stored = new StoredPermissions(rights, state);
         NodeService service = request.service();
         if (service != null) {
-            requireService(rights, service);
+            stored.requireServiceNames(service);
         }
         if (changesNode(request, CatalogReads.node(state, request.node()))) {
-            rights.require(Resource.NODE, Access.WRITE, request.node());
+            stored.requireNodeWrite(request.node(), request.id());
         }
         if (service != null) {
             ServiceInstance replaced = CatalogReads.service(state, request.node(), service.id());
@@ -48,33 +48,28 @@ public final class CatalogRights {
         }
         if (request.checks() != null) {
             for (HealthCheck check : request.checks()) {
-                requireCheck(rights, request, check, state);
+                requireOwner(stored, request, check);
+                stored.requireCheck(request.node(), check.checkId());
             }
         }
     }
 
-    /** Lets a service be written; a proxy also needs the right to write the service that it leads to. */
-    public static void requireService(Rights rights, NodeService service) {
-        rights.require(Resource.SERVICE, Access.WRITE, service.service());
-        if (service.kind().equals(CONNECT_PROXY)) {
-            rights.require(Resource.SERVICE, Access.WRITE, service.proxy().destinationServiceName());
-        }
-    }
-
-    private static void requireCheck(Rights rights, RegisterRequest request, HealthCheck check, StateReader state) {
+    /** Requires permission on the node or service that a check will belong to. */
+    private static void requireOwner(StoredPermissions stored, RegisterRequest request, HealthCheck check) {
         if (check.serviceId().isEmpty()) {
-            rights.require(Resource.NODE, Access.WRITE, request.node());
+            stored.requireOnNode(Resource.NODE, Access.WRITE, request.node());
             return;
         }
         if (request.service() != null && request.service().id().equals(check.serviceId())) {
             return;
         }
-        ServiceInstance service = CatalogReads.service(state, request.node(), check.serviceId());
+        ServiceInstance service = CatalogReads.service(stored.state(), request.node(), check.serviceId());
         if (service == null) {
             throw new RpcException(
                     "Unknown service ID '" + check.serviceId() + "' for check ID '" + check.checkId() + "'");
         }
-        rights.require(Resource.SERVICE, Access.WRITE, service.service().service());
+        stored.rights()
+                .require(Resource.SERVICE, Access.WRITE, service.service().service());
     }
 
     private static boolean changesNode(RegisterRequest request, @Nullable Node node) {
@@ -96,7 +91,8 @@ public final class CatalogRights {
      * @throws RpcException when it is not allowed, or does not exist and so may be anyone's
      */
     static void require(Rights rights, DeregisterRequest request, StateReader state) {
-        if (rights.allows(Resource.NODE, Access.WRITE, request.node())) {
+        StoredPermissions stored = new StoredPermissions(rights, state);
+        if (stored.allowsNodeWrite(request.node())) {
             return;
         }
         if (!request.serviceId().isEmpty()) {
@@ -113,10 +109,10 @@ public final class CatalogRights {
                 throw new RpcException("Unknown check ID '" + request.checkId() + "'");
             }
             if (!check.serviceId().isEmpty()) {
-                rights.require(Resource.SERVICE, Access.WRITE, check.serviceName());
+                rights.require(Resource.SERVICE, Access.WRITE, stored.serviceOf(check));
                 return;
             }
         }
-        rights.require(Resource.NODE, Access.WRITE, request.node());
+        stored.requireOnNode(Resource.NODE, Access.WRITE, request.node());
     }
 }

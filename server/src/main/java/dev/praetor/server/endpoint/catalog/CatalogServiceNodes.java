@@ -48,6 +48,7 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
             return nearest.first(
                     watches.read(
                             Read.listing(new ListInstancesAtAddress(request.serviceAddress()), IndexedServiceNodes::new)
+                                    .ofPeer(request.peerName())
                                     .seenBy(rights, Visible.INSTANCES),
                             request.options()),
                     request.source(),
@@ -73,6 +74,7 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
                                                 ServiceFilter.of(request),
                                                 Filters.expression(request.options(), ServiceNodeSelectors.ALL)),
                                         IndexedServiceNodes::new)
+                                .ofPeer(request.peerName())
                                 .seenBy(rights, Visible.INSTANCES),
                         request.options()),
                 request.source(),

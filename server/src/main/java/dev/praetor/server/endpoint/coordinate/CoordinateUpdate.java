@@ -8,6 +8,7 @@ import dev.praetor.model.coordinate.CoordinateUpdateRequest;
 import dev.praetor.model.coordinate.Coordinates;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.RpcException;
@@ -27,7 +28,7 @@ public final class CoordinateUpdate implements ServiceMethod<CoordinateUpdateReq
         if (!Coordinates.isCompatible(request.coord())) {
             return Reply.failed(new RpcException("incompatible coordinate"));
         }
-        rights.require(Resource.NODE, Access.WRITE, request.node());
+        new StoredPermissions(rights, updates.state()).requireOnNode(Resource.NODE, Access.WRITE, request.node());
         updates.add(new Coordinate(request.node(), request.segment(), "", request.coord()));
         return Reply.of(Answers.own(Nothing.INSTANCE));
     }

@@ -10,6 +10,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.coordinate.CoordinateTables;
 import dev.praetor.state.table.Names;
+import dev.praetor.state.table.StateReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,6 +52,11 @@ public final class CoordinateUpdates {
         this.consensus = consensus;
         this.timers = timers;
         this.period = period;
+    }
+
+    /** The newest state of this server. */
+    StateReader state() {
+        return consensus.snapshot();
     }
 
     /** Takes a coordinate over, to be written later. */

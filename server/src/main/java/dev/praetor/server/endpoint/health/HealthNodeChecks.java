@@ -30,6 +30,7 @@ public final class HealthNodeChecks implements ServiceMethod<NodeSpecificRequest
                                 new ListNodeChecks(request.node()),
                                 new Expressed<>(Filters.expression(request.options(), HealthCheckSelectors.ALL)),
                                 IndexedHealthChecks::new)
+                        .ofPeer(request.peerName())
                         .seenBy(rights, Visible.CHECKS),
                 request.options());
     }

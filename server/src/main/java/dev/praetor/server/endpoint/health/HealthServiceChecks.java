@@ -42,7 +42,9 @@ public final class HealthServiceChecks implements ServiceMethod<ServiceSpecificR
                                         new Expressed<>(
                                                 Filters.expression(request.options(), HealthCheckSelectors.ALL)),
                                         IndexedHealthChecks::new)
-                                .seenBy(rights, Visible.CHECKS),
+                                .ofPeer(request.peerName())
+                                .seenBy(rights, Visible.CHECKS)
+                                .filteredByNodeMeta(rights, Filters.orEmpty(request.nodeMetaFilters())),
                         request.options()),
                 request.source(),
                 ROWS);

@@ -63,6 +63,7 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
                                         new ListCheckServiceNodes(request.serviceName(), request.connect()),
                                         matching,
                                         IndexedCheckServiceNodes::new)
+                                .ofPeer(request.peerName())
                                 .seenBy(rights, Visible.HEALTHY_INSTANCES),
                         request.options()),
                 request.source(),

@@ -30,6 +30,7 @@ public final class InternalNodeDump implements ServiceMethod<DCSpecificRequest, 
                                 new ListNodeInfos(),
                                 new Expressed<>(Filters.expression(request.options(), NodeInfoSelectors.ALL)),
                                 (nodes, meta) -> new IndexedNodeDump(null, nodes, meta))
+                        .ofPeer(request.peerName())
                         .seenBy(rights, Visible.NODES_WITH_SERVICES),
                 request.options());
     }

@@ -28,6 +28,7 @@ public final class InternalNodeInfo implements ServiceMethod<NodeSpecificRequest
                                 new GetNodeInfo(request.node()),
                                 (node, meta) ->
                                         new IndexedNodeDump(null, node == null ? List.of() : List.of(node), meta))
+                        .ofPeer(request.peerName())
                         .seenBy(rights, Visible.NODE),
                 request.options());
     }

@@ -14,6 +14,7 @@ import dev.praetor.model.explain.IndexedListingExplanation;
 import dev.praetor.model.explain.ListingExplanation;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.session.SessionRules;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.ServiceMethod;
@@ -63,6 +64,7 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
             ExplainListingRequest request, Rights rights, StateSnapshot state, @Nullable Member member, Duration left) {
         Node node = CatalogReads.node(state, request.node());
         ServiceInstance instance = CatalogReads.service(state, request.node(), request.serviceId());
+        new StoredPermissions(rights, state).requireOnNode(Resource.NODE, Access.READ, request.node());
         if (node == null || (instance == null && !request.serviceId().isEmpty())) {
             return null;
         }

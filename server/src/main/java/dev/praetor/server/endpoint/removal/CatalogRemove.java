@@ -8,6 +8,7 @@ import dev.praetor.model.removal.RemoveReply;
 import dev.praetor.model.removal.RemoveRequest;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
@@ -32,6 +33,12 @@ public final class CatalogRemove implements ServiceMethod<RemoveRequest, RemoveR
         Member member = tools.member(request.node());
         String node = RemovalTools.spelled(tools.proposals().state(), request.node());
         if (request.serviceId().isEmpty()) {
+            if (member != null) {
+                // The gossip pool may spell the name differently, or know a node that the catalog does not.
+                rights.require(Resource.NODE, Access.WRITE, node);
+                new StoredPermissions(rights, tools.proposals().state())
+                        .requireOnStored(Resource.NODE, Access.WRITE, member.name());
+            }
             return node(node, Holder.of(member), rights).map(Answers::own);
         }
         return instances

@@ -38,13 +38,14 @@ final class InstanceRemoval {
      * @param force whether the catalog's entry goes although an agent will register it again that cannot be told
      * @param member the node as a member of the local pool; {@code null} when it is none
      */
-    Reply<RemoveReply> remove(String node, String id, boolean force, @Nullable Member member, Rights rights) {
+    Reply<RemoveReply> remove(String node, String requestedId, boolean force, @Nullable Member member, Rights rights) {
         StateSnapshot state = tools.proposals().state();
-        ServiceInstance instance = CatalogReads.service(state, node, id);
+        ServiceInstance instance = CatalogReads.service(state, node, requestedId);
         if (instance == null) {
-            return Reply.of(RemoveReply.unknown(Sentences.unknownService(node, id)));
+            return Reply.of(RemoveReply.unknown(Sentences.unknownService(node, requestedId)));
         }
         rights.require(Resource.SERVICE, Access.WRITE, instance.service().service());
+        String id = instance.service().id();
         Holder holder = Holder.of(member);
         if (holder.isAlive() && id.equals(SERVERS_SERVICE) && isServer(member)) {
             return Reply.of(RemoveReply.refused(Sentences.runningServer(node)));

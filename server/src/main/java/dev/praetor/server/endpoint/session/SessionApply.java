@@ -10,6 +10,7 @@ import dev.praetor.model.session.Session;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
@@ -62,7 +63,7 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
         if (asked.node().isEmpty()) {
             throw new RpcException("Must provide Node");
         }
-        rights.require(Resource.SESSION, Access.WRITE, asked.node());
+        new StoredPermissions(rights, consensus.snapshot()).requireOnNode(Resource.SESSION, Access.WRITE, asked.node());
         String behavior = SessionRules.behavior(asked.behavior());
         SessionRules.requireValidTtl(asked.ttl(), shortestTtl);
         Session session = new Session(

@@ -1,23 +1,99 @@
 package dev.praetor.server.endpoint.txn;
 
 import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.AllowedNames;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnResult;
+import dev.praetor.model.txn.TxnResultCodec;
+import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.auth.Rights;
-import dev.praetor.server.endpoint.Filters;
+import dev.praetor.server.route.RpcException;
+import dev.praetor.state.kv.KeyRange;
+import dev.praetor.state.txn.TxnResults;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** What a transaction shows of its results to who may not read all of them. */
+/** Collects the results of a transaction that a token may read, up to a size limit. Used once, by one thread. */
 final class TransactionResults {
 
-    private TransactionResults() {}
+    private static final long MEBIBYTE = 1 << 20;
 
-    static TxnResponse visible(TxnResponse response, Rights rights) {
-        List<TxnResult> results = response.results();
-        return results == null
-                ? response
-                : new TxnResponse(Filters.keep(results, result -> reads(rights, result)), response.errors());
+    /** The most JSON that a response may take. Encoding needs about three times as much heap. */
+    private static final long MAX_BYTES =
+            Math.clamp(Runtime.getRuntime().maxMemory() / 8 / MEBIBYTE, 16, 128) * MEBIBYTE;
+
+    /** The JSON of a KV result without its key, value and session. */
+    private static final long ENTRY_BYTES = 120;
+
+    private static final int ESCAPE_BYTES = 6;
+
+    private final Rights rights;
+    private final List<TxnResult> visible = new ArrayList<>();
+    private @Nullable AllowedNames readableKeys;
+    private long bytes;
+    private boolean filtered;
+
+    /**
+     * A response as a token sees it.
+     *
+     * @param filtered whether ACLs removed any result
+     */
+    record Visible(TxnResponse response, boolean filtered) {}
+
+    private TransactionResults(Rights rights) {
+        this.rights = rights;
+    }
+
+    /**
+     * Removes the results that a token may not read. Hidden results do not count toward the limit.
+     *
+     * @param response as the state machine returns it
+     * @throws RpcException if the remaining results exceed the limit
+     */
+    static Visible visible(TxnResponse response, Rights rights) {
+        if (!(response.results() instanceof TxnResults results)) {
+            return new Visible(new TxnResponse(null, response.errors()), false);
+        }
+        TransactionResults collector = new TransactionResults(rights);
+        results.visit(collector::offer, collector::offer);
+        return new Visible(new TxnResponse(collector.visible, null), collector.filtered);
+    }
+
+    private void offer(TxnResult result) {
+        if (reads(rights, result)) {
+            add(result);
+        } else {
+            filtered = true;
+        }
+    }
+
+    private void offer(KeyRange keys) {
+        if (readableKeys == null) {
+            readableKeys = rights.authorizer().allowedNames(Resource.KEY, Access.READ);
+        }
+        filtered |= keys.forEach(readableKeys, entry -> add(new TxnResult(entry, null, null, null)));
+    }
+
+    private void add(TxnResult result) {
+        bytes += result.kv() == null ? JsonWriter.encode(result, TxnResultCodec.INSTANCE).length : size(result.kv());
+        if (bytes > MAX_BYTES) {
+            throw new RpcException("Transaction results exceed the limit of " + MAX_BYTES / MEBIBYTE
+                    + " MiB: read fewer keys in one transaction");
+        }
+        visible.add(result);
+    }
+
+    /** Estimates the size of a KV result as JSON without encoding its value. */
+    private static long size(DirEntry entry) {
+        long size = ENTRY_BYTES + entry.session().length();
+        for (byte letter : entry.key().array()) {
+            boolean plain = letter >= ' ' && "\"\\<>&".indexOf(letter) < 0;
+            size += plain ? 1 : ESCAPE_BYTES;
+        }
+        return entry.value() == null ? size : size + (entry.value().length() + 2L) / 3 * 4;
     }
 
     private static boolean reads(Rights rights, TxnResult result) {

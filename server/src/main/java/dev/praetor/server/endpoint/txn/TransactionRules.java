@@ -2,24 +2,32 @@ package dev.praetor.server.endpoint.txn;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.session.Session;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnError;
 import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.model.txn.TxnNodeOp;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnServiceOp;
+import dev.praetor.model.txn.TxnSessionOp;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.LockDelays;
-import dev.praetor.server.endpoint.catalog.CatalogRights;
+import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.catalog.NodeRules;
 import dev.praetor.server.endpoint.catalog.ServiceRules;
 import dev.praetor.server.endpoint.kv.KeyRights;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.session.GetSession;
+import dev.praetor.state.txn.DryRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -48,6 +56,8 @@ final class TransactionRules {
             DELETE_TREE,
             "delete-cas");
     private static final String GET = "get";
+    private static final Set<String> SETTING_VERBS = Set.of("set", "cas");
+    private static final Set<String> SESSION_VERBS = Set.of("delete");
     private static final Set<String> CATALOG_VERBS = Set.of(GET, "set", "cas", "delete", "delete-cas");
 
     private final LockDelays lockDelays;
@@ -59,15 +69,22 @@ final class TransactionRules {
     /** The operations as they are to run, or what is wrong with some of them. */
     record Prepared(List<TxnOp> operations, List<TxnError> errors) {}
 
-    Prepared prepare(@Nullable List<TxnOp> operations, Rights rights) {
+    /** Checks each operation against the state that the earlier ones leave behind. */
+    Prepared prepare(@Nullable List<TxnOp> operations, Rights rights, StateSnapshot state) {
         if (operations == null) {
             return new Prepared(List.of(), List.of());
         }
         List<TxnOp> prepared = new ArrayList<>(operations.size());
         List<TxnError> errors = new ArrayList<>(0);
+        DryRun dryRun = new DryRun(state);
+        boolean restricted = !writesWholeCatalog(rights.authorizer());
         for (int index = 0; index < operations.size(); index++) {
             try {
-                prepared.add(prepare(operations.get(index), rights));
+                TxnOp operation = prepare(operations.get(index), new StoredPermissions(rights, dryRun.state()));
+                prepared.add(operation);
+                if (restricted) {
+                    dryRun.assume(operation);
+                }
             } catch (RpcException fault) {
                 errors.add(new TxnError(index, String.valueOf(fault.getMessage())));
             }
@@ -75,21 +92,29 @@ final class TransactionRules {
         return new Prepared(List.copyOf(prepared), List.copyOf(errors));
     }
 
+    private static boolean writesWholeCatalog(Authorizer authorizer) {
+        return authorizer.allowsAll(Resource.NODE, Access.WRITE)
+                && authorizer.allowsAll(Resource.SERVICE, Access.WRITE);
+    }
+
     /** The first family that is present is the one that runs. */
-    private TxnOp prepare(TxnOp operation, Rights rights) {
+    private TxnOp prepare(TxnOp operation, StoredPermissions stored) {
         if (operation.kv() != null) {
-            requireValid(operation.kv(), rights);
+            requireValid(operation.kv(), stored.rights());
             return operation;
         }
         if (operation.node() != null) {
-            requireValid(operation.node(), rights);
+            requireValid(operation.node(), stored);
             return operation;
         }
         if (operation.service() != null) {
-            return new TxnOp(null, null, prepare(operation.service(), rights), null, null);
+            return new TxnOp(null, null, prepare(operation.service(), stored), null, null);
         }
         if (operation.check() != null) {
-            return new TxnOp(null, null, null, prepare(operation.check(), rights), null);
+            return new TxnOp(null, null, null, prepare(operation.check(), stored), null);
+        }
+        if (operation.session() != null) {
+            requireValid(operation.session(), stored);
         }
         return operation;
     }
@@ -108,41 +133,66 @@ final class TransactionRules {
         }
     }
 
-    private static void requireValid(TxnNodeOp operation, Rights rights) {
+    private static void requireValid(TxnNodeOp operation, StoredPermissions stored) {
         requireKnown(CATALOG_VERBS, operation.verb(), "node");
-        if (!operation.verb().equals(GET)) {
-            NodeRules.requireValid(operation.node().node(), operation.node().id());
-            rights.require(Resource.NODE, Access.WRITE, operation.node().node());
+        if (operation.verb().equals(GET)) {
+            return;
         }
+        Node node = operation.node();
+        NodeRules.requireValid(node.node(), node.id());
+        // A delete goes by name and ignores the ID.
+        stored.requireNodeWrite(node.node(), SETTING_VERBS.contains(operation.verb()) ? node.id() : "");
     }
 
-    private static TxnServiceOp prepare(TxnServiceOp operation, Rights rights) {
+    private static TxnServiceOp prepare(TxnServiceOp operation, StoredPermissions stored) {
         requireKnown(CATALOG_VERBS, operation.verb(), "service");
         if (operation.verb().equals(GET)) {
             return operation;
         }
         NodeService service = ServiceRules.prepare(operation.service());
-        CatalogRights.requireService(rights, service);
+        stored.requireServiceNames(service);
+        stored.requireInstance(operation.node(), service.id());
         return new TxnServiceOp(operation.verb(), operation.node(), service);
     }
 
-    private static TxnCheckOp prepare(TxnCheckOp operation, Rights rights) {
+    private static TxnCheckOp prepare(TxnCheckOp operation, StoredPermissions stored) {
         requireKnown(CATALOG_VERBS, operation.verb(), "check");
-        HealthCheck check = operation.check();
         if (operation.verb().equals(GET)) {
             return operation;
         }
+        HealthCheck given = operation.check();
+        HealthCheck check = given.checkId().isEmpty()
+                ? HealthCheckBuilder.from(given).checkId(given.name()).build()
+                : given;
         if (check.serviceId().isEmpty()) {
-            rights.require(Resource.NODE, Access.WRITE, check.node());
+            stored.requireOnNode(Resource.NODE, Access.WRITE, check.node());
         } else {
-            rights.require(Resource.SERVICE, Access.WRITE, check.serviceName());
+            stored.rights().require(Resource.SERVICE, Access.WRITE, check.serviceName());
+            if (SETTING_VERBS.contains(operation.verb())) {
+                requireOwner(check, stored);
+            }
         }
-        if (!check.checkId().isEmpty()) {
-            return operation;
+        stored.requireCheck(check.node(), check.checkId());
+        return new TxnCheckOp(operation.verb(), check);
+    }
+
+    /** A check joins the instance that has its service ID, whatever service name it gives. */
+    private static void requireOwner(HealthCheck check, StoredPermissions stored) {
+        stored.requireInstance(check.node(), check.serviceId());
+        if (CatalogReads.service(stored.state(), check.node(), check.serviceId()) == null
+                && !writesWholeCatalog(stored.rights().authorizer())) {
+            // Left to the state machine, the check could join an instance that is registered in the meantime.
+            boolean hasNode = CatalogReads.node(stored.state(), check.node()) != null;
+            throw new RpcException(hasNode ? "Missing service registration" : "Missing node registration");
         }
-        return new TxnCheckOp(
-                operation.verb(),
-                HealthCheckBuilder.from(check).checkId(check.name()).build());
+    }
+
+    private static void requireValid(TxnSessionOp operation, StoredPermissions stored) {
+        requireKnown(SESSION_VERBS, operation.verb(), "session");
+        Session session = GetSession.find(stored.state(), operation.session().id());
+        if (session != null) {
+            stored.requireOnStored(Resource.SESSION, Access.WRITE, session.node());
+        }
     }
 
     private static void requireKnown(Set<String> verbs, String verb, String family) {

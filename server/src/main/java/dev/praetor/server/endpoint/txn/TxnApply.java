@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.txn;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.request.TxnRequest;
+import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Answers;
@@ -11,13 +12,17 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.MessageType;
+import dev.praetor.state.txn.DryRun;
 
 /**
  * Runs a transaction that may write: all of it or nothing. What failed is told for each operation, and is no failure
  * of the call.
  */
 public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
+
+    private static final String GET = "get";
 
     private final Proposals proposals;
     private final TransactionRules rules;
@@ -29,14 +34,39 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
 
     @Override
     public Reply<Answer<TxnResponse>> call(TxnRequest request, Rights rights) {
-        TransactionRules.Prepared prepared = rules.prepare(request.ops(), rights);
+        StateSnapshot state = proposals.state();
+        TransactionRules.Prepared prepared = rules.prepare(request.ops(), rights, state);
         if (!prepared.errors().isEmpty()) {
             return Reply.of(Answers.own(new TxnResponse(null, prepared.errors())));
+        }
+        if (prepared.operations().stream().anyMatch(TxnApply::returnsStoredData)) {
+            // Reject a response that is too large while nothing is written yet.
+            TransactionResults.visible(DryRun.response(state, prepared.operations()), rights);
         }
         TxnRequest logged = new TxnRequest(request.datacenter(), prepared.operations(), Answers.NO_TOKEN);
         return proposals
                 .propose(MessageType.TXN, logged, "raft apply failed: ")
-                .map(applied -> Answers.own(TransactionResults.visible(response(applied), rights)));
+                .map(applied -> Answers.own(visible(response(applied), rights)));
+    }
+
+    /** Whether an operation's result can be much larger than the operation. A check's result has its service's tags. */
+    private static boolean returnsStoredData(TxnOp operation) {
+        if (operation.kv() != null) {
+            return operation.kv().verb().startsWith(GET);
+        }
+        if (operation.node() != null) {
+            return operation.node().verb().equals(GET);
+        }
+        return operation.service() != null ? operation.service().verb().equals(GET) : operation.check() != null;
+    }
+
+    private static TxnResponse visible(TxnResponse applied, Rights rights) {
+        try {
+            return TransactionResults.visible(applied, rights).response();
+        } catch (RpcException tooLarge) {
+            // Concurrent writes grew the results after the dry run.
+            throw new RpcException("The transaction was applied. " + tooLarge.getMessage());
+        }
     }
 
     private static TxnResponse response(Submission.Applied applied) {

@@ -35,7 +35,7 @@ public final class TxnRead implements ServiceMethod<TxnReadRequest, TxnReadRespo
 
     @Override
     public Reply<Answer<TxnReadResponse>> call(TxnReadRequest request, Rights rights) {
-        TransactionRules.Prepared prepared = rules.prepare(request.ops(), rights);
+        TransactionRules.Prepared prepared = rules.prepare(request.ops(), rights, consensus.snapshot());
         if (!prepared.errors().isEmpty()) {
             return Reply.of(Answers.own(new TxnReadResponse(new TxnResponse(null, prepared.errors()), REFUSED)));
         }
@@ -47,6 +47,8 @@ public final class TxnRead implements ServiceMethod<TxnReadRequest, TxnReadRespo
 
     private Answer<TxnReadResponse> run(TransactionRules.Prepared prepared, Rights rights) {
         TxnResponse response = ReadTransaction.run(consensus.snapshot(), prepared.operations());
-        return Answers.own(new TxnReadResponse(TransactionResults.visible(response, rights), meta.meta(1)));
+        TransactionResults.Visible visible = TransactionResults.visible(response, rights);
+        return Answers.own(new TxnReadResponse(
+                visible.response(), meta.meta(1).filteredByAcls(visible.filtered() && rights.isNamed())));
     }
 }

@@ -38,14 +38,11 @@ public final class CheckList implements LocalHandler {
             boolean hidden = false;
             out.beginObject();
             for (LocalCheck check : api.state().snapshot().checks().values()) {
-                if (!filter.test(check.check())) {
-                    continue;
-                }
-                if (mayRead(rights, check.check())) {
+                if (!mayRead(rights, check.check())) {
+                    hidden = true;
+                } else if (filter.test(check.check())) {
                     out.mapKey(check.id());
                     out.value(withTags(check.check()), HealthCheckCodec.INSTANCE);
-                } else {
-                    hidden = true;
                 }
             }
             out.endObject();

@@ -34,15 +34,12 @@ public final class ServiceList implements LocalHandler {
             boolean hidden = false;
             out.beginObject();
             for (LocalService service : api.state().snapshot().services().values()) {
-                if (!filter.test(AgentServices.selectable(service))) {
-                    continue;
-                }
-                if (rights.allows(
+                if (!rights.allows(
                         Resource.SERVICE, Access.READ, service.service().service())) {
+                    hidden = true;
+                } else if (filter.test(AgentServices.selectable(service))) {
                     out.mapKey(service.id());
                     out.value(AgentServices.of(service, api.node().datacenter()), AgentServiceCodec.INSTANCE);
-                } else {
-                    hidden = true;
                 }
             }
             out.endObject();
