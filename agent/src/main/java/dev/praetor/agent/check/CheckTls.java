@@ -2,6 +2,7 @@ package dev.praetor.agent.check;
 
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.ServerTrust;
+import dev.praetor.base.tls.SystemAuthorities;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TrustAll;
@@ -21,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckTls {
 
-    /** Presents no certificate and trusts the JDK's authorities. */
+    /** Presents no certificate and trusts the CAs of the system and the JDK. */
     public static final CheckTls PLAIN = new CheckTls(null, List.of(), List.of());
 
     private final @Nullable Identity identity;
     private final List<X509Certificate> trusted;
     private final String[] protocols;
 
-    /** Made when it is first needed, under this object's lock, since reading the JDK's authorities takes a while. */
+    /** Made when it is first needed, under this object's lock, because loading the system's CAs is slow. */
     private @Nullable ServerTrust verifying;
 
     private CheckTls(@Nullable Identity identity, List<X509Certificate> trusted, List<String> protocols) {
@@ -41,7 +42,7 @@ public final class CheckTls {
      * Makes it.
      *
      * @param identity presented to servers that ask for a certificate; {@code null} for none
-     * @param trusted the authorities; empty for those of the JDK
+     * @param trusted the CAs; empty for those of the system and the JDK
      * @param protocols the JDK's names of the versions that are spoken
      */
     public static CheckTls of(@Nullable Identity identity, List<X509Certificate> trusted, List<String> protocols) {
@@ -72,7 +73,8 @@ public final class CheckTls {
 
     private synchronized ServerTrust verifying() throws TlsException {
         if (verifying == null) {
-            verifying = ServerTrust.of(trusted.isEmpty() ? null : trusted);
+            verifying = ServerTrust.of(
+                    trusted.isEmpty() ? SystemAuthorities.of(System.getenv()).loadWithJdk() : trusted);
         }
         return verifying;
     }
