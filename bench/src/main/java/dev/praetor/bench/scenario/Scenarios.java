@@ -70,6 +70,16 @@ public final class Scenarios {
                 new Costly("costly/filter", 5_000, "characters", load, CostlyReads::filter),
                 new Costly("costly/unfinished-bodies", 50_000, "bytes each", load, UnfinishedBodies::measure),
                 new Costly("costly/registration", 100, "services", load, new Registrations()),
+                new Costly("costly/regexp-groups", 200, "groups", load, CostlyInputs::regexpGroups),
+                new Costly("costly/template-expansion", 10, "references", load, CostlyInputs::templateExpansion),
+                new Costly("costly/body-elements", 1_000, "checks", load, CostlyInputs::bodyElements),
+                new Costly("costly/transaction-trees", 100, "keys", load, CostlyInputs::transactionTrees),
+                new Costly("costly/intention-names", 10, "names", load, CostlyInputs::intentionNames),
+                new Costly("costly/cache-keys", 200, "characters", load, CostlyInputs::cacheKeys),
+                new Guarded(new Costly("costly/unknown-tokens", 200, "characters", load, CostlyInputs::unknownTokens)),
+                new Guarded(new Costly("costly/policy-versions", 300, "rules", load, CostlyInputs::policyVersions)),
+                new Guarded(
+                        new Costly("costly/explain-segment", 200, "characters", load, CostlyInputs::explainSegment)),
                 new Costly("costly/unseen-names", 1_000, "requests", load, new UnseenNames()));
     }
 
