@@ -33,6 +33,9 @@ final class GrpcPorts implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger("agent");
     private static final String UNIX = "unix://";
 
+    /** Connections from one address, unless {@code limits.http_max_conns_per_client} allows more. Each proxy on a host has its own. */
+    private static final int CONNECTIONS_PER_CLIENT = 512;
+
     private final EventLoopGroup loops;
     private final RuntimeConfig config;
     private final Supplier<ServerTls> tls;
@@ -106,10 +109,18 @@ final class GrpcPorts implements AutoCloseable {
     }
 
     private GrpcLimits limits() {
-        return new GrpcLimits(
-                GrpcLimits.DEFAULT.patience(),
-                config.settings().duration("performance.grpc_keepalive_interval", Duration.ofSeconds(30)),
-                config.settings().duration("performance.grpc_keepalive_timeout", Duration.ofSeconds(20)));
+        GrpcLimits usual = GrpcLimits.DEFAULT;
+        int httpConnections = config.http().maxConnectionsPerClient();
+        Duration handshake = config.http().httpsHandshakeTimeout();
+        return usual.withTimeouts(
+                        usual.patience(),
+                        config.settings().duration("performance.grpc_keepalive_interval", Duration.ofSeconds(30)),
+                        config.settings().duration("performance.grpc_keepalive_timeout", Duration.ofSeconds(20)))
+                // The preface follows the TLS handshake.
+                .withPreface(handshake.compareTo(usual.preface()) > 0 ? handshake : usual.preface())
+                .withConnectionsPerClient(httpConnections <= 0 ? 0 : Math.max(CONNECTIONS_PER_CLIENT, httpConnections))
+                // A budget of their own keeps these ports from crowding out the client agents on the server port.
+                .withMemory(usual.memory() / 2);
     }
 
     @Override

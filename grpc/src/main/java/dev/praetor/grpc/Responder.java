@@ -12,7 +12,7 @@ public interface Responder {
     Executor loop();
 
     /**
-     * Sends messages.
+     * Sends messages. If the client is over its memory limit, the call ends with {@code RESOURCE_EXHAUSTED} instead.
      *
      * @param messages framed as by {@link dev.praetor.grpc.proto.MessageWriter#framed}; may be shared with other calls, so nobody may change it
      */

@@ -15,6 +15,7 @@ public record Status(Code code, String text) {
         OK(0),
         UNKNOWN(2),
         INVALID_ARGUMENT(3),
+        DEADLINE_EXCEEDED(4),
         NOT_FOUND(5),
         PERMISSION_DENIED(7),
         RESOURCE_EXHAUSTED(8),

@@ -27,8 +27,8 @@ public record DnsQuery(DnsServer dns) implements Method {
         long protocol = 0;
         for (int field = in.next(); field != 0; field = in.next()) {
             switch (field) {
-                case 1 -> question = in.bytes();
-                case 2 -> protocol = in.number();
+                case 1 -> question = in.bytesOr(question);
+                case 2 -> protocol = in.numberOr(protocol);
                 default -> {}
             }
         }

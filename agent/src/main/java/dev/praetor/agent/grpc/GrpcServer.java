@@ -32,7 +32,7 @@ public final class GrpcServer implements AutoCloseable {
 
     private static final int BACKLOG = 1024;
 
-    /** Connections at the same time; each may hold 64 KiB of requests that are not complete. */
+    /** Connections at the same time. The service limits those of each address, and their memory. */
     private static final int MOST_CONNECTIONS = 16_384;
 
     private static final long CLOSE_MILLIS = 2000;

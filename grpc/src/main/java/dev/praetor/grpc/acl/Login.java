@@ -47,10 +47,14 @@ public record Login(Router router) implements Method {
         Map<String, String> meta = new HashMap<>();
         for (int field = in.next(); field != 0; field = in.next()) {
             switch (field) {
-                case 1 -> method = in.text();
-                case 2 -> credential = in.text();
-                case 3 -> in.message().entryInto(meta);
-                case 6 -> datacenter = in.text();
+                case 1 -> method = in.textOr(method);
+                case 2 -> credential = in.textOr(credential);
+                case 3 -> {
+                    if (in.isDelimited()) {
+                        in.message().entryInto(meta);
+                    }
+                }
+                case 6 -> datacenter = in.textOr(datacenter);
                 default -> {}
             }
         }

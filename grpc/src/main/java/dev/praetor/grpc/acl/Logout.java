@@ -28,8 +28,8 @@ public record Logout(Router router) implements Method {
         String datacenter = "";
         for (int field = in.next(); field != 0; field = in.next()) {
             switch (field) {
-                case 1 -> token = in.text();
-                case 2 -> datacenter = in.text();
+                case 1 -> token = in.textOr(token);
+                case 2 -> datacenter = in.textOr(datacenter);
                 default -> {}
             }
         }

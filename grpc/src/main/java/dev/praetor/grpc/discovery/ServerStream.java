@@ -45,12 +45,8 @@ final class ServerStream implements HeldRights.End {
                 .toByteArray();
     }
 
-    void begin() {
-        responder.onClosed(this::close);
-        hold();
-    }
-
-    private void hold() {
+    /** Resolves the token and starts or continues the stream. */
+    void hold() {
         admission
                 .admit("", token, this)
                 .whenDone(outcome -> responder.loop().execute(() -> {
@@ -63,6 +59,7 @@ final class ServerStream implements HeldRights.End {
 
     private void admitted(HeldRights rights) {
         held.add(rights);
+        responder.onClosed(this::close);
         if (closed) {
             release();
             return;

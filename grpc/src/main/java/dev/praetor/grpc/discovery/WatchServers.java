@@ -19,9 +19,9 @@ public record WatchServers(ReadyServers servers, Admission admission) implements
         boolean wan = false;
         for (int field = in.next(); field != 0; field = in.next()) {
             if (field == 1) {
-                wan = in.flag();
+                wan = in.flagOr(wan);
             }
         }
-        new ServerStream(servers, admission, request.token(), wan, responder).begin();
+        new ServerStream(servers, admission, request.token(), wan, responder).hold();
     }
 }

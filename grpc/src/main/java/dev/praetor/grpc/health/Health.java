@@ -26,7 +26,7 @@ public record Health(Set<String> services, boolean watching) implements Method {
         String service = "";
         for (int field = in.next(); field != 0; field = in.next()) {
             if (field == 1) {
-                service = in.text();
+                service = in.textOr(service);
             }
         }
         boolean known = service.isEmpty() || services.contains(service);

@@ -38,6 +38,10 @@ public final class ClientConnection extends Http2EventAdapter {
     /** The largest message that is taken, in bytes. */
     private static final int LARGEST = 8 << 20;
 
+    /** Bytes that the incomplete messages of all calls may take. */
+    private static final long MOST_BUFFERED =
+            Math.max(2L * LARGEST, Runtime.getRuntime().maxMemory() / 16);
+
     private static final AsciiString POST = AsciiString.cached("POST");
     private static final AsciiString HTTP = AsciiString.cached("http");
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
@@ -51,6 +55,7 @@ public final class ClientConnection extends Http2EventAdapter {
     private final Http2Connection.PropertyKey calls;
     private long heardAt = System.nanoTime();
     private boolean retired;
+    private long buffered;
 
     /** One call: its listener, and what has come of the next message. */
     private static final class Call {
@@ -58,6 +63,7 @@ public final class ClientConnection extends Http2EventAdapter {
         private final Replies replies;
         private final RequestBody body = RequestBody.ofAnswer(LARGEST);
         private boolean ended;
+        private int buffered;
 
         Call(Replies replies) {
             this.replies = replies;
@@ -97,7 +103,7 @@ public final class ClientConnection extends Http2EventAdapter {
                 .initialSettings(Http2Settings.defaultSettings().pushEnabled(false))
                 .gracefulShutdownTimeoutMillis(0)
                 .build();
-        channel.pipeline().addLast(handler);
+        channel.pipeline().addLast(handler, new CloseOnError());
         ClientConnection made = new ClientConnection(handler, channel.pipeline().context(handler), authority);
         handler.decoder().frameListener(made);
         handler.connection().addListener(made);
@@ -244,12 +250,26 @@ public final class ClientConnection extends Http2EventAdapter {
         Call call = callOf(id);
         if (call != null && !call.ended) {
             Status refusal = read(call, data);
+            if (refusal == null) {
+                refusal = countBuffer(call);
+            }
             if (refusal != null) {
                 call.end(refusal);
                 handler.resetStream(context, id, Http2Error.CANCEL.code(), context.newPromise());
             }
         }
         return taken;
+    }
+
+    private @Nullable Status countBuffer(Call call) {
+        int now = call.ended || call.body.isEmpty() ? 0 : call.body.capacity();
+        buffered += now - call.buffered;
+        call.buffered = now;
+        return now > 0 && buffered > MOST_BUFFERED
+                ? new Status(
+                        Code.RESOURCE_EXHAUSTED,
+                        "gRPC memory limit exceeded: incomplete responses may hold " + MOST_BUFFERED + " bytes")
+                : null;
     }
 
     private static @Nullable Status read(Call call, ByteBuf data) {
@@ -277,6 +297,7 @@ public final class ClientConnection extends Http2EventAdapter {
         Call call = stream.getProperty(calls);
         if (call != null) {
             call.end(LOST);
+            countBuffer(call);
         }
         if (retired) {
             context.executor().execute(this::closeIfIdle);

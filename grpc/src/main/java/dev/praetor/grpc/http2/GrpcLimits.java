@@ -3,14 +3,44 @@ package dev.praetor.grpc.http2;
 import java.time.Duration;
 
 /**
- * What clients may take.
+ * The limits of one {@link GrpcPort}.
  *
- * @param patience how long a request may stay incomplete, or a client not take what it is sent, before its call is broken off
- * @param silence when nothing came from a client for so long it is asked whether it is there. Client agents speak every 30 s while they have a call open
- * @param reply how long it has to answer that, before its connection is closed
+ * @param patience how long a request may stay incomplete, or a response unread, before the call is reset
+ * @param silence a client that has sent nothing for this long is pinged. Client agents send a ping every 30 s while they have a call open
+ * @param reply how long the client has to acknowledge that ping before its connection is closed
+ * @param preface how long a new connection has to send the HTTP/2 preface
+ * @param connectionsPerClient connections from one address; zero for no limit
+ * @param memory bytes that all connections together may hold; the connections from one address may hold half of it
  */
-public record GrpcLimits(Duration patience, Duration silence, Duration reply) {
+public record GrpcLimits(
+        Duration patience, Duration silence, Duration reply, Duration preface, int connectionsPerClient, long memory) {
 
-    public static final GrpcLimits DEFAULT =
-            new GrpcLimits(Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ofSeconds(60));
+    /** The limits of the server port, which counts the connections of each address itself. */
+    public static final GrpcLimits DEFAULT = new GrpcLimits(
+            Duration.ofSeconds(30),
+            Duration.ofSeconds(60),
+            Duration.ofSeconds(60),
+            Duration.ofSeconds(10),
+            0,
+            Runtime.getRuntime().maxMemory() / 4);
+
+    /** Returns these limits with other timeouts for established connections. */
+    public GrpcLimits withTimeouts(Duration newPatience, Duration newSilence, Duration newReply) {
+        return new GrpcLimits(newPatience, newSilence, newReply, preface, connectionsPerClient, memory);
+    }
+
+    /** Returns these limits with another deadline for the preface. */
+    public GrpcLimits withPreface(Duration deadline) {
+        return new GrpcLimits(patience, silence, reply, deadline, connectionsPerClient, memory);
+    }
+
+    /** Returns these limits with another number of connections for each address. */
+    public GrpcLimits withConnectionsPerClient(int connections) {
+        return new GrpcLimits(patience, silence, reply, preface, connections, memory);
+    }
+
+    /** Returns these limits with another memory limit in bytes. */
+    public GrpcLimits withMemory(long bytes) {
+        return new GrpcLimits(patience, silence, reply, preface, connectionsPerClient, bytes);
+    }
 }

@@ -1,55 +1,70 @@
 package dev.praetor.grpc.http2;
 
 import dev.praetor.grpc.Methods;
+import dev.praetor.grpc.Status;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.ChannelTakeover;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.handler.codec.http2.DefaultHttp2Connection;
-import io.netty.handler.codec.http2.DefaultHttp2RemoteFlowController;
-import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
-import io.netty.handler.codec.http2.Http2FrameAdapter;
-import io.netty.handler.codec.http2.Http2Settings;
-import io.netty.handler.codec.http2.UniformStreamByteDistributor;
+import io.netty.handler.codec.http2.Http2Error;
+import java.nio.charset.StandardCharsets;
 
 /** Serves connections whose clients speak gRPC. Any event loop. */
+@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
 public final class GrpcPort implements ChannelTakeover {
 
-    /** Calls under way on a connection; a client agent has one for each service that somebody watches through it. */
-    private static final int CALLS = 16_384;
+    private static final int SETTINGS = 4;
+    private static final int GOAWAY = 7;
 
-    private static final int RESET_WINDOW_SECONDS = 30;
-
+    private final PortBudget budget;
     private final Methods methods;
     private final GrpcLimits limits;
 
     public GrpcPort(Methods methods, GrpcLimits limits) {
         this.methods = methods;
         this.limits = limits;
+        this.budget = new PortBudget(limits);
+    }
+
+    /** Returns the estimated memory in bytes that connections and their calls hold. */
+    public long memoryInUse() {
+        return budget.used();
     }
 
     @Override
     public void take(Channel channel, CallOrigin origin) {
-        Http2Connection calls = new DefaultHttp2Connection(true);
-        // Calls have no priorities: each takes its turn, which costs less than Netty's own rule.
-        calls.remote()
-                .flowController(new DefaultHttp2RemoteFlowController(calls, new UniformStreamByteDistributor(calls)));
-        Http2ConnectionHandler handler = new Http2ConnectionHandlerBuilder()
-                .connection(calls)
-                .frameListener(new Http2FrameAdapter())
-                .initialSettings(Http2Settings.defaultSettings().maxConcurrentStreams(CALLS))
-                // A client agent may give up all its calls at once.
-                .decoderEnforceMaxRstFramesPerWindow(CALLS, RESET_WINDOW_SECONDS)
-                // A server that is stopped does not wait for streams that never end.
-                .gracefulShutdownTimeoutMillis(0)
-                .build();
+        String client = PortBudget.clientOf(origin.address());
+        Status rejection = budget.connect(client, ConnectionMemory.IDLE);
+        if (rejection != null) {
+            reject(channel, rejection.text());
+            return;
+        }
+        ConnectionMemory memory = new ConnectionMemory(budget, client);
+        channel.closeFuture().addListener(_ -> memory.close());
+        Http2ConnectionHandler handler = ServerHandlerBuilder.newHandler();
         DataFrames frames = new DataFrames();
-        channel.pipeline().addLast(frames, handler);
-        ServerConnection connection =
-                new ServerConnection(handler, frames, channel.pipeline().context(handler), methods, limits, origin);
+        channel.pipeline().addLast(frames, handler, new WriteBacklog(memory), new CloseOnError());
+        ServerConnection connection = new ServerConnection(
+                handler, frames, channel.pipeline().context(handler), methods, limits, memory, origin);
         handler.decoder().frameListener(connection);
         handler.connection().addListener(connection);
-        connection.watch();
+        connection.start();
+    }
+
+    /** Sends the server preface and a GOAWAY frame with the reason, then closes the connection without waiting for the client. */
+    private static void reject(Channel channel, String reason) {
+        byte[] text = reason.getBytes(StandardCharsets.UTF_8);
+        ByteBuf frames = channel.alloc().buffer();
+        frameHeader(frames, SETTINGS, 0);
+        frameHeader(frames, GOAWAY, 2 * Integer.BYTES + text.length);
+        frames.writeInt(0).writeInt((int) Http2Error.ENHANCE_YOUR_CALM.code()).writeBytes(text);
+        channel.pipeline().addLast(new CloseOnError());
+        channel.writeAndFlush(frames);
+        channel.close();
+    }
+
+    private static void frameHeader(ByteBuf out, int type, int length) {
+        out.writeMedium(length).writeByte(type).writeByte(0).writeInt(0);
     }
 }

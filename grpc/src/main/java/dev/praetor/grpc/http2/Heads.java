@@ -18,6 +18,9 @@ final class Heads {
     private static final AsciiString STATUS = AsciiString.cached("grpc-status");
     private static final AsciiString MESSAGE = AsciiString.cached("grpc-message");
 
+    /** Status messages may quote the request, and most clients accept only 8 KiB of headers. */
+    private static final int LONGEST_MESSAGE = 4096;
+
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private Heads() {}
@@ -36,6 +39,11 @@ final class Heads {
         Http2Headers headers = first ? head() : new DefaultHttp2Headers(false);
         headers.add(STATUS, AsciiString.of(Integer.toString(status.code().number())));
         return status.text().isEmpty() ? headers : headers.add(MESSAGE, AsciiString.of(escaped(status.text())));
+    }
+
+    /** Returns the only headers of the response to a request that is not valid gRPC. */
+    static Http2Headers rejection(int httpStatus, Status status) {
+        return end(status, true).status(Integer.toString(httpStatus));
     }
 
     /** The status in the last headers of an answer; one that is missing or unknown counts as {@code UNKNOWN}. */
@@ -66,8 +74,12 @@ final class Heads {
 
     /** What is not printable ASCII, and the percent sign, as {@code %XX}. */
     private static String escaped(String text) {
-        StringBuilder escaped = new StringBuilder(text.length());
+        StringBuilder escaped = new StringBuilder();
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
+            boolean continuesCharacter = (each & 0xC0) == 0x80;
+            if (escaped.length() >= LONGEST_MESSAGE && !continuesCharacter) {
+                return escaped + "...";
+            }
             if (each >= ' ' && each <= '~' && each != '%') {
                 escaped.append((char) each);
             } else {

@@ -2,9 +2,14 @@ package dev.praetor.grpc.http2;
 
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
+import dev.praetor.grpc.Status.Code;
 import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class IncomingCall implements Responder {
 
     /** So many parts of answers may wait for a client that sends one message after the other. */
-    private static final int MOST_UNSENT = 64;
+    static final int MOST_UNSENT = 64;
+
+    /** The estimated size in bytes of a call with an empty request, including the state of a subscription. */
+    private static final int EMPTY_CALL = 2560;
+
+    /** A decoded request takes up to about this many times the size of its message. */
+    private static final int DECODED = 8;
+
+    private static final Status DEADLINE_EXCEEDED = new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
 
     private final ServerConnection connection;
     private final Http2Stream stream;
@@ -20,7 +33,17 @@ final class IncomingCall implements Responder {
     private @Nullable Consumer<byte[]> listener;
     private @Nullable Runnable drained;
     private @Nullable Runnable closed;
-    private int unsent;
+    private @Nullable Future<?> timer;
+
+    /** The responses that the connection has not written yet, one entry for each part. */
+    private final Queue<byte[]> unsent = new ArrayDeque<>(2);
+
+    private long headerBytes;
+    private long charged;
+
+    /** Whether the method has the request and has not reacted yet. The request then counts as memory even if the client cancels the call. */
+    private boolean working;
+
     private boolean begun;
     private boolean ended;
     private boolean over;
@@ -41,8 +64,65 @@ final class IncomingCall implements Responder {
         return request;
     }
 
-    void receive(RequestBody incoming) {
+    /** Reserves memory for the call and its headers. Returns the reason if there is none. */
+    @Nullable
+    Status open(long headers) {
+        headerBytes = headers;
+        return charge(EMPTY_CALL + headers);
+    }
+
+    private @Nullable Status charge(long bytes) {
+        Status rejection = connection.memory().resize(charged, bytes, true);
+        if (rejection == null) {
+            charged = bytes;
+        }
+        return rejection;
+    }
+
+    private boolean chargeRequest(long bytes) {
+        Status rejection = over ? null : charge(EMPTY_CALL + headerBytes + bytes);
+        if (rejection != null) {
+            abort(rejection);
+        }
+        return !ended;
+    }
+
+    /** Counts the buffer of an incomplete request; ends the call if there is no memory for it. */
+    void buffered(int bytes) {
+        chargeRequest(bytes);
+    }
+
+    /** Prepares to pass a complete message to the method. Ends the call and returns false if there is no memory for it. */
+    boolean dispatch(int messageBytes) {
+        working = chargeRequest((long) messageBytes * DECODED);
+        return working;
+    }
+
+    private void reacted() {
+        working = false;
+        if (over) {
+            release();
+        }
+    }
+
+    private void release() {
+        cancelTimer();
+        charge(0);
+    }
+
+    private void cancelTimer() {
+        if (timer != null) {
+            timer.cancel(false);
+            timer = null;
+        }
+    }
+
+    /** @param timeoutNanos {@link Long#MAX_VALUE} for none */
+    void receive(RequestBody incoming, long timeoutNanos) {
         request = incoming;
+        if (timeoutNanos != Long.MAX_VALUE) {
+            timer = connection.schedule(() -> abort(DEADLINE_EXCEEDED), timeoutNanos);
+        }
     }
 
     /** Who gets each message of the client; {@code null} where it sends one. */
@@ -57,7 +137,7 @@ final class IncomingCall implements Responder {
 
     /** One of several messages was taken: the client may take its time until the next one. */
     void heard() {
-        waiting = unsent > 0;
+        waiting = !unsent.isEmpty();
     }
 
     /** The client has begun a message and not finished it. */
@@ -69,13 +149,13 @@ final class IncomingCall implements Responder {
 
     /** Whether the client asks on without taking the answers. */
     boolean isOverrun() {
-        return unsent > MOST_UNSENT;
+        return unsent.size() > MOST_UNSENT;
     }
 
     /** The request is complete. */
     void received() {
         request = null;
-        waiting = unsent > 0;
+        waiting = !unsent.isEmpty();
     }
 
     /** Whether the call has been waiting for its client since before a time: for the rest of the request, for room, or for the client's own end. */
@@ -96,24 +176,37 @@ final class IncomingCall implements Responder {
     @Override
     public void send(byte[] messages) {
         connection.onLoop(() -> {
-            if (ended) {
+            reacted();
+            if (ended || messages.length == 0) {
+                return;
+            }
+            int parts = ServerConnection.parts(messages);
+            Status rejection = connection.memory().retain(messages, parts);
+            if (rejection != null) {
+                abort(rejection);
                 return;
             }
             if (!begun) {
                 begun = true;
                 connection.writeHead(stream);
             }
-            if (unsent == 0) {
+            if (unsent.isEmpty()) {
                 await();
             }
-            unsent += ServerConnection.parts(messages);
+            for (int part = 0; part < parts; part++) {
+                unsent.add(messages);
+            }
             connection.write(stream, messages, this::written);
         });
     }
 
     private void written(ChannelFuture done) {
-        unsent--;
-        if (unsent > 0) {
+        byte[] messages = unsent.poll();
+        if (messages == null) {
+            return;
+        }
+        connection.memory().release(messages);
+        if (!unsent.isEmpty()) {
             await();
             return;
         }
@@ -126,7 +219,7 @@ final class IncomingCall implements Responder {
 
     @Override
     public boolean isDrained() {
-        return unsent == 0;
+        return unsent.isEmpty();
     }
 
     @Override
@@ -137,6 +230,7 @@ final class IncomingCall implements Responder {
     @Override
     public void onClosed(Runnable listener) {
         connection.onLoop(() -> {
+            reacted();
             if (over) {
                 listener.run();
             } else {
@@ -148,13 +242,24 @@ final class IncomingCall implements Responder {
     @Override
     public void end(Status status) {
         connection.onLoop(() -> {
-            if (!ended) {
-                ended = true;
-                request = null;
-                await();
-                connection.writeEnd(stream, status, !begun);
-            }
+            reacted();
+            abort(status);
         });
+    }
+
+    /** Ends the call on behalf of the connection rather than the method. */
+    void abort(Status status) {
+        if (!ended) {
+            abort(Heads.end(status, !begun));
+        }
+    }
+
+    /** Ends the call with the given last headers. */
+    void abort(Http2Headers trailers) {
+        ended = true;
+        request = null;
+        await();
+        connection.writeEnd(stream, trailers);
     }
 
     @Override
@@ -162,6 +267,7 @@ final class IncomingCall implements Responder {
         connection.onLoop(() -> {
             if (!over) {
                 ended = true;
+                request = null;
                 connection.reset(stream);
             }
         });
@@ -172,6 +278,15 @@ final class IncomingCall implements Responder {
         over = true;
         ended = true;
         request = null;
+        unsent.forEach(connection.memory()::release);
+        unsent.clear();
+        if (working) {
+            cancelTimer();
+            timer = connection.schedule(
+                    this::release, connection.limits().patience().toNanos());
+        } else {
+            release();
+        }
         Runnable listener = closed;
         closed = null;
         if (listener != null) {

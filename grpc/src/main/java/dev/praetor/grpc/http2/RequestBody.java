@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** A request that is coming in: its headers, and what is there of its message. Owned by the connection's event loop. */
 final class RequestBody {
 
-    /** The largest message in bytes, half of a connection's window. Requests to this port carry names and tokens. */
+    /** The largest message in bytes. Requests to this port carry names and tokens. */
     static final int LARGEST = 32 * 1024;
 
     /** Room in bytes that is kept from one message to the next. */
@@ -74,6 +74,11 @@ final class RequestBody {
     /** How many bytes are missing until the head, or the message behind it, is whole. */
     int missing() {
         return size < HEAD ? HEAD - size : (int) length() + HEAD - size;
+    }
+
+    /** Returns the size of the buffer in bytes. */
+    int capacity() {
+        return bytes.length;
     }
 
     /** Whether nothing came yet of a message. */

@@ -19,9 +19,8 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.concurrent.EventExecutor;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection of a client with its calls. What came of a request counts against the window of the connection until the request is complete, so that this window
- * bounds the memory of unfinished ones. Owned by the connection's event loop.
+ * One client connection and its calls. Flow control windows are granted again as soon as data arrives, because requests that are sent in turn would otherwise
+ * block each other (RFC 9113, section 5.2.2). {@link ConnectionMemory} bounds the memory instead. Owned by the connection's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a write that fails ends the connection, and with it the calls
 final class ServerConnection extends Http2EventAdapter {
@@ -40,16 +39,23 @@ final class ServerConnection extends Http2EventAdapter {
     /** A long message is written in parts of so many bytes, so that it shows whether its client takes something of it. */
     private static final int PART = 64 * 1024;
 
+    /** Rejections that may wait for a client that does not read. They are not counted as memory. */
+    private static final int UNSENT_REJECTIONS = 64;
+
     private final Http2ConnectionHandler handler;
     private final DataFrames frames;
     private final ChannelHandlerContext context;
     private final Methods methods;
     private final GrpcLimits limits;
+    private final ConnectionMemory memory;
     private final CallOrigin origin;
     private final Http2Connection.PropertyKey calls;
     private boolean flushAwaited;
     private long heardAt = System.nanoTime();
     private boolean asked;
+    private int unsentRejections;
+    private @Nullable Future<?> prefaceDeadline;
+    private @Nullable Future<?> nextLook;
 
     ServerConnection(
             Http2ConnectionHandler handler,
@@ -57,23 +63,45 @@ final class ServerConnection extends Http2EventAdapter {
             ChannelHandlerContext context,
             Methods methods,
             GrpcLimits limits,
+            ConnectionMemory memory,
             CallOrigin origin) {
         this.handler = handler;
         this.frames = frames;
         this.context = context;
         this.methods = methods;
         this.limits = limits;
+        this.memory = memory;
         this.origin = origin;
         this.calls = handler.connection().newKey();
     }
 
-    /** Begins to look after calls that wait for their client, and after a client that is silent. */
-    void watch() {
+    /** Starts the timers. They are canceled on close, so they do not keep a closed connection in memory. */
+    void start() {
+        prefaceDeadline = schedule(context::close, limits.preface().toNanos());
+        watch();
+        context.channel().closeFuture().addListener(_ -> {
+            cancel(prefaceDeadline);
+            cancel(nextLook);
+        });
+    }
+
+    private static void cancel(@Nullable Future<?> timer) {
+        if (timer != null) {
+            timer.cancel(false);
+        }
+    }
+
+    Future<?> schedule(Runnable task, long nanos) {
+        return context.executor().schedule(task, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Schedules the next check for stalled calls and for a silent client. */
+    private void watch() {
         long pause = Math.min(
                         limits.patience().toNanos(),
                         Math.min(limits.silence().toNanos(), limits.reply().toNanos()))
                 / 3;
-        context.executor().schedule(this::look, pause, TimeUnit.NANOSECONDS);
+        nextLook = schedule(this::look, pause);
     }
 
     private void look() {
@@ -131,61 +159,80 @@ final class ServerConnection extends Http2EventAdapter {
         heard();
         Http2Stream stream = handler.connection().stream(id);
         if (stream.getProperty(calls) == null) {
-            begin(stream, headers);
+            begin(stream, RequestHeaders.of(headers), last);
         }
-        if (last) {
-            int held = handler.connection().local().flowController().unconsumedBytes(stream);
-            handler.connection().local().flowController().consumeBytes(stream, held);
-            complete(stream.getProperty(calls));
+        IncomingCall call = stream.getProperty(calls);
+        if (last && call != null) {
+            complete(call);
         }
     }
 
-    private void begin(Http2Stream stream, Http2Headers headers) {
-        String path = String.valueOf(headers.path());
+    private void begin(Http2Stream stream, RequestHeaders headers, boolean last) throws Http2Exception {
         IncomingCall call = new IncomingCall(this, stream);
-        stream.setProperty(calls, call);
-        Status refusal = methods.refusal(path);
-        if (refusal != null) {
-            call.end(refusal);
+        Status exhausted = call.open(headers.size());
+        if (exhausted != null) {
+            reject(stream, exhausted, last);
             return;
         }
-        Map<String, String> metadata = new HashMap<>();
-        headers.forEach(header ->
-                metadata.put(header.getKey().toString(), header.getValue().toString()));
-        call.receive(new RequestBody(path, metadata));
-        Dialogue dialogue = methods.dialogue(path);
+        stream.setProperty(calls, call);
+        RequestHeaders.Rejection invalid = headers.rejection();
+        if (invalid != null) {
+            call.abort(Heads.rejection(invalid.httpStatus(), invalid.status()));
+            return;
+        }
+        Status refusal = methods.refusal(headers.path());
+        if (refusal != null) {
+            call.abort(refusal);
+            return;
+        }
+        call.receive(new RequestBody(headers.path(), headers.metadata()), headers.timeoutNanos());
+        Dialogue dialogue = methods.dialogue(headers.path());
         if (dialogue != null) {
             call.tell(dialogue.begin(call));
             call.heard();
         }
     }
 
+    /** Ends a call that there is no memory for. Its stream is closed right away, whatever the client does next. */
+    private void reject(Http2Stream stream, Status status, boolean last) throws Http2Exception {
+        if (unsentRejections >= UNSENT_REJECTIONS) {
+            throw Http2Exception.connectionError(Http2Error.ENHANCE_YOUR_CALM, "%s", status.text());
+        }
+        unsentRejections++;
+        handler.encoder()
+                .writeHeaders(context, stream.id(), Heads.end(status, true), 0, true, context.newPromise())
+                .addListener(_ -> unsentRejections--);
+        if (!last) {
+            handler.resetStream(context, stream.id(), Http2Error.NO_ERROR.code(), context.newPromise());
+        }
+        handler.flush(context);
+    }
+
     @Override
     public int onDataRead(ChannelHandlerContext from, int id, ByteBuf data, int padding, boolean last) {
         heard();
-        Http2Stream stream = handler.connection().stream(id);
-        IncomingCall call = stream.getProperty(calls);
-        int held = handler.connection().local().flowController().unconsumedBytes(stream);
-        RequestBody request = call.request();
-        if (request == null) {
-            return held;
+        int consumed = data.readableBytes() + padding;
+        IncomingCall call = handler.connection().stream(id).getProperty(calls);
+        RequestBody request = call == null ? null : call.request();
+        if (call == null || request == null) {
+            return consumed;
         }
         Consumer<byte[]> listener = call.listener();
         Status refusal = listener == null ? request.add(data) : converse(call, request, data, listener);
         if (refusal != null) {
-            call.end(refusal);
-            return held;
-        }
-        if (last) {
+            call.abort(refusal);
+        } else if (last) {
             complete(call);
+        } else {
+            call.buffered(request.capacity());
         }
-        return last || request.isEmpty() ? held : 0;
+        return consumed;
     }
 
     /** Hands over the messages that are whole; answers why the call ends, or {@code null}. */
     private static @Nullable Status converse(
             IncomingCall call, RequestBody request, ByteBuf data, Consumer<byte[]> listener) {
-        while (data.isReadable()) {
+        while (data.isReadable() && call.request() != null) {
             Status refusal = request.add(data.readSlice(Math.min(data.readableBytes(), request.missing())));
             if (refusal != null) {
                 return refusal;
@@ -202,7 +249,9 @@ final class ServerConnection extends Http2EventAdapter {
                 return unreadable(cause);
             }
             if (call.isOverrun()) {
-                return new Status(Code.RESOURCE_EXHAUSTED, "answers wait to be read");
+                return new Status(
+                        Code.RESOURCE_EXHAUSTED,
+                        "more than " + IncomingCall.MOST_UNSENT + " responses are waiting to be read");
             }
         }
         if (!request.isEmpty()) {
@@ -222,12 +271,15 @@ final class ServerConnection extends Http2EventAdapter {
             return;
         }
         if (call.listener() != null && request.isEmpty()) {
-            call.end(Status.OK);
+            call.abort(Status.OK);
             return;
         }
         byte[] message = request.message();
         if (message == null) {
-            call.end(new Status(Code.INTERNAL, "grpc: the request is not one whole message"));
+            call.abort(new Status(Code.INTERNAL, "grpc: the request is not one whole message"));
+            return;
+        }
+        if (!call.dispatch(message.length)) {
             return;
         }
         try {
@@ -250,6 +302,8 @@ final class ServerConnection extends Http2EventAdapter {
 
     @Override
     public void onSettingsRead(ChannelHandlerContext from, Http2Settings settings) {
+        cancel(prefaceDeadline);
+        prefaceDeadline = null;
         heard();
     }
 
@@ -266,6 +320,14 @@ final class ServerConnection extends Http2EventAdapter {
     @Override
     public void onWindowUpdateRead(ChannelHandlerContext from, int id, int increment) {
         heard();
+    }
+
+    ConnectionMemory memory() {
+        return memory;
+    }
+
+    GrpcLimits limits() {
+        return limits;
     }
 
     Executor loop() {
@@ -307,8 +369,8 @@ final class ServerConnection extends Http2EventAdapter {
     }
 
     /** Writes the status behind everything that was sent. */
-    void writeEnd(Http2Stream stream, Status status, boolean first) {
-        handler.encoder().writeHeaders(context, stream.id(), Heads.end(status, first), 0, true, context.newPromise());
+    void writeEnd(Http2Stream stream, Http2Headers trailers) {
+        handler.encoder().writeHeaders(context, stream.id(), trailers, 0, true, context.newPromise());
         flush();
     }
 

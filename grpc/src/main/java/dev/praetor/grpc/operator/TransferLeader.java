@@ -23,7 +23,7 @@ public record TransferLeader(Router router) implements Method {
         String id = "";
         for (int field = in.next(); field != 0; field = in.next()) {
             if (field == 1) {
-                id = in.text();
+                id = in.textOr(id);
             }
         }
         LeaderTransferRequest wanted = new LeaderTransferRequest("", id, new WriteRequest(request.token()));

@@ -7,18 +7,26 @@ import java.util.function.IntConsumer;
 
 /**
  * Reads the fields of one Protocol Buffers message, one after the other. Whoever reads calls {@link #next} and then one of the methods that take the field's value;
- * a field whose value nobody takes is passed over. Owned by one thread.
+ * a field whose value nobody takes is skipped.
+ *
+ * <p>Protocol Buffers treats a known field with an unexpected wire type as an unknown field. The methods that take the field's previous value follow that rule; the
+ * others throw {@link BadMessageException}. Owned by one thread.
  */
 public final class MessageReader {
 
     private static final int VARINT = 0;
     private static final int FIXED64 = 1;
     private static final int LENGTH = 2;
+    private static final int START_GROUP = 3;
+    private static final int END_GROUP = 4;
     private static final int FIXED32 = 5;
+
+    private static final int DEEPEST_GROUP = 100;
 
     private final byte[] bytes;
     private final int end;
     private int place;
+    private int field;
     private int type;
     private boolean pending;
 
@@ -40,24 +48,35 @@ public final class MessageReader {
      */
     public int next() {
         if (pending) {
-            skip();
+            pending = false;
+            skip(0);
         }
         if (place == end) {
             return 0;
         }
+        readTag();
+        pending = true;
+        return field;
+    }
+
+    private void readTag() {
         long tag = varint();
-        type = (int) tag & 7;
-        long field = tag >>> 3;
-        if (field == 0 || field > 0x1FFF_FFFF) {
+        long number = tag >>> 3;
+        if (number == 0 || number > 0x1FFF_FFFF) {
             throw new BadMessageException("illegal tag " + tag);
         }
-        pending = true;
-        return (int) field;
+        type = (int) tag & 7;
+        field = (int) number;
+    }
+
+    /** Returns the number of bytes that have not been read. */
+    public int remaining() {
+        return end - place;
     }
 
     /** Goes through all fields; those whose value is not taken are passed over. */
     public void fields(IntConsumer each) {
-        for (int field = next(); field != 0; field = next()) {
+        while (next() != 0) {
             each.accept(field);
         }
     }
@@ -82,6 +101,31 @@ public final class MessageReader {
 
     public boolean flag() {
         return number() != 0;
+    }
+
+    /** Returns the field's value, or {@code previous} if the field has another wire type. */
+    public long numberOr(long previous) {
+        return type == VARINT ? number() : previous;
+    }
+
+    /** Returns the field's value, or {@code previous} if the field has another wire type. */
+    public boolean flagOr(boolean previous) {
+        return type == VARINT ? flag() : previous;
+    }
+
+    /** Returns the field's value, or {@code previous} if the field has another wire type. */
+    public String textOr(String previous) {
+        return isDelimited() ? text() : previous;
+    }
+
+    /** Returns the field's value, or {@code previous} if the field has another wire type. */
+    public byte[] bytesOr(byte[] previous) {
+        return isDelimited() ? bytes() : previous;
+    }
+
+    /** Whether the field has the wire type of strings, bytes and messages. */
+    public boolean isDelimited() {
+        return type == LENGTH;
     }
 
     public String text() {
@@ -110,10 +154,10 @@ public final class MessageReader {
     public void entryInto(Map<String, String> map) {
         String key = "";
         String value = "";
-        for (int field = next(); field != 0; field = next()) {
+        while (next() != 0) {
             switch (field) {
-                case 1 -> key = text();
-                case 2 -> value = text();
+                case 1 -> key = textOr(key);
+                case 2 -> value = textOr(value);
                 default -> {}
             }
         }
@@ -132,14 +176,25 @@ public final class MessageReader {
         pending = false;
     }
 
-    private void skip() {
-        pending = false;
+    private void skip(int depth) {
         switch (type) {
             case VARINT -> varint();
             case FIXED64 -> pass(Long.BYTES);
             case LENGTH -> pass(length());
             case FIXED32 -> pass(Integer.BYTES);
+            case START_GROUP -> skipGroup(depth + 1);
+            case END_GROUP -> throw new BadMessageException("unexpected end of group " + field);
             default -> throw new BadMessageException("wire type " + type + " is not in use");
+        }
+    }
+
+    private void skipGroup(int depth) {
+        if (depth > DEEPEST_GROUP) {
+            throw new BadMessageException("groups are nested more than " + DEEPEST_GROUP + " levels deep");
+        }
+        int group = field;
+        for (readTag(); type != END_GROUP || field != group; readTag()) {
+            skip(depth);
         }
     }
 

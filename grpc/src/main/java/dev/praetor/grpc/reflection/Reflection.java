@@ -20,6 +20,11 @@ public record Reflection(List<String> services) implements Dialogue {
     public static final List<String> NAMES =
             List.of("grpc.reflection.v1.ServerReflection", "grpc.reflection.v1alpha.ServerReflection");
 
+    private static final int HOST = 1;
+    private static final int FILE_BY_NAME = 3;
+    private static final int FILE_BY_SYMBOL = 4;
+    private static final int LIST_SERVICES = 7;
+
     private static final int FILE = 4;
     private static final int SERVICES = 6;
     private static final int ERROR = 7;
@@ -30,27 +35,34 @@ public record Reflection(List<String> services) implements Dialogue {
                 new MessageWriter().framed(question, this::answer).toByteArray());
     }
 
-    private void answer(MessageWriter out, byte[] question) {
-        out.content(2, question);
-        MessageReader in = new MessageReader(question);
+    /** The request's kinds form a oneof: the last one applies, and a request gets exactly one response. */
+    private void answer(MessageWriter out, byte[] request) {
+        MessageReader in = new MessageReader(request);
+        String host = "";
+        int kind = 0;
+        String argument = "";
         for (int field = in.next(); field != 0; field = in.next()) {
-            switch (field) {
-                case 1 -> out.text(1, in.text());
-                case 3 -> {
-                    String name = in.text();
-                    file(out, name, file -> file.name().equals(name));
-                }
-                case 4 -> {
-                    String symbol = in.text();
-                    file(out, symbol, file -> file.defines(symbol));
-                }
-                case 7 ->
-                    out.message(
-                            SERVICES,
-                            services,
-                            (list, names) -> list.messages(1, names, (service, name) -> service.text(1, name)));
-                default -> refuse(out, Code.UNIMPLEMENTED, "only services, files and what they define are known");
+            if (field == HOST) {
+                host = in.textOr(host);
+            } else if (field >= FILE_BY_NAME && field <= LIST_SERVICES && in.isDelimited()) {
+                kind = field;
+                argument = in.text();
             }
+        }
+        out.text(HOST, host).content(2, request);
+        answer(out, kind, argument);
+    }
+
+    private void answer(MessageWriter out, int kind, String argument) {
+        switch (kind) {
+            case FILE_BY_NAME -> file(out, argument, file -> file.name().equals(argument));
+            case FILE_BY_SYMBOL -> file(out, argument, file -> file.defines(argument));
+            case LIST_SERVICES ->
+                out.message(
+                        SERVICES,
+                        services,
+                        (list, names) -> list.messages(1, names, (service, name) -> service.text(1, name)));
+            default -> refuse(out, Code.UNIMPLEMENTED, "only services, files and what they define are known");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.praetor.grpc.subscribe;
 
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.grpc.Refusals;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
@@ -153,19 +154,16 @@ final class Feed implements Follower<List<CheckServiceNode>> {
             endAll(RESET);
             return;
         }
-        Step step = before.step().then(events);
-        newest = new Newest(result, step);
-        deliver(step);
+        newest = new Newest(result, before.step().then(events));
+        deliver();
     }
 
     /** One task for each event loop. */
-    private void deliver(Step step) {
+    private void deliver() {
         subscribers().stream()
                 .collect(Collectors.groupingBy(Subscriber::loop))
-                .forEach((Executor loop, List<Subscriber> group) -> loop.execute(() -> group.forEach(subscriber -> {
-                    subscriber.deliver();
-                    subscriber.compare(step);
-                })));
+                .forEach((Executor loop, List<Subscriber> group) -> loop.execute(
+                        () -> group.forEach(subscriber -> Tasks.run("stream_delivery", subscriber::deliver))));
     }
 
     @Override

@@ -20,7 +20,11 @@ public final class FollowedInstances {
                 Comparator.comparing(Key::node).thenComparing(Key::serviceId);
     }
 
-    private final TreeMap<Key, CheckServiceNode> instances = new TreeMap<>(Key.ORDER);
+    /** An instance and the size in bytes of the event that it came from. */
+    private record Entry(CheckServiceNode instance, int encodedSize) {}
+
+    private final TreeMap<Key, Entry> instances = new TreeMap<>(Key.ORDER);
+    private long encodedSize;
     private @Unsigned long index;
     private boolean complete;
 
@@ -55,6 +59,7 @@ public final class FollowedInstances {
                 case EventForm.END_OF_SNAPSHOT -> complete = event.flag();
                 case EventForm.NEW_SNAPSHOT_TO_FOLLOW -> {
                     instances.clear();
+                    encodedSize = 0;
                     complete = false;
                 }
                 case EventForm.BATCH -> {
@@ -71,6 +76,7 @@ public final class FollowedInstances {
     }
 
     private void change(MessageReader change) {
+        int size = change.remaining();
         boolean gone = false;
         CheckServiceNode instance = null;
         for (int field = change.next(); field != 0; field = change.next()) {
@@ -84,11 +90,13 @@ public final class FollowedInstances {
             throw new BadMessageException("a change without an instance");
         }
         Key key = new Key(instance.node().node(), instance.service().id());
-        if (gone) {
-            instances.remove(key);
-        } else {
-            instances.put(key, instance);
-        }
+        Entry previous = gone ? instances.remove(key) : instances.put(key, new Entry(instance, size));
+        encodedSize += (gone ? 0 : size) - (previous == null ? 0 : previous.encodedSize());
+    }
+
+    /** Returns the size in bytes of the events that the current instances came from. */
+    public long encodedSize() {
+        return encodedSize;
     }
 
     /** The index of what is known. */
@@ -98,6 +106,6 @@ public final class FollowedInstances {
 
     /** What is known now, by node and ID. */
     public List<CheckServiceNode> instances() {
-        return List.copyOf(instances.values());
+        return instances.values().stream().map(Entry::instance).toList();
     }
 }

@@ -8,23 +8,20 @@ import org.jspecify.annotations.Nullable;
 final class Step {
 
     private final byte[] events;
-    private final long sum;
     private volatile @Nullable Step next;
 
     /** The first one, to which nothing led. */
     Step() {
         this.events = new byte[0];
-        this.sum = 0;
     }
 
-    private Step(byte[] events, long sum) {
+    private Step(byte[] events) {
         this.events = events;
-        this.sum = sum;
     }
 
     /** Adds the one after this. */
     Step then(byte[] following) {
-        Step added = new Step(following, sum + following.length);
+        Step added = new Step(following);
         next = added;
         return added;
     }
@@ -38,10 +35,5 @@ final class Step {
     @Nullable
     Step next() {
         return next;
-    }
-
-    /** How many bytes lead from another step to this one. */
-    long bytesSince(Step other) {
-        return sum - other.sum;
     }
 }

@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Subscribe implements Method {
 
+    /** The longest name of a service, datacenter or peer in a request, in characters. */
+    public static final int LONGEST_NAME = 1024;
+
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.grpc-api.subscription");
 
     private final Admission admission;
@@ -32,18 +35,20 @@ public final class Subscribe implements Method {
     }
 
     /**
-     * The datacenter that a request is about; empty for that of the server.
+     * Returns the datacenter that has to serve a request. It is empty for this server's, which also rejects requests with overlong names.
      *
      * @throws dev.praetor.grpc.proto.BadMessageException when it is no request
      */
     public static String datacenterOf(byte[] message) {
-        return SubscribeRequest.read(message).datacenter();
+        SubscribeRequest request = SubscribeRequest.read(message);
+        return request.lengthError() == null ? request.datacenter() : "";
     }
 
     @Override
     public void call(Request request, Responder responder) {
         SubscribeRequest wanted = SubscribeRequest.read(request.message());
-        Status refusal = Topics.refusal(wanted);
+        Status tooLong = wanted.lengthError();
+        Status refusal = tooLong == null ? Topics.refusal(wanted) : tooLong;
         if (refusal != null) {
             responder.end(refusal);
             return;

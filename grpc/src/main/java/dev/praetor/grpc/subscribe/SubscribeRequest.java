@@ -1,8 +1,11 @@
 package dev.praetor.grpc.subscribe;
 
+import dev.praetor.grpc.Status;
+import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.model.wire.Unsigned;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a client wants to follow.
@@ -40,19 +43,22 @@ record SubscribeRequest(
         String peerName = "";
         for (int field = in.next(); field != 0; field = in.next()) {
             switch (field) {
-                case 1 -> topic = in.number();
-                case 2 -> key = in.text();
-                case 3 -> token = in.text();
-                case 4 -> index = in.number();
-                case 5 -> datacenter = in.text();
-                case 8 -> peerName = in.text();
-                case 9 -> everything = in.flag();
+                case 1 -> topic = in.numberOr(topic);
+                case 2 -> key = in.textOr(key);
+                case 3 -> token = in.textOr(token);
+                case 4 -> index = in.numberOr(index);
+                case 5 -> datacenter = in.textOr(datacenter);
+                case 8 -> peerName = in.textOr(peerName);
+                case 9 -> everything = in.flagOr(everything);
                 case 10 -> {
+                    if (!in.isDelimited()) {
+                        continue;
+                    }
                     MessageReader subject = in.message();
                     for (int part = subject.next(); part != 0; part = subject.next()) {
                         switch (part) {
-                            case 1 -> key = subject.text();
-                            case 4 -> peerName = subject.text();
+                            case 1 -> key = subject.textOr(key);
+                            case 4 -> peerName = subject.textOr(peerName);
                             default -> {}
                         }
                     }
@@ -61,6 +67,24 @@ record SubscribeRequest(
             }
         }
         return new SubscribeRequest(topic, key, token, index, datacenter, everything, peerName);
+    }
+
+    /** Returns why a name in this request is too long, or {@code null} if none is. */
+    @Nullable
+    Status lengthError() {
+        if (key.length() > Subscribe.LONGEST_NAME) {
+            return tooLong("service", key);
+        }
+        if (datacenter.length() > Subscribe.LONGEST_NAME) {
+            return tooLong("datacenter", datacenter);
+        }
+        return peerName.length() > Subscribe.LONGEST_NAME ? tooLong("peer", peerName) : null;
+    }
+
+    private static Status tooLong(String kind, String name) {
+        return new Status(
+                Code.INVALID_ARGUMENT,
+                kind + " name is too long: " + name.length() + " characters, the limit is " + Subscribe.LONGEST_NAME);
     }
 
     /** Never shows the token. */

@@ -22,11 +22,13 @@ final class Subscriber implements HeldRights.End {
     private final boolean resuming;
     private @Nullable Step sent;
 
+    /** Bytes of changes that were queued since the connection last caught up. */
+    private long behind;
+
     /** @param resuming whether the client knows something from an earlier stream, which a snapshot makes void */
     Subscriber(Responder responder, boolean resuming) {
         this.responder = responder;
         this.resuming = resuming;
-        responder.onDrained(this::deliver);
     }
 
     Executor loop() {
@@ -42,27 +44,27 @@ final class Subscriber implements HeldRights.End {
                     responder.send(EventForm.newSnapshotToFollow());
                 }
                 responder.send(snapshot);
+                deliver();
             }
         });
     }
 
-    /** Sends what is new as soon as the connection has taken what was sent before. Only on the event loop. */
+    /**
+     * Sends the changes since the last call. They wait in the connection, where they count toward the client's memory limit. Resets the stream of a client that is
+     * too far behind. Only on the event loop.
+     */
     void deliver() {
         Step last = sent;
         if (last == null) {
             return;
         }
-        for (Step next = last.next(); next != null && responder.isDrained(); next = next.next()) {
+        for (Step next = last.next(); next != null; next = next.next()) {
             sent = next;
+            behind = responder.isDrained() ? 0 : behind + next.events().length;
+            if (behind > MOST_BEHIND) {
+                responder.reset();
+            }
             responder.send(next.events());
-        }
-    }
-
-    /** Gives a client up that is too far behind. Only on the event loop. */
-    void compare(Step newest) {
-        Step last = sent;
-        if (last != null && newest.bytesSince(last) > MOST_BEHIND) {
-            responder.reset();
         }
     }
 

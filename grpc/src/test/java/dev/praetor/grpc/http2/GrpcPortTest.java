@@ -172,7 +172,7 @@ final class GrpcPortTest {
 
     @Test
     void aClientMaySayOneThingAfterTheOther() throws IOException {
-        GrpcClient client = client(new GrpcLimits(Duration.ofMillis(100), LONG, LONG));
+        GrpcClient client = client(GrpcLimits.DEFAULT.withTimeouts(Duration.ofMillis(100), LONG, LONG));
         GrpcClient.Call call = client.talk("test.Service/Talk");
         for (int size : new int[] {0, 5, 20_000, RequestBody.LARGEST, 2}) {
             call.say(new byte[size]);
@@ -219,7 +219,7 @@ final class GrpcPortTest {
 
     @Test
     void aClientThatTakesNothingLosesItsCallAndNoOther() throws IOException {
-        GrpcClient client = client(new GrpcLimits(Duration.ofMillis(300), LONG, LONG));
+        GrpcClient client = client(GrpcLimits.DEFAULT.withTimeouts(Duration.ofMillis(300), LONG, LONG));
         GrpcClient.Call call = client.call("test.Service/Hold", HELLO, new Metadata(), 1);
         Responder responder = held();
         for (int count = 0; count < 30; count++) {
@@ -233,7 +233,8 @@ final class GrpcPortTest {
     @Test
     void aSilentClientIsAskedWhetherItIsThere() throws IOException {
         GrpcServer server = new GrpcServer(
-                new Methods.Builder().build(), new GrpcLimits(LONG, Duration.ofMillis(200), Duration.ofMillis(200)));
+                new Methods.Builder().build(),
+                GrpcLimits.DEFAULT.withTimeouts(LONG, Duration.ofMillis(200), Duration.ofMillis(200)));
         open.add(server);
         try (Socket socket =
                 new Socket(server.address().getAddress(), server.address().getPort())) {

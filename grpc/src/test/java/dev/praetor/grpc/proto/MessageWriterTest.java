@@ -106,7 +106,7 @@ final class MessageWriterTest {
         assertThat(in.next()).isZero();
     }
 
-    /** The library takes tags that are too long, and groups; Go's and ours do not. */
+    /** The library takes tags that are too long; Go's and ours do not. */
     @Test
     void noiseIsRefusedWhereTheLibraryRefusesIt() {
         for (int round = 0; round < 100_000; round++) {

@@ -10,7 +10,9 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnknownFieldSet;
 import dev.praetor.grpc.Methods;
+import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.support.GrpcClient;
 import dev.praetor.grpc.support.GrpcServer;
 import java.io.IOException;
@@ -79,6 +81,25 @@ final class ReflectionTest {
                     .contains("error_code: 5", "no definition of a.v1.One");
             call.finish();
             assertThat(call.end().isOk()).isTrue();
+        }
+    }
+
+    @Test
+    void onlyTheLastOfManyRequestFieldsIsAnswered() throws Exception {
+        MessageWriter request = new MessageWriter();
+        for (int count = 0; count < 10_000; count++) {
+            request.oneOf(7, "");
+        }
+        Methods methods = new Methods.Builder()
+                .add("a.Reflection/Info", new Reflection(SERVICES))
+                .build();
+        try (GrpcServer server = new GrpcServer(methods);
+                GrpcClient client = new GrpcClient(server.address())) {
+            GrpcClient.Call call = client.talk("a.Reflection/Info");
+            call.say(request.text(3, "hashicorp/consul/dns.proto").toByteArray());
+            UnknownFieldSet response = UnknownFieldSet.parseFrom(call.message());
+            assertThat(response.asMap()).containsOnlyKeys(2, 4);
+            assertThat(response.getField(4).getLengthDelimitedList()).hasSize(1);
         }
     }
 

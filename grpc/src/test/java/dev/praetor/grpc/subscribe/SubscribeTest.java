@@ -253,6 +253,32 @@ final class SubscribeTest {
     }
 
     @Test
+    void rejectsOverlongNames() {
+        String name = "x".repeat(Subscribe.LONGEST_NAME + 1);
+        String limit = " name is too long: 1025 characters, the limit is 1024";
+        refuses(follow(name), Status.Code.INVALID_ARGUMENT, "service" + limit);
+        refuses(follow("web", ROOT, 0, name), Status.Code.INVALID_ARGUMENT, "datacenter" + limit);
+        assertThat(next(follow(name.substring(1)))).containsExactly("end of snapshot");
+    }
+
+    @Test
+    void aPeersServiceHasNoLocalInstances() {
+        MessageWriter named = new MessageWriter()
+                .number(1, Topics.HEALTH)
+                .text(3, ROOT)
+                .message(10, "web", (subject, name) -> subject.text(1, name).text(4, "other"));
+        MessageWriter legacy = new MessageWriter()
+                .number(1, Topics.HEALTH)
+                .text(2, "web")
+                .text(3, ROOT)
+                .text(8, "other");
+        for (MessageWriter request : List.of(named, legacy)) {
+            assertThat(next(client.call(ServerMethods.SUBSCRIBE, request.toByteArray())))
+                    .containsExactly("end of snapshot");
+        }
+    }
+
+    @Test
     void aRestoreEndsTheStream() throws IOException {
         SnapshotRequest save = new SnapshotRequest("", ROOT, false, 0);
         ByteArrayOutputStream archive = new ByteArrayOutputStream();

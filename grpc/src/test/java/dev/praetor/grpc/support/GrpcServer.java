@@ -18,18 +18,23 @@ import java.net.InetSocketAddress;
 public final class GrpcServer implements AutoCloseable {
 
     private final Loops loops = Loops.create(2);
+    private final GrpcPort grpc;
     private final ServerPort port;
     private final InetSocketAddress address;
 
     public GrpcServer(Methods methods, GrpcLimits limits) throws IOException {
-        PortServices services = new PortServices((_, _, _) -> Reply.of(new byte[0]))
-                .takeover(PortProtocol.GRPC, new GrpcPort(methods, limits));
+        grpc = new GrpcPort(methods, limits);
+        PortServices services = new PortServices((_, _, _) -> Reply.of(new byte[0])).takeover(PortProtocol.GRPC, grpc);
         port = new ServerPort(loops, services, () -> PortLimits.DEFAULT, TransportSecurity.PLAIN, RpcObserver.NONE);
         address = port.bind(new InetSocketAddress("127.0.0.1", 0));
     }
 
     public GrpcServer(Methods methods) throws IOException {
         this(methods, GrpcLimits.DEFAULT);
+    }
+
+    public long memoryInUse() {
+        return grpc.memoryInUse();
     }
 
     public InetSocketAddress address() {

@@ -2,10 +2,10 @@ package dev.praetor.server.auth;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.route.TryAgainException;
 import java.time.Duration;
@@ -93,14 +93,14 @@ public final class StreamTokens {
             schedule();
             inUse = List.copyOf(streams.keySet());
         }
-        inUse.forEach(this::check);
+        inUse.forEach(token -> Tasks.run("stream_token_check", () -> check(token)));
     }
 
     private void check(String token) {
         if (resolving.add(token)) {
             resolve(token).whenDone(outcome -> {
                 resolving.remove(token);
-                streamsOf(token).forEach(held -> check(held, outcome));
+                streamsOf(token).forEach(held -> Tasks.run("stream_token_check", () -> check(held, outcome)));
             });
         }
     }
@@ -117,7 +117,7 @@ public final class StreamTokens {
         try {
             Reply<Rights> remote = tokens.ask(token);
             return remote == null ? Reply.of(tokens.of(token)) : remote;
-        } catch (RpcException | TryAgainException failure) {
+        } catch (RuntimeException failure) {
             return Reply.failed(failure);
         }
     }

@@ -1,0 +1,103 @@
+package dev.praetor.grpc.http2;
+
+import dev.praetor.grpc.Status;
+import java.util.IdentityHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection's part of the {@link PortBudget}. It reserves memory in blocks and counts a response once for all of its calls, so a change that goes out on
+ * hundreds of streams rarely takes the budget's lock. Methods return the reason for a rejection, or {@code null} on success. Owned by the connection's event loop.
+ */
+final class ConnectionMemory {
+
+    /** The estimated size in bytes of an idle connection, with its header tables and TLS session. */
+    static final int IDLE = 16 * 1024;
+
+    private static final int BLOCK = 4 * 1024;
+
+    /** The estimated size in bytes of the queue entries for one part of a response. */
+    private static final int QUEUED_PART = 128;
+
+    private final PortBudget budget;
+    private final String address;
+    private final IdentityHashMap<byte[], int[]> responses = new IdentityHashMap<>(4);
+    private long used;
+    private long reserved;
+    private boolean closed;
+
+    /** Takes over a connection that {@link PortBudget#connect} has counted with {@link #IDLE} bytes. */
+    ConnectionMemory(PortBudget budget, String address) {
+        this.budget = budget;
+        this.address = address;
+    }
+
+    /**
+     * Changes the size of something that the connection holds. Shrinking always succeeds.
+     *
+     * @param request whether it is a request rather than a response
+     */
+    @Nullable
+    Status resize(long from, long to, boolean request) {
+        long needed = used + to - from;
+        if (needed > reserved) {
+            Status rejection = budget.reserve(address, roundUp(needed) - reserved, request);
+            if (rejection != null) {
+                return rejection;
+            }
+            reserved = roundUp(needed);
+        }
+        used = needed;
+        if (closed || reserved - used > 2 * BLOCK) {
+            trim();
+        }
+        return null;
+    }
+
+    private static long roundUp(long bytes) {
+        return Math.ceilDiv(bytes, BLOCK) * BLOCK;
+    }
+
+    private void trim() {
+        budget.release(address, reserved - roundUp(used));
+        reserved = roundUp(used);
+    }
+
+    /** Counts a response that is queued in some parts. Each part has to be released. */
+    @Nullable
+    Status retain(byte[] response, int parts) {
+        long overhead = (long) parts * QUEUED_PART;
+        Status rejection = resize(0, overhead, false);
+        if (rejection != null) {
+            return rejection;
+        }
+        int[] queued = responses.get(response);
+        if (queued != null) {
+            queued[0] += parts;
+            return null;
+        }
+        rejection = budget.retain(address, response);
+        if (rejection == null) {
+            responses.put(response, new int[] {parts});
+        } else {
+            resize(overhead, 0, false);
+        }
+        return rejection;
+    }
+
+    /** Releases one part of a response. */
+    void release(byte[] response) {
+        resize(QUEUED_PART, 0, false);
+        int[] queued = responses.get(response);
+        if (queued != null && --queued[0] == 0) {
+            responses.remove(response);
+            budget.release(address, response);
+        }
+    }
+
+    /** Releases the connection itself. Its calls release what they hold as they finish. */
+    void close() {
+        closed = true;
+        trim();
+        budget.disconnect(address, IDLE);
+    }
+}

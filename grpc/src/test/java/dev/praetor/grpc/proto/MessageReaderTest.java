@@ -1,0 +1,48 @@
+package dev.praetor.grpc.proto;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HexFormat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class MessageReaderTest {
+
+    /** Field 1 with the string "a", then field 2 with the number 7. */
+    private static final String KNOWN = "0a0161" + "1007";
+
+    private static String read(String hex) {
+        MessageReader in = new MessageReader(HexFormat.of().parseHex(hex));
+        String text = "";
+        long number = 0;
+        for (int field = in.next(); field != 0; field = in.next()) {
+            switch (field) {
+                case 1 -> text = in.textOr(text);
+                case 2 -> number = in.numberOr(number);
+                default -> {}
+            }
+        }
+        return text + number;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7b7c", "7b10017c", "7b730a0162747c", "0b0c", "0805", "120100", "1501020304"})
+    void skipsGroupsAndFieldsOfAnotherWireType(String unknown) {
+        assertThat(read(unknown + KNOWN)).isEqualTo("a7");
+        assertThat(read(KNOWN + unknown)).isEqualTo("a7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7b", "7c", "7b74", "7b737c74", "7e", "7f"})
+    void rejectsUnbalancedGroupsAndUndefinedWireTypes(String malformed) {
+        assertThatThrownBy(() -> read(KNOWN + malformed)).isInstanceOf(BadMessageException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {101, 16_000})
+    void limitsTheNestingOfGroups(int depth) {
+        assertThatThrownBy(() -> read("7b".repeat(depth) + "7c".repeat(depth)))
+                .hasMessage("groups are nested more than 100 levels deep");
+    }
+}
