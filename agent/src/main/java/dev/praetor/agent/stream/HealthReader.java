@@ -4,19 +4,26 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
 import dev.praetor.server.route.Answer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One who waits for a view. Any thread. */
 final class HealthReader {
 
-    private final @Unsigned long known;
+    /** The estimated size in bytes of one character of a compiled filter, and of one tag or metadata pair. */
+    private static final int FILTER_UNIT = 64;
+
+    private final ServiceSpecificRequest request;
     private final Matching matching;
-    private final Supplier<Reply<Answer<IndexedCheckServiceNodes>>> otherwise;
+    private final LongFunction<Reply<Answer<IndexedCheckServiceNodes>>> otherwise;
     private final PendingReply<Answer<IndexedCheckServiceNodes>> reply;
     private final Consumer<HealthReader> onCancel;
     private Timers.@Nullable Timeout deadline;
@@ -25,16 +32,15 @@ final class HealthReader {
     private boolean cancelled;
 
     /**
-     * @param known the index that it knows; 0 for none
-     * @param otherwise asks a server in the usual way, for the rest of the reader's time
+     * @param otherwise sends an ordinary query that blocks on the given index for the rest of the reader's time
      * @param onCancel told when nobody waits any more
      */
     HealthReader(
-            @Unsigned long known,
+            ServiceSpecificRequest request,
             Matching matching,
-            Supplier<Reply<Answer<IndexedCheckServiceNodes>>> otherwise,
+            LongFunction<Reply<Answer<IndexedCheckServiceNodes>>> otherwise,
             Consumer<HealthReader> onCancel) {
-        this.known = known;
+        this.request = request;
         this.matching = matching;
         this.otherwise = otherwise;
         this.onCancel = onCancel;
@@ -45,9 +51,9 @@ final class HealthReader {
         return reply;
     }
 
-    /** Whether it needs this view no longer. */
-    synchronized boolean isDone() {
-        return done;
+    /** Whether this is the agent's cache, which serves the response to others until it gets the next one. */
+    boolean isCache() {
+        return request.options().useCache();
     }
 
     synchronized void until(Timers.Timeout timeout) {
@@ -59,12 +65,26 @@ final class HealthReader {
     }
 
     boolean waitsFor(KnownInstances state) {
-        return state.isAfter(known);
+        return state.isAfter(request.options().minQueryIndex());
     }
 
     void answer(KnownInstances state) {
         finish();
-        reply.succeed(state.answer(matching));
+        reply.succeed(state.answer(matching, filterBytes()));
+    }
+
+    private long filterBytes() {
+        long bytes = (long) FILTER_UNIT * request.options().filter().length();
+        for (String tag : Objects.requireNonNullElse(request.serviceTags(), List.<String>of())) {
+            bytes += FILTER_UNIT + 2L * tag.length();
+        }
+        for (Map.Entry<String, String> pair : Objects.requireNonNullElse(
+                        request.nodeMetaFilters(), Map.<String, String>of())
+                .entrySet()) {
+            bytes +=
+                    2L * (FILTER_UNIT + pair.getKey().length() + pair.getValue().length());
+        }
+        return bytes;
     }
 
     void fail(Throwable cause) {
@@ -72,10 +92,19 @@ final class HealthReader {
         reply.fail(cause);
     }
 
-    /** The view cannot help. */
+    /** Continues as an ordinary blocking query. */
     void askOtherwise() {
+        ask(request.options().minQueryIndex());
+    }
+
+    /** Queries the servers without blocking, because the reader's last response may be outdated whatever its index is. */
+    void refresh() {
+        ask(0);
+    }
+
+    private void ask(@Unsigned long index) {
         finish();
-        Reply<Answer<IndexedCheckServiceNodes>> other = otherwise.get();
+        Reply<Answer<IndexedCheckServiceNodes>> other = otherwise.apply(index);
         boolean late;
         synchronized (this) {
             asked = other;

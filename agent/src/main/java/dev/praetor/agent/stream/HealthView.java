@@ -1,5 +1,10 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Timers;
+import dev.praetor.grpc.Refusals;
 import dev.praetor.grpc.Replies;
 import dev.praetor.grpc.ServerMethods;
 import dev.praetor.grpc.Status;
@@ -7,48 +12,88 @@ import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.subscribe.FollowedInstances;
+import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.server.route.RpcException;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instances of a service as a server's stream tells them, for all readers with the same token. A stream that ends is followed by another one, at the next server
- * if need be; when that does not help, or the token allows nothing, the view is over. Any thread; guarded by this object's lock, which is not held while others' code
- * runs.
+ * The instances of a service as a server streams them, shared by all readers with the same token. When a stream ends, the view opens another one, on the next server
+ * if necessary.
+ *
+ * <p>If no stream can be opened, the view sends an ordinary query. While that fails too, the view is offline: it serves blocking queries from the last known instances
+ * and keeps trying. As soon as a server responds, with a result or a denial, the view ends and its readers query the servers themselves. So old instances are never
+ * served while a server could say that the token has changed.
+ *
+ * <p>Thread-safe. Guarded by this object's lock, which is not held during callbacks.
  */
 final class HealthView {
 
-    /** So many streams in a row may end before they have told all instances. */
+    /** The status of a view whose instances do not fit into the memory budget. */
+    static final Status TOO_LARGE = new Status(Code.RESOURCE_EXHAUSTED, "followed services are at their memory limit");
+
+    /** This many streams in a row may end before their snapshot is complete. */
     private static final int ATTEMPTS = 3;
 
-    private final ServerStreams streams;
+    /** An offline view retries after one second, then doubles the delay this many times. */
+    private static final int DOUBLINGS = 3;
+
+    /** Decoded instances take about this many times the size of their events. */
+    private static final int DECODED = 8;
+
+    /** Longer than the agent's cache pauses between two queries. */
+    private static final Duration CACHE_PAUSE = Duration.ofSeconds(5);
+
+    private final Context context;
     private final byte[] request;
-    private final Consumer<Status> onEnd;
+    private final Supplier<Reply<?>> query;
+    private final BiConsumer<HealthView, Status> onEnd;
     private final Set<HealthReader> readers = new LinkedHashSet<>();
     private @Nullable KnownInstances state;
     private ClientConnection.@Nullable Open call;
     private int attempts;
-    private boolean over;
+    private boolean served;
+    private boolean offline;
+    private @Nullable Status end;
+    private long stateBytes;
+    private long charged;
     private long usedAt = System.nanoTime();
+    private long snapshotAt;
 
-    /** @param onEnd told once why the view is over */
-    HealthView(ServerStreams streams, byte[] request, Consumer<Status> onEnd) {
-        this.streams = streams;
+    /** What all views of an agent share. */
+    record Context(ServerStreams streams, MemoryBudget memory, Timers timers, RandomGenerator random) {}
+
+    /**
+     * Creates a view that has no stream yet.
+     *
+     * @param query reads the same service with the same token, without a stream
+     * @param onEnd notified once of why the view has ended
+     */
+    HealthView(Context context, byte[] request, Supplier<Reply<?>> query, BiConsumer<HealthView, Status> onEnd) {
+        this.context = context;
         this.request = request;
+        this.query = query;
         this.onEnd = onEnd;
     }
 
-    /** Opens the first stream. Once. */
+    /** Opens a stream. The owner opens only the first one. */
     void begin() {
+        if (endStatus() != null) {
+            return;
+        }
         Stream stream = new Stream();
-        ClientConnection.Open opened = streams.call(ServerMethods.SUBSCRIBE, request, stream);
+        ClientConnection.Open opened = context.streams().call(ServerMethods.SUBSCRIBE, request, stream);
         boolean unwanted;
         synchronized (this) {
-            unwanted = over;
+            unwanted = end != null;
             if (!stream.ended) {
                 call = opened;
             }
@@ -62,17 +107,24 @@ final class HealthView {
     private final class Stream implements Replies {
 
         private final FollowedInstances known = new FollowedInstances();
+        private boolean current;
         private boolean ended;
 
         @Override
         public void message(byte[] message) {
+            boolean complete;
             try {
-                if (known.apply(message)) {
-                    become(new KnownInstances(known.index(), known.instances()));
-                }
+                complete = known.apply(message);
             } catch (BadMessageException cause) {
                 end(new Status(Code.INTERNAL, String.valueOf(cause.getMessage())));
+                return;
             }
+            if (!charge(DECODED * known.encodedSize(), complete)) {
+                end(TOO_LARGE);
+            } else if (complete) {
+                become(new KnownInstances(known.index(), known.instances(), context.memory()), !current);
+            }
+            current = complete;
         }
 
         @Override
@@ -80,14 +132,20 @@ final class HealthView {
             boolean again;
             synchronized (HealthView.this) {
                 ended = true;
-                state = null;
+                call = null;
                 attempts++;
-                again = !over && attempts < ATTEMPTS && !isFinal(status);
+                // The server resets a stream when the token's permissions change or a snapshot is restored.
+                if (status.code() == Code.ABORTED) {
+                    replaceState(null);
+                }
+                again = attempts < ATTEMPTS && !isFinal(status);
             }
             if (again) {
                 begin();
-            } else {
+            } else if (isRefusal(status) || status.code() == Code.UNIMPLEMENTED) {
                 end(status);
+            } else {
+                goOffline(status);
             }
         }
     }
@@ -104,64 +162,158 @@ final class HealthView {
                 || status.text().contains("ACL not found");
     }
 
-    private void become(KnownInstances next) {
-        List<HealthReader> served = new ArrayList<>();
+    /** Reserves memory for a stream's instances. Until they are complete, the previous ones count too. */
+    private synchronized boolean charge(long streamBytes, boolean complete) {
+        if (end != null) {
+            return false;
+        }
+        long needed = complete || state == null ? streamBytes : streamBytes + stateBytes;
+        if (needed <= charged) {
+            context.memory().give(charged - needed);
+        } else if (!context.memory().take(needed - charged)) {
+            return false;
+        }
+        charged = needed;
+        stateBytes = complete ? streamBytes : stateBytes;
+        return true;
+    }
+
+    private void replaceState(@Nullable KnownInstances next) {
+        if (state != null) {
+            state.release();
+        }
+        state = next;
+    }
+
+    /**
+     * Publishes new instances. A snapshot can differ from the previous state at the same or a lower index, because the token's permissions changed or a backup was
+     * restored. It then wakes every reader.
+     */
+    private void become(KnownInstances next, boolean snapshot) {
+        List<HealthReader> woken;
         synchronized (this) {
-            if (over) {
+            if (end != null) {
                 return;
             }
-            state = next;
+            boolean reset = snapshot && served && (state == null || !state.isSameAs(next));
+            replaceState(next);
             attempts = 0;
-            for (HealthReader reader : readers) {
-                if (reader.waitsFor(next)) {
-                    served.add(reader);
-                }
-            }
-            served.forEach(readers::remove);
-            usedAt = served.isEmpty() ? usedAt : System.nanoTime();
+            served = true;
+            offline = false;
+            snapshotAt = snapshot ? System.nanoTime() : snapshotAt;
+            woken = takeReaders(reader -> reset || (snapshot && reader.isCache()) || reader.waitsFor(next));
+            usedAt = woken.isEmpty() ? usedAt : System.nanoTime();
         }
-        served.forEach(reader -> reader.answer(next));
+        wake(woken, reader -> reader.answer(next));
+    }
+
+    private List<HealthReader> takeReaders(Predicate<HealthReader> wanted) {
+        List<HealthReader> taken = readers.stream().filter(wanted).toList();
+        taken.forEach(readers::remove);
+        return taken;
+    }
+
+    private static void wake(List<HealthReader> woken, Consumer<HealthReader> action) {
+        woken.forEach(reader -> Tasks.run("stream_reader", () -> action.accept(reader)));
+    }
+
+    private void goOffline(Status status) {
+        List<HealthReader> caches;
+        boolean hasState;
+        synchronized (this) {
+            hasState = state != null;
+            offline = hasState;
+            // The cache keeps the last response itself, and has to see the failure to report its age.
+            caches = takeReaders(reader -> hasState && reader.isCache());
+        }
+        if (!hasState) {
+            end(status);
+            return;
+        }
+        wake(caches, HealthReader::refresh);
+        query.get().whenDone(outcome -> {
+            if (outcome instanceof Outcome.Failure<?> failure && !isFromServer(failure.cause())) {
+                context.timers().schedule(retryDelay(), this::begin);
+            } else {
+                end(status);
+            }
+        });
+    }
+
+    private static boolean isFromServer(Throwable failure) {
+        Status status = Refusals.of(failure);
+        return isRefusal(status) || status.code() == Code.RESOURCE_EXHAUSTED;
+    }
+
+    private synchronized Duration retryDelay() {
+        long millis = 1000L << Math.clamp(attempts - 1L, 0, DOUBLINGS);
+        return Duration.ofMillis(millis / 2 + context.random().nextLong(millis / 2));
     }
 
     private void end(Status status) {
         ClientConnection.Open last;
         List<HealthReader> left;
+        boolean outdated;
         synchronized (this) {
-            if (over) {
+            if (end != null) {
                 return;
             }
-            over = true;
-            state = null;
+            end = status;
+            outdated = served;
+            replaceState(null);
+            context.memory().give(charged);
+            charged = 0;
             last = call;
-            left = List.copyOf(readers);
-            readers.clear();
+            call = null;
+            left = takeReaders(_ -> true);
         }
         if (last != null) {
             last.cancel();
         }
-        onEnd.accept(status);
-        left.forEach(
-                isRefusal(status)
-                        ? reader -> reader.fail(new RpcException(status.text()))
-                        : HealthReader::askOtherwise);
+        onEnd.accept(this, status);
+        wake(left, reader -> {
+            if (isRefusal(status)) {
+                reader.fail(new RpcException(status.text()));
+            } else if (outdated && reader.isCache()) {
+                reader.refresh();
+            } else {
+                reader.askOtherwise();
+            }
+        });
     }
 
-    /** Takes a reader, who may get the answer at once; {@code false} when the view is over. */
-    boolean add(HealthReader reader) {
-        KnownInstances now;
+    /** Returns why the view has ended, or {@code null} if it has not. */
+    synchronized @Nullable Status endStatus() {
+        return end;
+    }
+
+    /** Adds a reader, which may get its response immediately. Returns false if the view has ended. */
+    boolean add(HealthReader reader, Duration wait) {
+        Runnable next;
         synchronized (this) {
-            if (over) {
+            if (end != null) {
                 return false;
             }
             usedAt = System.nanoTime();
-            now = state;
-            if (now == null || !reader.waitsFor(now)) {
+            KnownInstances now = state;
+            if (offline && reader.isCache()) {
+                next = reader::refresh;
+            } else if (now != null && reader.waitsFor(now)) {
+                next = () -> reader.answer(now);
+            } else {
                 readers.add(reader);
-                return true;
+                Duration limit = reader.isCache() && now != null ? cacheWait(wait) : wait;
+                next = () -> reader.until(context.timers().schedule(limit, () -> giveUp(reader)));
             }
         }
-        reader.answer(now);
+        next.run();
         return true;
+    }
+
+    /** A cache that was between two queries when a snapshot arrived has missed it, and the index does not show that. So it is refreshed once more. */
+    private Duration cacheWait(Duration wait) {
+        Duration left = CACHE_PAUSE.minusNanos(System.nanoTime() - snapshotAt);
+        return left.isPositive() && left.compareTo(wait) < 0 ? left : wait;
     }
 
     /** Nobody waits for this reader any more. */
@@ -170,7 +322,7 @@ final class HealthView {
     }
 
     /** The time of a reader is over: it gets what is known, or an answer that comes another way. */
-    void giveUp(HealthReader reader) {
+    private void giveUp(HealthReader reader) {
         KnownInstances now;
         synchronized (this) {
             if (!readers.remove(reader)) {
@@ -179,7 +331,7 @@ final class HealthView {
             now = state;
         }
         if (now == null) {
-            reader.askOtherwise();
+            reader.refresh();
         } else {
             reader.answer(now);
         }
@@ -188,8 +340,8 @@ final class HealthView {
     /** Closes the view if nobody has read it since a time; answers whether it is over. */
     boolean closeIfUnusedSince(long nanoTime) {
         synchronized (this) {
-            if (over || !readers.isEmpty() || usedAt - nanoTime > 0) {
-                return over;
+            if (end != null || !readers.isEmpty() || usedAt - nanoTime > 0) {
+                return end != null;
             }
         }
         close();

@@ -4,28 +4,36 @@ import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.KeptEncodings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
-/** The instances of a service at one index, and the answers that were made of them. Any thread. */
+/** The instances of a service at one index. Readers with the same filter share a response as long as the memory budget has room for it. Thread-safe. */
 final class KnownInstances {
 
-    /** How many different filters have answers that readers share. */
+    /** How many different filters have shared responses. */
     private static final int MOST_SHARED = 16;
+
+    /** The estimated size in bytes of a response or an encoding, without its content. */
+    private static final int ENTRY = 512;
 
     private final @Unsigned long index;
     private final List<CheckServiceNode> instances;
+    private final MemoryBudget memory;
     private final Map<Matching, Answer<IndexedCheckServiceNodes>> answers = new ConcurrentHashMap<>();
+    private long charged;
+    private boolean released;
 
-    KnownInstances(@Unsigned long index, List<CheckServiceNode> instances) {
+    KnownInstances(@Unsigned long index, List<CheckServiceNode> instances, MemoryBudget memory) {
         this.index = index;
         this.instances = instances;
+        this.memory = memory;
     }
 
     /** Whether this is what a reader waits for who knows an earlier index; 0 for who knows none. */
@@ -33,19 +41,71 @@ final class KnownInstances {
         return known == 0 || Long.compareUnsigned(index, known) > 0;
     }
 
-    /** What a filter lets through. */
-    Answer<IndexedCheckServiceNodes> answer(Matching matching) {
+    boolean isSameAs(KnownInstances other) {
+        return index == other.index && instances.equals(other.instances);
+    }
+
+    /**
+     * Returns the instances that match a filter.
+     *
+     * @param filterBytes the estimated size of the filter
+     */
+    Answer<IndexedCheckServiceNodes> answer(Matching matching, long filterBytes) {
         Answer<IndexedCheckServiceNodes> made = answers.get(matching);
         if (made != null) {
             return made;
         }
-        return answers.size() < MOST_SHARED
-                ? answers.computeIfAbsent(matching, wanted -> make(wanted, new KeptEncodings()))
+        return answers.size() < MOST_SHARED && charge(ENTRY + filterBytes + (long) Long.BYTES * instances.size())
+                ? answers.computeIfAbsent(matching, wanted -> make(wanted, new ChargedEncodings()))
                 : make(matching, Encodings.NONE);
     }
 
     private Answer<IndexedCheckServiceNodes> make(Matching matching, Encodings encodings) {
         QueryMeta meta = new QueryMeta(index, Duration.ZERO, false, "", false, StreamedHealth.STREAMING, false);
         return new Answer<>(new IndexedCheckServiceNodes(matching.see(instances), meta), encodings);
+    }
+
+    private synchronized boolean charge(long bytes) {
+        if (released || !memory.take(bytes)) {
+            return false;
+        }
+        charged += bytes;
+        return true;
+    }
+
+    /** Returns the memory of the shared responses to the budget. Idempotent. */
+    synchronized void release() {
+        released = true;
+        memory.give(charged);
+        charged = 0;
+    }
+
+    /** Keeps the encodings of one response that fit into the budget. Writers hold this object's lock, so concurrent readers encode once. */
+    private final class ChargedEncodings implements Encodings {
+
+        private final Map<Object, byte[]> forms = new ConcurrentHashMap<>();
+
+        @Override
+        public byte[] get(Object form, Supplier<byte[]> encoder) {
+            byte[] kept = forms.get(form);
+            return kept == null ? encode(form, encoder) : kept;
+        }
+
+        private synchronized byte[] encode(Object form, Supplier<byte[]> encoder) {
+            byte[] kept = forms.get(form);
+            if (kept != null) {
+                return kept;
+            }
+            byte[] encoded = encoder.get();
+            if (charge(ENTRY + (long) encoded.length)) {
+                forms.put(form, encoded);
+            }
+            return encoded;
+        }
+
+        @Override
+        public boolean holds(Object form) {
+            return forms.containsKey(form);
+        }
     }
 }

@@ -6,11 +6,14 @@ import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.ServerMethods;
 import dev.praetor.grpc.Status;
+import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.subscribe.Subscribe;
 import dev.praetor.rpc.client.Dialer;
+import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServerClient;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -52,12 +55,24 @@ public final class RelayedStreams implements Method {
             here.call(request, responder);
             return;
         }
+        ServerClient.Destination destination = servers.apply(wanted);
+        try {
+            // Fails for an unknown datacenter, whose name must not be stored.
+            destination.server();
+        } catch (RpcException unreachable) {
+            responder.end(new Status(Code.FAILED_PRECONDITION, String.valueOf(unreachable.getMessage())));
+            return;
+        }
         Relay relay = new Relay(responder);
-        ClientConnection.Open there = streams.computeIfAbsent(
-                        wanted, name -> new ServerStreams(dialer, servers.apply(name)))
+        ClientConnection.Open there = streams.computeIfAbsent(wanted, _ -> new ServerStreams(dialer, destination))
                 .call(ServerMethods.SUBSCRIBE, MessageWriter.frame(request.message()), relay);
         responder.onDrained(relay::drained);
         responder.onClosed(there::cancel);
+    }
+
+    /** Returns the datacenters that streams have been relayed to. */
+    Set<String> datacenters() {
+        return Set.copyOf(streams.keySet());
     }
 
     /** Passes on what comes from the other datacenter, on the event loop of that connection. */

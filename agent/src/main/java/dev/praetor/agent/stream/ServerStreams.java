@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.base.task.Tasks;
 import dev.praetor.grpc.Replies;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
@@ -12,9 +13,9 @@ import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServerClient;
 import io.netty.channel.Channel;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ final class ServerStreams implements AutoCloseable {
     private final class Way implements DialListener {
 
         private final ServerAddress server;
-        private List<Consumer<@Nullable ClientConnection>> waiting = new ArrayList<>();
+        private final Set<Attempt> waiting = new LinkedHashSet<>();
         private @Nullable ClientConnection connection;
         private boolean over;
 
@@ -74,30 +75,23 @@ final class ServerStreams implements AutoCloseable {
         }
 
         private void tell(@Nullable ClientConnection made) {
-            List<Consumer<@Nullable ClientConnection>> all;
+            List<Attempt> all;
             synchronized (ServerStreams.this) {
-                all = waiting;
-                waiting = List.of();
+                all = List.copyOf(waiting);
+                waiting.clear();
             }
-            all.forEach(each -> each.accept(made));
+            all.forEach(each -> Tasks.run("stream_open", () -> each.begin(made)));
         }
     }
 
     /** Makes a call that sends one message; the listener hears of every failure as the end of the call, which may be before this returns. */
     ClientConnection.Open call(String method, byte[] request, Replies replies) {
-        Attempt attempt = new Attempt(replies);
-        Consumer<@Nullable ClientConnection> begin = connection -> {
-            if (connection == null) {
-                attempt.ended(new Status(Code.UNAVAILABLE, "no connection to a server"));
-            } else {
-                attempt.opened(connection.call(method, request, attempt));
-            }
-        };
+        Attempt attempt = new Attempt(method, request, replies);
         try {
             ServerAddress server = servers.server();
-            ClientConnection there = connection(server, begin);
+            ClientConnection there = connection(server, attempt);
             if (there != null) {
-                begin.accept(there);
+                attempt.begin(there);
             }
         } catch (RpcException nobody) {
             attempt.ended(new Status(Code.FAILED_PRECONDITION, String.valueOf(nobody.getMessage())));
@@ -106,20 +100,20 @@ final class ServerStreams implements AutoCloseable {
     }
 
     /** The connection to a server; {@code null} when it is being made, and whoever waits is told. */
-    private @Nullable ClientConnection connection(ServerAddress server, Consumer<@Nullable ClientConnection> begin) {
+    private @Nullable ClientConnection connection(ServerAddress server, Attempt attempt) {
         ClientConnection old = null;
         Way made;
         synchronized (this) {
             Way known = current;
             if (known != null && !known.over && known.server.equals(server)) {
                 if (known.connection == null) {
-                    known.waiting.add(begin);
+                    attempt.await(known);
                 }
                 return known.connection;
             }
             old = known == null ? null : known.connection;
             made = new Way(server);
-            made.waiting.add(begin);
+            attempt.await(made);
             current = made;
         }
         if (old != null) {
@@ -130,17 +124,37 @@ final class ServerStreams implements AutoCloseable {
     }
 
     /** A call that may not have its connection yet. */
-    private static final class Attempt implements Replies, ClientConnection.Open {
+    private final class Attempt implements Replies, ClientConnection.Open {
 
+        private final String method;
+        private final byte[] request;
         private final Replies replies;
+        private @Nullable Way awaited;
         private ClientConnection.@Nullable Open call;
         private boolean cancelled;
 
-        Attempt(Replies replies) {
+        Attempt(String method, byte[] request, Replies replies) {
+            this.method = method;
+            this.request = request;
             this.replies = replies;
         }
 
-        void opened(ClientConnection.Open made) {
+        /** Waits for a connection. The caller holds the lock of the streams. */
+        void await(Way way) {
+            awaited = way;
+            way.waiting.add(this);
+        }
+
+        /** @param connection {@code null} if it could not be established */
+        void begin(@Nullable ClientConnection connection) {
+            if (connection == null) {
+                ended(new Status(Code.UNAVAILABLE, "no connection to a server"));
+            } else {
+                opened(connection.call(method, request, this));
+            }
+        }
+
+        private void opened(ClientConnection.Open made) {
             boolean late;
             synchronized (this) {
                 call = made;
@@ -171,6 +185,11 @@ final class ServerStreams implements AutoCloseable {
 
         @Override
         public void cancel() {
+            synchronized (ServerStreams.this) {
+                if (awaited != null) {
+                    awaited.waiting.remove(this);
+                }
+            }
             ClientConnection.Open made;
             synchronized (this) {
                 cancelled = true;

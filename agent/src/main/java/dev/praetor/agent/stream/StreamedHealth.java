@@ -1,18 +1,21 @@
 package dev.praetor.agent.stream;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.subscribe.FollowedInstances;
+import dev.praetor.grpc.subscribe.Subscribe;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.model.wire.Unsigned;
+import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
-import dev.praetor.server.members.ServerChoice;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
@@ -20,10 +23,12 @@ import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.QueryTimes;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +47,9 @@ public final class StreamedHealth implements Router, AutoCloseable {
     /** Services that are followed at the same time. */
     private static final int MOST_VIEWS = 8192;
 
+    /** The estimated size in bytes of a view and its stream, without names and instances. */
+    private static final int EMPTY_VIEW = 3072;
+
     /** A view that nobody has read for so long ends. */
     private static final Duration UNUSED = Duration.ofMinutes(2);
 
@@ -56,6 +64,8 @@ public final class StreamedHealth implements Router, AutoCloseable {
 
     private final Router others;
     private final ServerStreams streams;
+    private final MemoryBudget memory;
+    private final HealthView.Context context;
     private final String datacenter;
     private final QueryTimes times;
     private final Timers timers;
@@ -69,6 +79,24 @@ public final class StreamedHealth implements Router, AutoCloseable {
 
         byte[] request(String datacenter) {
             return FollowedInstances.request(service, connect, token, datacenter);
+        }
+
+        /** Returns the estimated size in bytes of an empty view. Its request holds the names too. */
+        long bytes() {
+            return EMPTY_VIEW + 8L * (service.length() + token.length());
+        }
+
+        /** Returns the same read as a query that any server responds to immediately. */
+        ServiceSpecificRequest query(String datacenter) {
+            return new ServiceSpecificRequestBuilder()
+                    .datacenter(datacenter)
+                    .serviceName(service)
+                    .connect(connect)
+                    .options(new QueryOptionsBuilder()
+                            .token(token)
+                            .allowStale(true)
+                            .build())
+                    .build();
         }
 
         /** Never shows the token. */
@@ -89,13 +117,34 @@ public final class StreamedHealth implements Router, AutoCloseable {
     public StreamedHealth(
             Router others,
             Dialer dialer,
-            ServerChoice servers,
+            ServerClient.Destination servers,
             String datacenter,
             QueryTimes times,
             Timers timers,
             RandomGenerator random) {
+        this(
+                others,
+                new ServerStreams(dialer, servers),
+                datacenter,
+                times,
+                timers,
+                random,
+                new MemoryBudget(Runtime.getRuntime().maxMemory() / 8));
+    }
+
+    /** @param memory bounds all views together; services that do not fit are read with ordinary queries */
+    StreamedHealth(
+            Router others,
+            ServerStreams streams,
+            String datacenter,
+            QueryTimes times,
+            Timers timers,
+            RandomGenerator random,
+            MemoryBudget memory) {
         this.others = others;
-        this.streams = new ServerStreams(dialer, servers);
+        this.streams = streams;
+        this.memory = memory;
+        this.context = new HealthView.Context(streams, memory, timers, random);
         this.datacenter = datacenter;
         this.times = times;
         this.timers = timers;
@@ -124,7 +173,8 @@ public final class StreamedHealth implements Router, AutoCloseable {
                 && (asked.datacenter().isEmpty() || asked.datacenter().equals(datacenter))
                 && !closed
                 && withoutUntil - System.nanoTime() <= 0
-                && views.size() < MOST_VIEWS;
+                && asked.serviceName().length() <= Subscribe.LONGEST_NAME
+                && options.token().length() <= Subscribe.LONGEST_NAME;
     }
 
     /** Whether Consul answers such a read from a stream when it waits or is cached. */
@@ -149,15 +199,15 @@ public final class StreamedHealth implements Router, AutoCloseable {
         // A view may just have ended; one that is new and over has no server to ask.
         for (int attempt = 0; attempt < 2; attempt++) {
             HealthView view = view(subject);
+            if (view == null || HealthView.TOO_LARGE.equals(view.endStatus())) {
+                break;
+            }
             HealthReader reader =
-                    new HealthReader(options.minQueryIndex(), matching, () -> ask(asked, caller, end), view::remove);
-            if (view.add(reader)) {
-                if (!reader.isDone()) {
-                    reader.until(timers.schedule(wait, () -> view.giveUp(reader)));
-                }
+                    new HealthReader(asked, matching, index -> ask(asked, index, caller, end), view::remove);
+            if (view.add(reader, wait)) {
                 return reader.reply();
             }
-            views.remove(subject, view);
+            remove(subject, view);
         }
         return others.call(Methods.HEALTH_SERVICE_NODES, asked, caller);
     }
@@ -168,21 +218,44 @@ public final class StreamedHealth implements Router, AutoCloseable {
         return wait.plusNanos((long) (random.nextDouble() * wait.toNanos() / JITTER_FRACTION));
     }
 
-    private HealthView view(Subject subject) {
+    /** Returns the view of a subject, or {@code null} if there is none and no room for it. */
+    private @Nullable HealthView view(Subject subject) {
         HealthView known = views.get(subject);
         if (known != null) {
             return known;
         }
-        HealthView made = new HealthView(streams, subject.request(datacenter), this::ended);
+        if (views.size() >= MOST_VIEWS || !memory.take(subject.bytes())) {
+            return null;
+        }
+        HealthView made = new HealthView(
+                context,
+                subject.request(datacenter),
+                () -> others.call(Methods.HEALTH_SERVICE_NODES, subject.query(datacenter), Caller.SELF),
+                (view, status) -> ended(subject, view, status));
         HealthView other = views.putIfAbsent(subject, made);
         if (other != null) {
+            memory.give(subject.bytes());
             return other;
         }
         made.begin();
         return made;
     }
 
-    private void ended(Status status) {
+    private void remove(Subject subject, HealthView view) {
+        if (views.remove(subject, view)) {
+            memory.give(subject.bytes());
+        }
+    }
+
+    private void ended(Subject subject, HealthView view, Status status) {
+        if (status.equals(HealthView.TOO_LARGE)) {
+            // The view stays until the next sweep, so that not every read downloads the snapshot again.
+            LOG.atWarn()
+                    .addKeyValue("service", subject.service())
+                    .log("followed services fill an eighth of the heap; using blocking queries for this one");
+            return;
+        }
+        remove(subject, view);
         if (status.code() == Code.UNIMPLEMENTED) {
             LOG.atInfo().addKeyValue("reason", status.text()).log("servers offer no streams of services");
             withoutUntil = System.nanoTime() + WITHOUT.toNanos();
@@ -190,9 +263,11 @@ public final class StreamedHealth implements Router, AutoCloseable {
     }
 
     /** Asks in the usual way for what is left of a reader's time. */
-    private Reply<Answer<IndexedCheckServiceNodes>> ask(ServiceSpecificRequest asked, Caller caller, long end) {
+    private Reply<Answer<IndexedCheckServiceNodes>> ask(
+            ServiceSpecificRequest asked, @Unsigned long index, Caller caller, long end) {
         Duration left = Duration.ofNanos(end - System.nanoTime());
         QueryOptions options = QueryOptionsBuilder.from(asked.options())
+                .minQueryIndex(index)
                 .maxQueryTime(left.compareTo(SHORTEST) < 0 ? SHORTEST : left)
                 .build();
         return others.call(
@@ -209,17 +284,23 @@ public final class StreamedHealth implements Router, AutoCloseable {
         if (closed) {
             return;
         }
-        long since = System.nanoTime() - UNUSED.toNanos();
-        views.values().removeIf(view -> view.closeIfUnusedSince(since));
         sweepLater();
+        long since = System.nanoTime() - UNUSED.toNanos();
+        views.forEach((subject, view) -> Tasks.run("stream_sweep", () -> {
+            if (view.closeIfUnusedSince(since)) {
+                remove(subject, view);
+            }
+        }));
     }
 
     /** Ends all streams; readers that wait are answered another way. Idempotent. */
     @Override
     public void close() {
         closed = true;
-        views.values().forEach(HealthView::close);
-        views.clear();
+        views.forEach((subject, view) -> {
+            view.close();
+            remove(subject, view);
+        });
         streams.close();
     }
 }

@@ -1,0 +1,263 @@
+package dev.praetor.agent.stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
+import dev.praetor.grpc.Responder;
+import dev.praetor.grpc.ServerMethods;
+import dev.praetor.grpc.Status;
+import dev.praetor.grpc.Status.Code;
+import dev.praetor.grpc.http2.GrpcLimits;
+import dev.praetor.grpc.http2.GrpcPort;
+import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.rpc.Loops;
+import dev.praetor.rpc.PortProtocol;
+import dev.praetor.rpc.RpcObserver;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.TransportSecurity;
+import dev.praetor.rpc.call.MemoryBudget;
+import dev.praetor.rpc.client.Dialer;
+import dev.praetor.rpc.port.PortLimits;
+import dev.praetor.rpc.port.PortServices;
+import dev.praetor.rpc.port.ServerPort;
+import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.Caller;
+import dev.praetor.server.route.Method;
+import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.QueryTimes;
+import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A client agent that follows services on a server whose events the test writes. */
+final class StreamedHealthTest {
+
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Duration WAIT = Duration.ofSeconds(30);
+    private static final Status ACL_CHANGE = new Status(Code.ABORTED, "ACL change occurred");
+    private static final String NO_SERVERS = "No known Consul servers";
+
+    /** A query that went to the servers instead of a stream. */
+    private record Query(ServiceSpecificRequest request, PendingReply<?> reply) {}
+
+    private final Loops loops = Loops.create(1);
+    private final ManualTimers timers = new ManualTimers(new ManualClock());
+    private final MemoryBudget memory = new MemoryBudget(100_000);
+    private final Queue<Responder> subscriptions = new ConcurrentLinkedQueue<>();
+    private final Queue<Query> queries = new ConcurrentLinkedQueue<>();
+    private volatile boolean reachable = true;
+    private ServerPort port;
+    private StreamedHealth health;
+
+    @BeforeEach
+    void start() throws IOException {
+        GrpcPort grpc = new GrpcPort(
+                new dev.praetor.grpc.Methods.Builder()
+                        .add(ServerMethods.SUBSCRIBE, (_, responder) -> subscriptions.add(responder))
+                        .build(),
+                GrpcLimits.DEFAULT);
+        PortServices services = new PortServices((_, _, _) -> Reply.of(new byte[0])).takeover(PortProtocol.GRPC, grpc);
+        port = new ServerPort(loops, services, () -> PortLimits.DEFAULT, TransportSecurity.PLAIN, RpcObserver.NONE);
+        ServerAddress server = new ServerAddress("dc1", "s1", port.bind(new InetSocketAddress("127.0.0.1", 0)), false);
+        ServerStreams streams = new ServerStreams(new Dialer(loops, TransportSecurity.PLAIN), () -> {
+            if (!reachable) {
+                throw new RpcException(NO_SERVERS);
+            }
+            return server;
+        });
+        Router servers = new Router() {
+            @Override
+            public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+                PendingReply<Answer<R>> reply = new PendingReply<>();
+                queries.add(new Query((ServiceSpecificRequest) request, reply));
+                return reply;
+            }
+        };
+        health = new StreamedHealth(servers, streams, "dc1", QueryTimes.DEFAULT, timers, new Random(1), memory);
+    }
+
+    @AfterEach
+    void allMemoryIsReleased() {
+        health.close();
+        port.close();
+        loops.close();
+        assertThat(memory.taken()).isZero();
+    }
+
+    /** Returns the IDs of the instances, or the error message. */
+    private CompletableFuture<Object> read(String service, long index, boolean cache) {
+        ServiceSpecificRequest request = new ServiceSpecificRequestBuilder()
+                .serviceName(service)
+                .options(new QueryOptionsBuilder()
+                        .minQueryIndex(index)
+                        .maxQueryTime(WAIT)
+                        .useCache(cache)
+                        .build())
+                .build();
+        CompletableFuture<Object> result = new CompletableFuture<>();
+        health.call(Methods.HEALTH_SERVICE_NODES, request, Caller.SELF)
+                .whenDone(outcome -> result.complete(
+                        switch (outcome) {
+                            case Outcome.Success<Answer<IndexedCheckServiceNodes>> success ->
+                                success.value().value().nodes().stream()
+                                        .map(instance -> instance.service().id())
+                                        .toList();
+                            case Outcome.Failure<Answer<IndexedCheckServiceNodes>> failure ->
+                                failure.cause().getMessage();
+                        }));
+        return result.orTimeout(LONG.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    private static <T> T next(Queue<T> queue) {
+        await().atMost(LONG).pollInterval(Duration.ofMillis(5)).until(() -> !queue.isEmpty());
+        return queue.remove();
+    }
+
+    /** Responds to the next subscription with a snapshot. */
+    private Responder snapshot(long index, String... ids) {
+        MessageWriter events = new MessageWriter();
+        for (String id : ids) {
+            byte[] instance = new MessageWriter()
+                    .message(1, "n1", (node, name) -> node.text(2, name))
+                    .message(2, id, (service, name) -> service.text(2, name))
+                    .toByteArray();
+            events.framed(
+                    instance,
+                    (event, bytes) ->
+                            event.number(1, index).message(10, bytes, (change, all) -> change.content(2, all)));
+        }
+        events.framed(index, (event, at) -> event.number(1, at).flag(2, true));
+        Responder stream = next(subscriptions);
+        stream.send(events.toByteArray());
+        return stream;
+    }
+
+    private Responder followDatabase() {
+        CompletableFuture<Object> first = read("db", 1, false);
+        Responder stream = snapshot(10, "db1");
+        assertThat(first.join()).isEqualTo(List.of("db1"));
+        return stream;
+    }
+
+    private void loseServers(Responder stream) {
+        reachable = false;
+        stream.end(new Status(Code.UNAVAILABLE, "shutting down"));
+    }
+
+    @Test
+    void aNarrowedTokenWakesReadersAtTheSameIndex() {
+        Responder stream = followDatabase();
+        CompletableFuture<Object> cache = read("db", 10, true);
+        CompletableFuture<Object> blocking = read("db", 10, false);
+        stream.end(ACL_CHANGE);
+        snapshot(10);
+        assertThat(cache.join()).isEqualTo(List.of());
+        assertThat(blocking.join()).isEqualTo(List.of());
+    }
+
+    @Test
+    void aCacheThatMissedTheSnapshotIsRefreshed() {
+        followDatabase().end(ACL_CHANGE);
+        CompletableFuture<Object> blocking = read("db", 10, false);
+        snapshot(10);
+        blocking.join();
+        CompletableFuture<Object> cache = read("db", 10, true);
+        timers.advance(Duration.ofSeconds(5));
+        assertThat(cache).isCompletedWithValue(List.of());
+    }
+
+    @Test
+    void anUnchangedSnapshotDoesNotWakeBlockingQueries() {
+        Responder stream = followDatabase();
+        CompletableFuture<Object> blocking = read("db", 10, false);
+        CompletableFuture<Object> cache = read("db", 10, true);
+        stream.end(new Status(Code.UNAVAILABLE, "shutting down"));
+        snapshot(10, "db1");
+        cache.join();
+        assertThat(blocking).isNotDone();
+    }
+
+    @Test
+    void aCacheDoesNotBlockOnOldInstancesWhenNoStreamReplacesThem() {
+        Responder stream = followDatabase();
+        CompletableFuture<Object> cache = read("db", 10, true);
+        reachable = false;
+        stream.end(ACL_CHANGE);
+        Query query = next(queries);
+        assertThat(query.request().options().minQueryIndex()).isZero();
+        query.reply().fail(new RpcException(NO_SERVERS));
+        assertThat(cache.join()).isEqualTo(NO_SERVERS);
+    }
+
+    @Test
+    void servesTheLastKnownInstancesUntilAServerIsBack() {
+        loseServers(followDatabase());
+        next(queries).reply().fail(new RpcException(NO_SERVERS));
+        assertThat(read("db", 1, false)).isCompletedWithValue(List.of("db1"));
+
+        CompletableFuture<Object> blocking = read("db", 10, false);
+        reachable = true;
+        await().atMost(LONG).until(() -> timers.waiting() == 3);
+        timers.advance(Duration.ofSeconds(8));
+        snapshot(11, "db1", "db2");
+        assertThat(blocking.join()).isEqualTo(List.of("db1", "db2"));
+    }
+
+    @Test
+    void dropsTheLastKnownInstancesWhenAServerRejectsTheToken() {
+        loseServers(followDatabase());
+        next(queries).reply().fail(new RpcException("ACL not found"));
+        await().atMost(LONG).until(() -> memory.taken() == 0);
+        CompletableFuture<Object> blocking = read("db", 1, false);
+        next(queries).reply().fail(new RpcException("ACL not found"));
+        assertThat(blocking.join()).isEqualTo("ACL not found");
+    }
+
+    @Test
+    void aServiceOverTheMemoryLimitIsReadWithBlockingQueries() {
+        CompletableFuture<Object> first = read("db", 1, false);
+        snapshot(
+                10, IntStream.range(0, 100).mapToObj(id -> id + "x".repeat(500)).toArray(String[]::new));
+        assertThat(next(queries).request().options().minQueryIndex()).isEqualTo(1);
+        assertThat(read("db", 2, false)).isNotDone();
+        assertThat(queries).hasSize(1);
+        assertThat(first).isNotDone();
+        assertThat(memory.taken()).isLessThan(10_000);
+    }
+
+    @Test
+    void followsOnlyAsManyServicesAsFit() {
+        for (int count = 0; count < 100; count++) {
+            assertThat(read("service" + count, 1, false)).isNotDone();
+        }
+        assertThat(queries).hasSizeBetween(50, 90);
+    }
+
+    @Test
+    void doesNotFollowAServiceWithAVeryLongName() {
+        assertThat(read("x".repeat(2000), 1, false)).isNotDone();
+        assertThat(queries).hasSize(1);
+        assertThat(memory.taken()).isZero();
+    }
+}
