@@ -1,9 +1,13 @@
 package dev.praetor.agent.check;
 
 import dev.praetor.agent.check.http2.Answer;
+import dev.praetor.grpc.proto.BadMessageException;
+import dev.praetor.grpc.proto.MessageReader;
 import java.io.ByteArrayOutputStream;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 
 /** The messages of gRPC's health protocol, and what went wrong in the words of its library for Go. Pure. */
@@ -13,7 +17,7 @@ final class GrpcHealth {
     private static final int PREFIX = 5;
 
     private static final int SERVICE_FIELD = 1 << 3 | 2;
-    private static final int STATUS_FIELD = 1 << 3;
+    private static final int STATUS_FIELD = 1;
     private static final int SERVING = 1;
 
     private static final List<String> STATUSES = List.of("UNKNOWN", "SERVING", "NOT_SERVING", "SERVICE_UNKNOWN");
@@ -68,17 +72,27 @@ final class GrpcHealth {
     static String failure(Answer answer) {
         String status = answer.header("grpc-status");
         if (status.isEmpty()) {
-            String code = answer.header(":status");
-            return error(
-                    code.equals("200") ? "Internal" : "Unavailable",
-                    code.equals("200")
-                            ? "server closed the stream without sending trailers"
-                            : "unexpected HTTP status code received from server: " + code);
+            String http = answer.header(":status");
+            return http.equals("200")
+                    ? error("Internal", "server closed the stream without sending trailers")
+                    : error(codeOfHttpStatus(http), "unexpected HTTP status code received from server: " + http);
         }
         if (status.equals("0")) {
             return "";
         }
         return error(code(status), decoded(answer.header("grpc-message")));
+    }
+
+    /** Follows "HTTP to gRPC Status Code Mapping" in the gRPC documentation. */
+    private static String codeOfHttpStatus(String status) {
+        return switch (status) {
+            case "400" -> "Internal";
+            case "401" -> "Unauthenticated";
+            case "403" -> "PermissionDenied";
+            case "404" -> "Unimplemented";
+            case "429", "502", "503", "504" -> "Unavailable";
+            default -> "Unknown";
+        };
     }
 
     private static String code(String status) {
@@ -100,7 +114,12 @@ final class GrpcHealth {
 
     /** What the answer says when it is not that the service works; empty when it is. */
     static String notServing(Answer answer, String target) {
-        int status = status(answer.body());
+        int status;
+        try {
+            status = status(answer.body());
+        } catch (BadMessageException cause) {
+            return error("Internal", "grpc: failed to unmarshal the received message: " + cause.getMessage());
+        }
         if (status == SERVING) {
             return "";
         }
@@ -108,8 +127,21 @@ final class GrpcHealth {
         return "gRPC " + target + " serving status: " + word;
     }
 
-    /** The field that every answer begins with; one that is missing has the value 0. */
+    /** Reads the status from the only message of a response. The last status field applies; without one the status is 0. */
     private static int status(byte[] body) {
-        return body.length > PREFIX + 1 && body[PREFIX] == STATUS_FIELD ? body[PREFIX + 1] : 0;
+        if (body.length < PREFIX || ByteBuffer.wrap(body).getInt(1) != body.length - PREFIX) {
+            throw new BadMessageException("the response is not exactly one message");
+        }
+        if (body[0] != 0) {
+            throw new BadMessageException("the message is compressed, which was not requested");
+        }
+        MessageReader in = new MessageReader(Arrays.copyOfRange(body, PREFIX, body.length));
+        long status = 0;
+        for (int field = in.next(); field != 0; field = in.next()) {
+            if (field == STATUS_FIELD) {
+                status = in.numberOr(status);
+            }
+        }
+        return (int) status;
     }
 }
