@@ -210,6 +210,10 @@ class EndpointRightsTest {
             return "masked";
         }
         boolean shown = !LEAVING_OUT.contains(row.without()) || answer.body().contains("\"" + row.lost() + "\"");
+        if (shown && row.subject().contains("/v1/praetor/search")) {
+            // A search is flagged as filtered whenever the rules could hide something.
+            return "";
+        }
         if (answer.filtered()) {
             return shown ? "shown, but something else is hidden: " + answer.body() : "hidden";
         }

@@ -92,6 +92,15 @@ class TokenResolutionTest {
     }
 
     @Test
+    void repeatedIdsDoNotMultiplyAPolicy() {
+        String id = acl.policy("").id();
+        String secret = acl.token("'Policies': [{'ID': '" + id + "'}]").secretId();
+        String ids = "'PolicyIDs': ['" + id + "', '" + id + "']";
+        assertThat(acl.call(AclMethods.POLICY_RESOLVE, secret, ids).policies()).hasSize(1);
+        assertThat(acl.asRoot(AclMethods.POLICY_BATCH_READ, ids).policies()).hasSize(1);
+    }
+
+    @Test
     void explainingAccessIsBounded() {
         String question = "{'Resource': 'key', 'Access': 'read', 'Segment': '%s'}";
         assertThat(acl.call(

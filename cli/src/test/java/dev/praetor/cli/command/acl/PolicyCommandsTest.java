@@ -72,6 +72,15 @@ class PolicyCommandsTest {
     }
 
     @Test
+    void warnsAboutAnEmptyRulesFile() throws IOException {
+        agent.answer("PUT /v1/acl/policy", POLICY);
+        Path rules = Files.writeString(directory.resolve("r.hcl"), "\n");
+        assertThat(agent.run("acl", "policy", "create", "-name=app", "-rules=@" + rules)
+                        .error())
+                .isEqualTo("Warning: the file \"" + rules + "\" is empty, so the policy has no rules\n");
+    }
+
+    @Test
     void readsRulesThatWindowsSaved() throws IOException {
         agent.answer("PUT /v1/acl/policy", POLICY);
         Path rules = Files.write(directory.resolve("r.hcl"), "\ufeffkey \"ä\" {}".getBytes(StandardCharsets.UTF_16LE));

@@ -23,6 +23,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.Builtin;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -72,7 +73,8 @@ final class OwnRights {
     /** What exists of the wanted objects; a wanted one that is not the token's own refuses the whole request, as in Consul. */
     private <R> List<R> chosen(@Nullable List<String> ids, Map<String, R> own) {
         List<R> chosen = new ArrayList<>();
-        for (String id : ids == null ? List.<String>of() : ids) {
+        // Each ID counts once: repeating one would multiply a large policy in the response.
+        for (String id : new LinkedHashSet<>(ids == null ? List.<String>of() : ids)) {
             R row = own.get(id);
             if (row != null) {
                 chosen.add(row);

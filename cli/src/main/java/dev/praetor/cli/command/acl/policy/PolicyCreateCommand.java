@@ -55,7 +55,7 @@ public final class PolicyCreateCommand implements Command {
                 agent,
                 agent.write(new Target("/v1/acl/policy"), policy, "Failed to create new policy"),
                 new PolicyView());
-        PolicyWarnings.print(agent.terminal(), policy);
+        PolicyWarnings.print(agent.terminal(), rules.get(), policy);
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class PolicyUpdateCommand implements Command {
                 agent,
                 agent.write(new Target(PolicyChoice.PATH, id), policy, "Error updating policy \"" + id + "\""),
                 new PolicyView());
-        PolicyWarnings.print(agent.terminal(), policy);
+        PolicyWarnings.print(agent.terminal(), rules.get(), policy);
     }
 
     private Map<String, @Nullable Object> changes(AclAgent agent) throws AclFailure {
