@@ -31,16 +31,18 @@ record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken rec
 
     /** The guard of this agent's own endpoints. What it does not know itself it asks of the core, as soon as that is there. */
     Guard guard(CommonParameters parameters, StartingPart<Core> core) {
+        return new Guard(rights(core), parameters::token, config.node().name());
+    }
+
+    /** Resolves tokens on this agent. All but the recovery token are resolved by the core, as soon as it has started. */
+    LocalRights rights(StartingPart<Core> core) {
         LocalRights rights = token -> {
             Rights own = recovery.rightsOf(token);
             return own != null
                     ? Reply.of(own)
                     : core.get().then(made -> made.rights().of(token));
         };
-        return new Guard(
-                config.acl().enabled() ? rights : LocalRights.OFF,
-                parameters::token,
-                config.node().name());
+        return config.acl().enabled() ? rights : LocalRights.OFF;
     }
 
     /** The rights of tokens on the server of this agent. */

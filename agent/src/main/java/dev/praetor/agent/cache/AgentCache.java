@@ -1,5 +1,7 @@
 package dev.praetor.agent.cache;
 
+import dev.praetor.agent.acl.LocalRights;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>There is one entry for each question, and for each token where rights matter. An entry is forgotten 72 hours after its last reader. When the cache is
  * full, a new entry takes the place of the one that was unused for longest, among those that no reader waits for. If readers wait for all of them, the new
- * question is asked without the cache.
+ * question is asked without the cache. The cache is bounded in entries and in bytes; a request or response that is too large for it is not cached. An entry
+ * is discarded when the permissions of its token change ({@link PermissionCheck}).
  *
  * <p>Any thread. The entries are guarded by this object's lock, which is never held while others' code runs.
  */
@@ -29,18 +32,41 @@ public final class AgentCache implements AutoCloseable {
     /** How many entries an agent keeps; each costs one blocking read. */
     public static final int DEFAULT_ENTRIES = 8192;
 
+    /**
+     * The size of a cache.
+     *
+     * @param bytes the estimated memory of all requests and responses
+     */
+    public record Limits(int entries, long bytes) {
+
+        /** An eighth of the heap. */
+        public static final Limits DEFAULT = new Limits(DEFAULT_ENTRIES, HeapShare.of(8));
+    }
+
+    /** A request whose msgpack is longer, with its token and filter, is not cached. */
+    private static final int MAX_REQUEST_BYTES = 8192;
+
+    /** The estimated size of an empty entry with its background read. */
+    private static final int ENTRY_BYTES = 2048;
+
+    /** A message takes about this many times the size of its msgpack: as objects, and in the encodings that are kept with it. */
+    private static final int COPIES = 3;
+
     private static final Duration SHORTEST_SWEEP = Duration.ofSeconds(1);
 
     private final Router router;
     private final Clock clock;
     private final Timers timers;
     private final RandomGenerator random;
+    private final LocalRights rights;
     private final int maximumEntries;
+    private final long maximumBytes;
     private final CacheObserver observer;
     /** In the order of their last use. */
-    private final LinkedHashMap<Key, Slot> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<Key, Slot<?>> entries = new LinkedHashMap<>(16, 0.75f, true);
 
     private Timers.@Nullable Timeout sweep;
+    private long bytes;
     private boolean closed;
 
     private record Key(String method, @Nullable Object request, String token, Object variety) {
@@ -50,22 +76,67 @@ public final class AgentCache implements AutoCloseable {
         }
     }
 
-    /** An entry with the time of its last use. Guarded by the lock of the cache. */
-    private static final class Slot {
-        private final Entry<?> entry;
-        private long usedNanos;
+    /** An entry with its size and the time of its last use, which the lock of the cache guards. */
+    private final class Slot<R> implements Entry.Owner {
 
-        private Slot(Entry<?> entry) {
-            this.entry = entry;
+        private final Key key;
+        private final Entry<R> entry;
+
+        /** {@code null} if the response does not depend on permissions. */
+        private final @Nullable PermissionCheck permissions;
+
+        private final long emptySize;
+        private long size;
+        private long usedNanos;
+        private boolean present;
+
+        private Slot(Key key, Source<?, R> source, long requestBytes) {
+            Question.Kind kind = source.question().kind();
+            this.key = key;
+            this.entry = kind == Question.Kind.REFRESHED
+                    ? new RefreshedEntry<>(source, clock, timers, random, this)
+                    : new SimpleEntry<>(source, clock, this);
+            this.permissions = kind == Question.Kind.PUBLIC || rights.equals(LocalRights.OFF)
+                    ? null
+                    : new PermissionCheck(rights, source.token(), clock, timers, entry::invalidate);
+            this.emptySize = ENTRY_BYTES + COPIES * requestBytes;
+            this.size = emptySize;
+        }
+
+        @Override
+        public void resized(long responseBytes) {
+            List<Entry<?>> evicted = new ArrayList<>(0);
+            synchronized (AgentCache.this) {
+                if (!present) {
+                    return;
+                }
+                long grown = emptySize + COPIES * responseBytes - size;
+                if (size + grown <= maximumBytes && makeRoom(0, grown, this, evicted)) {
+                    size += grown;
+                    bytes += grown;
+                } else {
+                    remove(this);
+                    evicted.add(entry);
+                }
+            }
+            evicted.forEach(Entry::evict);
+        }
+
+        @Override
+        public void drop() {
+            synchronized (AgentCache.this) {
+                remove(this);
+            }
+            entry.evict();
         }
     }
 
-    /** A cache that nobody watches. */
+    /** Creates a cache for an agent without ACLs or metrics. */
     public AgentCache(Router router, Clock clock, Timers timers, RandomGenerator random, int maximumEntries) {
         this(router, clock, timers, random, maximumEntries, CacheObserver.NONE);
     }
 
-    /** Makes it; nothing is kept yet. */
+    /** Creates a cache for an agent without ACLs. */
     public AgentCache(
             Router router,
             Clock clock,
@@ -73,11 +144,36 @@ public final class AgentCache implements AutoCloseable {
             RandomGenerator random,
             int maximumEntries,
             CacheObserver observer) {
+        this(
+                router,
+                LocalRights.OFF,
+                clock,
+                timers,
+                random,
+                new Limits(maximumEntries, Limits.DEFAULT.bytes()),
+                observer);
+    }
+
+    /**
+     * Creates an empty cache.
+     *
+     * @param rights resolves the tokens of readers
+     */
+    public AgentCache(
+            Router router,
+            LocalRights rights,
+            Clock clock,
+            Timers timers,
+            RandomGenerator random,
+            Limits limits,
+            CacheObserver observer) {
         this.router = router;
+        this.rights = rights;
         this.clock = clock;
         this.timers = timers;
         this.random = random;
-        this.maximumEntries = maximumEntries;
+        this.maximumEntries = limits.entries();
+        this.maximumBytes = limits.bytes();
         this.observer = observer;
     }
 
@@ -86,98 +182,85 @@ public final class AgentCache implements AutoCloseable {
      * ones. Fails as the call does when there is nothing kept.
      */
     public <Q, R> Reply<Cached<R>> read(Question<Q, R> question, QueryOptions options) {
-        Source<Q, R> source = new Source<>(router, question, options.token(), options.filter());
-        Key key = key(question, options);
-        List<Entry<?>> evicted = new ArrayList<>(1);
-        Entry<R> entry;
-        synchronized (this) {
-            entry = find(key, source, evicted);
-        }
-        evicted.forEach(Entry::close);
-        if (entry == null) {
+        // A public entry outlives its first reader, and must not keep that reader's token.
+        String token = question.kind() == Question.Kind.PUBLIC ? "" : options.token();
+        Source<Q, R> source = new Source<>(router, question, token, options.filter());
+        QueryOptions lasting =
+                new QueryOptionsBuilder().filter(options.filter()).build();
+        Key key = new Key(question.method().name(), question.request().apply(lasting), token, question.variety());
+        List<Entry<?>> evicted = new ArrayList<>(0);
+        Slot<R> slot = find(key, source, evicted);
+        evicted.forEach(Entry::evict);
+        if (slot == null) {
             return source.unshared(options);
         }
-        return entry.read(options).map(cached -> {
+        if (slot.permissions == null) {
+            return read(slot, question, options);
+        }
+        // A rejected token goes to the servers, so that it gets the same error as without the cache.
+        return slot.permissions
+                .run(slot::drop)
+                .then(allowed -> allowed ? read(slot, question, options) : source.unshared(options));
+    }
+
+    private <R> Reply<Cached<R>> read(Slot<R> slot, Question<?, R> question, QueryOptions options) {
+        return slot.entry.read(options).map(cached -> {
             observer.read(question.method().name(), cached.hit());
             return cached;
         });
     }
 
-    private static <Q, R> Key key(Question<Q, R> question, QueryOptions options) {
-        QueryOptions lasting =
-                new QueryOptionsBuilder().filter(options.filter()).build();
-        String token = question.kind() == Question.Kind.SIMPLE ? "" : options.token();
-        return new Key(question.method().name(), question.request().apply(lasting), token, question.variety());
-    }
-
+    /** The slot for a request; {@code null} if the request is not cached. */
     @SuppressWarnings("unchecked") // a key names the method, and a method has one type of reply
-    private <Q, R> @Nullable Entry<R> find(Key key, Source<Q, R> source, List<Entry<?>> evicted) {
+    private synchronized <R> @Nullable Slot<R> find(Key key, Source<?, R> source, List<Entry<?>> evicted) {
         if (closed) {
             return null;
         }
-        Slot slot = entries.get(key);
+        Slot<R> slot = (Slot<R>) entries.get(key);
         if (slot == null) {
-            if (!hasRoom(evicted)) {
+            long requestBytes = source.requestSize();
+            slot = new Slot<>(key, source, requestBytes);
+            if (requestBytes > MAX_REQUEST_BYTES || !makeRoom(1, slot.size, slot, evicted)) {
                 return null;
             }
-            slot = new Slot(entry(key, source));
             entries.put(key, slot);
+            slot.present = true;
+            bytes += slot.size;
         }
         slot.usedNanos = clock.nanoTime();
         if (sweep == null) {
             sweep = timers.schedule(Freshness.UNUSED, this::sweep);
         }
-        return (Entry<R>) slot.entry;
+        return slot;
     }
 
-    private <Q, R> Entry<R> entry(Key key, Source<Q, R> source) {
-        return switch (source.question().kind()) {
-            case SIMPLE -> new SimpleEntry<>(source, clock);
-            case REFRESHED -> {
-                Drop drop = new Drop(key);
-                Entry<R> made = new RefreshedEntry<>(source, clock, timers, random, drop);
-                drop.entry = made;
-                yield made;
+    private void remove(Slot<?> slot) {
+        if (slot.present) {
+            entries.remove(slot.key);
+            removed(slot);
+        }
+    }
+
+    private void removed(Slot<?> slot) {
+        slot.present = false;
+        bytes -= slot.size;
+    }
+
+    /** Evicts idle entries, least recently used first, until there is room for a slot to be added or to grow. Returns whether there is. */
+    private boolean makeRoom(int moreEntries, long moreBytes, Slot<?> kept, List<Entry<?>> evicted) {
+        Iterator<Slot<?>> oldestFirst = entries.values().iterator();
+        while (entries.size() + moreEntries > maximumEntries || bytes + moreBytes > maximumBytes) {
+            if (!oldestFirst.hasNext()) {
+                return false;
             }
-        };
-    }
-
-    /** Takes one entry out, unless another one has its place by now. */
-    private final class Drop implements Runnable {
-        private final Key key;
-        private @Nullable Entry<?> entry;
-
-        private Drop(Key key) {
-            this.key = key;
-        }
-
-        @Override
-        @SuppressWarnings(
-                "ReferenceEquality") // Only this very entry is dropped, not one made since under the same key.
-        public void run() {
-            synchronized (AgentCache.this) {
-                Slot slot = entries.get(key);
-                if (slot != null && slot.entry == entry) {
-                    entries.remove(key);
-                }
-            }
-        }
-    }
-
-    private boolean hasRoom(List<Entry<?>> evicted) {
-        if (entries.size() < maximumEntries) {
-            return true;
-        }
-        Iterator<Slot> oldestFirst = entries.values().iterator();
-        while (oldestFirst.hasNext()) {
-            Entry<?> candidate = oldestFirst.next().entry;
-            if (candidate.isIdle()) {
+            Slot<?> candidate = oldestFirst.next();
+            if (!candidate.equals(kept) && candidate.entry.isIdle()) {
                 oldestFirst.remove();
-                evicted.add(candidate);
-                return true;
+                removed(candidate);
+                evicted.add(candidate.entry);
             }
         }
-        return false;
+        return true;
     }
 
     private void sweep() {
@@ -188,15 +271,16 @@ public final class AgentCache implements AutoCloseable {
                 return;
             }
             long now = clock.nanoTime();
-            Iterator<Map.Entry<Key, Slot>> oldestFirst = entries.entrySet().iterator();
+            Iterator<Map.Entry<Key, Slot<?>>> oldestFirst = entries.entrySet().iterator();
             while (oldestFirst.hasNext()) {
-                Slot slot = oldestFirst.next().getValue();
+                Slot<?> slot = oldestFirst.next().getValue();
                 Duration left = Freshness.UNUSED.minusNanos(now - slot.usedNanos);
                 if (left.isPositive()) {
                     sweep = timers.schedule(left.compareTo(SHORTEST_SWEEP) < 0 ? SHORTEST_SWEEP : left, this::sweep);
                     break;
                 }
                 oldestFirst.remove();
+                removed(slot);
                 expired.add(slot.entry);
             }
         }
@@ -214,7 +298,10 @@ public final class AgentCache implements AutoCloseable {
         List<Entry<?>> all = new ArrayList<>();
         synchronized (this) {
             closed = true;
-            entries.values().forEach(slot -> all.add(slot.entry));
+            for (Slot<?> slot : entries.values()) {
+                removed(slot);
+                all.add(slot.entry);
+            }
             entries.clear();
             if (sweep != null) {
                 sweep.cancel();

@@ -3,15 +3,31 @@ package dev.praetor.agent.cache;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 
-/** One kept answer. Any thread. */
+/** One cached response. Thread-safe. */
 interface Entry<R> {
 
-    /** Answers from what is kept, or when it is there. */
+    /** The cache's side of an entry. Called without the entry's lock. */
+    interface Owner {
+
+        /** The entry now holds a response whose msgpack has this many bytes. */
+        void resized(long responseBytes);
+
+        /** The entry holds nothing worth keeping. */
+        void drop();
+    }
+
+    /** Responds from the cached value, or when one arrives. */
     Reply<Cached<R>> read(QueryOptions options);
 
-    /** Whether nobody waits for it. */
+    /** Whether no reader is waiting. */
     boolean isIdle();
 
-    /** Forgets everything and cancels what goes on in the background; those who wait are failed. Idempotent. */
+    /** Discards the cached value and any response in flight, because the token's permissions changed. */
+    void invalidate();
+
+    /** Like {@link #close}, but waiting readers continue without the cache. */
+    void evict();
+
+    /** Discards the cached value, cancels background work and fails waiting readers. Idempotent. */
     void close();
 }

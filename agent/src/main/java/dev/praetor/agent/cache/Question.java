@@ -9,7 +9,7 @@ import java.util.function.ToLongFunction;
  * A read that the cache can make by itself, again and again.
  *
  * @param request makes the call from the options of one read
- * @param index the index of a reply; not looked at for {@link Kind#SIMPLE}
+ * @param index the index of a reply; not looked at unless the kind is {@link Kind#REFRESHED}
  * @param variety tells apart answers to equal calls that must not share an entry; any value with equality
  */
 public record Question<Q, R>(
@@ -17,8 +17,10 @@ public record Question<Q, R>(
 
     /** How an entry stays young (semantics.md, end of section 1). */
     public enum Kind {
-        /** Asked again when it is too old for a reader, and the same for all tokens. */
+        /** Fetched again when it is too old for a reader. */
         SIMPLE,
+        /** Like {@link #SIMPLE}, for a response that needs no permissions and is shared by all tokens. */
+        PUBLIC,
         /** Kept fresh by a blocking read in the background; {@code Cache-Control} does not matter. */
         REFRESHED
     }
@@ -29,8 +31,8 @@ public record Question<Q, R>(
         return new Question<>(method, request, index, Kind.REFRESHED, variety);
     }
 
-    /** A read whose answer is kept until a reader finds it too old. */
+    /** A read that needs no permissions. Its response is kept until a reader finds it too old. */
     public static <Q, R> Question<Q, R> simple(Method<Q, R> method, Function<QueryOptions, Q> request) {
-        return new Question<>(method, request, _ -> 0, Kind.SIMPLE, "");
+        return new Question<>(method, request, _ -> 0, Kind.PUBLIC, "");
     }
 }

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * An answer that blocking reads in the background keep fresh, from the first reader on until it is closed. State is guarded by this object's lock, which is
  * never held while others' code runs.
  */
-final class RefreshedEntry<Q, R> implements Entry<R>, Follower.Listener<Answer<R>> {
+final class RefreshedEntry<Q, R> implements Entry<R> {
 
     private final Source<Q, R> source;
-    private final Follower<Answer<R>> follower;
     private final Clock clock;
     private final Timers timers;
-    private final Runnable drop;
+    private final RandomGenerator random;
+    private final Owner owner;
 
     private final List<Waiter<R>> waiters = new ArrayList<>();
     private @Nullable Answer<R> latest;
@@ -31,27 +31,41 @@ final class RefreshedEntry<Q, R> implements Entry<R>, Follower.Listener<Answer<R
     /** When the first failure since the latest answer was noticed; {@code null} while the answer is kept fresh. */
     private @Nullable Long lostNanos;
 
-    private boolean begun;
+    /** {@code null} before the first reader and after the entry is closed. */
+    private @Nullable Refresh refresh;
+
     private boolean closed;
 
-    /**
-     * Makes one that reads nothing before its first reader comes.
-     *
-     * @param drop takes this entry out of the cache, when there is nothing worth keeping in it
-     */
-    RefreshedEntry(Source<Q, R> source, Clock clock, Timers timers, RandomGenerator random, Runnable drop) {
+    /** Creates an entry that sends no request before its first reader arrives. */
+    RefreshedEntry(Source<Q, R> source, Clock clock, Timers timers, RandomGenerator random, Owner owner) {
         this.source = source;
         this.clock = clock;
         this.timers = timers;
-        this.drop = drop;
-        this.follower = new Follower<>(
+        this.random = random;
+        this.owner = owner;
+    }
+
+    /** One sequence of background reads. Its results are ignored once another one has replaced it. */
+    private final class Refresh implements Follower.Listener<Answer<R>> {
+
+        private final Follower<Answer<R>> follower = new Follower<>(
                 new Follower.Subject<>(source::since, source::indexOf), Duration.ZERO, this, clock, timers, random);
+
+        @Override
+        public void answered(Answer<R> answer) {
+            RefreshedEntry.this.answered(this, answer);
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            RefreshedEntry.this.failed(this, cause);
+        }
     }
 
     @Override
     public Reply<Cached<R>> read(QueryOptions options) {
-        Waiter<R> waiter = new Waiter<>(options.minQueryIndex(), this::forget);
-        boolean begin = false;
+        Waiter<R> waiter = new Waiter<>(options, this::forget);
+        Refresh first = null;
         boolean late;
         synchronized (this) {
             late = closed;
@@ -61,8 +75,10 @@ final class RefreshedEntry<Q, R> implements Entry<R>, Follower.Listener<Answer<R
             }
             if (!late) {
                 waiters.add(waiter);
-                begin = !begun;
-                begun = true;
+                if (refresh == null) {
+                    first = new Refresh();
+                    refresh = first;
+                }
                 if (waiter.minimum != 0) {
                     waiter.deadline = timers.schedule(Freshness.patience(options), () -> giveUp(waiter));
                 }
@@ -71,8 +87,8 @@ final class RefreshedEntry<Q, R> implements Entry<R>, Follower.Listener<Answer<R
         if (late) {
             return source.unshared(options);
         }
-        if (begin) {
-            follower.begin();
+        if (first != null) {
+            first.follower.begin();
         }
         return waiter.reply;
     }
@@ -96,16 +112,23 @@ final class RefreshedEntry<Q, R> implements Entry<R>, Follower.Listener<Answer<R
         waiter.reply.succeed(Cached.missed(known));
     }
 
-    private synchronized void forget(Waiter<R> waiter) {
-        waiter.stopDeadline();
-        waiters.remove(waiter);
+    private void forget(Waiter<R> waiter) {
+        Reply<Cached<R>> successor;
+        synchronized (this) {
+            waiter.cancelled = true;
+            waiter.stopDeadline();
+            waiters.remove(waiter);
+            successor = waiter.successor;
+        }
+        if (successor != null) {
+            successor.cancel();
+        }
     }
 
-    @Override
-    public void answered(Answer<R> answer) {
+    private void answered(Refresh from, Answer<R> answer) {
         List<Waiter<R>> served = new ArrayList<>();
         synchronized (this) {
-            if (closed) {
+            if (!from.equals(refresh)) {
                 return;
             }
             latest = answer;
@@ -120,14 +143,14 @@ final class RefreshedEntry<Q, R> implements Entry<R>, Follower.Listener<Answer<R
             waiters.removeAll(served);
         }
         served.forEach(waiter -> waiter.reply.succeed(Cached.missed(answer)));
+        owner.resized(source.sizeOf(answer));
     }
 
-    @Override
-    public void failed(Throwable cause) {
+    private void failed(Refresh from, Throwable cause) {
         List<Waiter<R>> told;
         boolean worthless;
         synchronized (this) {
-            if (closed) {
+            if (!from.equals(refresh)) {
                 return;
             }
             worthless = latest == null || Freshness.endsRights(cause);
@@ -138,11 +161,12 @@ final class RefreshedEntry<Q, R> implements Entry<R>, Follower.Listener<Answer<R
             if (worthless) {
                 closed = true;
                 latest = null;
+                refresh = null;
             }
         }
         if (worthless) {
-            follower.close();
-            drop.run();
+            from.follower.close();
+            owner.drop();
         }
         told.forEach(waiter -> waiter.reply.fail(cause));
     }
@@ -160,14 +184,59 @@ final class RefreshedEntry<Q, R> implements Entry<R>, Follower.Listener<Answer<R
     }
 
     @Override
+    public void invalidate() {
+        Refresh outdated;
+        Refresh next = new Refresh();
+        synchronized (this) {
+            outdated = refresh;
+            if (outdated == null) {
+                return;
+            }
+            latest = null;
+            refresh = next;
+        }
+        outdated.follower.close();
+        next.follower.begin();
+    }
+
+    @Override
+    public void evict() {
+        stop().forEach(this::continueUncached);
+    }
+
+    private void continueUncached(Waiter<R> waiter) {
+        Reply<Cached<R>> uncached = source.unshared(waiter.options);
+        boolean cancelled;
+        synchronized (this) {
+            waiter.successor = uncached;
+            cancelled = waiter.cancelled;
+        }
+        if (cancelled) {
+            uncached.cancel();
+            return;
+        }
+        uncached.whenDone(waiter.reply::complete);
+    }
+
+    @Override
     public void close() {
-        List<Waiter<R>> told;
+        stop().forEach(waiter -> waiter.reply.fail(new RpcException("the agent's cache was closed")));
+    }
+
+    /** Stops the background reads and returns the readers that were waiting. */
+    private List<Waiter<R>> stop() {
+        List<Waiter<R>> waiting;
+        Refresh running;
         synchronized (this) {
             closed = true;
             latest = null;
-            told = takeWaiters();
+            running = refresh;
+            refresh = null;
+            waiting = takeWaiters();
         }
-        follower.close();
-        told.forEach(waiter -> waiter.reply.fail(new RpcException("the agent's cache was closed")));
+        if (running != null) {
+            running.follower.close();
+        }
+        return waiting;
     }
 }

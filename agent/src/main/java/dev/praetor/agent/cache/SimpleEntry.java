@@ -1,7 +1,5 @@
 package dev.praetor.agent.cache;
 
-import dev.praetor.base.reply.Outcome;
-import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.request.QueryOptions;
@@ -10,16 +8,22 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last answer to a question. A reader that finds it too old asks the servers again and leaves the new answer here. When several do so at once, the answer
- * of any of them stays. Any thread.
+ * The last response to a request. A reader that finds it too old queries the servers again and stores the new response. A permission error discards the
+ * response, even for a reader that allows stale data on errors. Thread-safe; this object's lock is not held during callbacks.
  */
 final class SimpleEntry<Q, R> implements Entry<R> {
 
     private final Source<Q, R> source;
     private final Clock clock;
+    private final Owner owner;
+
     private volatile @Nullable Kept<R> kept;
 
+    /** Counts invalidations, so that a response fetched under older permissions is not stored. */
+    private volatile int generation;
+
     private record Kept<R>(Answer<R> answer, long nanos) {
+
         Duration age(long now) {
             return Duration.ofNanos(now - nanos);
         }
@@ -29,31 +33,44 @@ final class SimpleEntry<Q, R> implements Entry<R> {
         }
     }
 
-    SimpleEntry(Source<Q, R> source, Clock clock) {
+    SimpleEntry(Source<Q, R> source, Clock clock, Owner owner) {
         this.source = source;
         this.clock = clock;
+        this.owner = owner;
     }
 
     @Override
     public Reply<Cached<R>> read(QueryOptions options) {
+        int started = generation;
         Kept<R> before = kept;
         long now = clock.nanoTime();
         if (before != null && Freshness.isYoung(options, before.age(now))) {
             return Reply.of(before.hit(now));
         }
-        Reply<Cached<R>> asked = source.now().map(this::keep);
-        if (before == null || !Freshness.isBetterThanNothing(options, before.age(now))) {
-            return asked;
-        }
-        PendingReply<Cached<R>> reply = new PendingReply<>(asked::cancel);
-        asked.whenDone(outcome -> reply.complete(
-                outcome instanceof Outcome.Failure ? new Outcome.Success<>(before.hit(clock.nanoTime())) : outcome));
-        return reply;
+        boolean allowsStale = before != null && Freshness.isBetterThanNothing(options, before.age(now));
+        return source.now().map(answer -> keep(answer, started)).otherwise(cause -> failed(cause, allowsStale));
     }
 
-    private Cached<R> keep(Answer<R> answer) {
-        kept = new Kept<>(answer, clock.nanoTime());
+    private Cached<R> keep(Answer<R> answer, int started) {
+        synchronized (this) {
+            if (started != generation) {
+                return Cached.missed(answer);
+            }
+            kept = new Kept<>(answer, clock.nanoTime());
+        }
+        owner.resized(source.sizeOf(answer));
         return Cached.missed(answer);
+    }
+
+    private Reply<Cached<R>> failed(Throwable cause, boolean allowsStale) {
+        if (Freshness.endsRights(cause)) {
+            invalidate();
+        }
+        Kept<R> stale = kept;
+        if (stale == null) {
+            owner.drop();
+        }
+        return stale != null && allowsStale ? Reply.of(stale.hit(clock.nanoTime())) : Reply.failed(cause);
     }
 
     @Override
@@ -62,7 +79,18 @@ final class SimpleEntry<Q, R> implements Entry<R> {
     }
 
     @Override
-    public void close() {
+    public synchronized void invalidate() {
+        generation++;
         kept = null;
+    }
+
+    @Override
+    public void evict() {
+        invalidate();
+    }
+
+    @Override
+    public void close() {
+        invalidate();
     }
 }

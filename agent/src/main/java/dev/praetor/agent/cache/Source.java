@@ -2,6 +2,8 @@ package dev.praetor.agent.cache;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Router;
@@ -48,6 +50,19 @@ record Source<Q, R>(Router router, Question<Q, R> question, String token, String
 
     private Reply<Answer<R>> ask(QueryOptions options) {
         return router.call(question.method(), question.request().apply(options), Caller.SELF);
+    }
+
+    /** The size of the request's msgpack, which includes the token and the filter, in bytes. */
+    long requestSize() {
+        QueryOptions options =
+                new QueryOptionsBuilder().token(token).filter(filter).build();
+        return MsgpackWriter.sizeOf(
+                question.request().apply(options), question.method().requestCodec());
+    }
+
+    /** The size of a response's msgpack, in bytes. */
+    long sizeOf(Answer<R> answer) {
+        return MsgpackWriter.sizeOf(answer.value(), question.method().replyCodec());
     }
 
     long indexOf(Answer<R> answer) {

@@ -1,7 +1,9 @@
 package dev.praetor.agent.cache;
 
 import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.request.QueryOptions;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +16,17 @@ final class Waiter<R> {
 
     Timers.@Nullable Timeout deadline;
 
-    Waiter(long minimum, Consumer<Waiter<R>> onCancel) {
-        this.minimum = minimum;
+    final QueryOptions options;
+
+    /** The uncached read that took over after the entry was evicted. */
+    @Nullable
+    Reply<Cached<R>> successor;
+
+    boolean cancelled;
+
+    Waiter(QueryOptions options, Consumer<Waiter<R>> onCancel) {
+        this.options = options;
+        this.minimum = options.minQueryIndex();
         this.reply = new PendingReply<>(() -> onCancel.accept(this));
     }
 

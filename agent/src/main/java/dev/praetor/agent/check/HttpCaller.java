@@ -3,6 +3,7 @@ package dev.praetor.agent.check;
 import dev.praetor.base.proxy.ProxyAddress;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.socket.Deadline;
+import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.TlsFailure;
 import java.io.IOException;
@@ -151,6 +152,6 @@ public final class HttpCaller {
         String method = question.method();
         String shown = method.substring(0, 1).toUpperCase(Locale.ROOT)
                 + method.substring(1).toLowerCase(Locale.ROOT);
-        return new Result.Failed(shown + " \"" + HttpTarget.escaped(url) + "\": " + reason);
+        return new Result.Failed(shown + " \"" + HttpTarget.escaped(RedactedUrl.of(url)) + "\": " + reason);
     }
 }

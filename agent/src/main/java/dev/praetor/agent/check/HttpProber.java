@@ -3,6 +3,7 @@ package dev.praetor.agent.check;
 import dev.praetor.agent.local.CheckType;
 import dev.praetor.agent.local.Probe;
 import dev.praetor.base.proxy.ProxySettings;
+import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 import java.util.List;
@@ -17,10 +18,12 @@ final class HttpProber implements Prober {
 
     private final HttpCaller caller;
     private final HttpCaller.Call call;
+    private final String shownUrl;
 
     HttpProber(CheckType type, int outputMaximum, Timers timers, Supplier<CheckTls> tls, ProxySettings proxies) {
         Probe probe = type.probe();
         Map<String, List<String>> headers = probe.header() == null ? Map.of() : probe.header();
+        shownUrl = RedactedUrl.of(probe.http());
         caller = new HttpCaller(timers, tls, proxies);
         call = new HttpCaller.Call(
                 probe.method().isEmpty() ? "GET" : probe.method(),
@@ -43,8 +46,7 @@ final class HttpProber implements Prober {
     }
 
     private CheckResult judge(HttpCaller.Result.Answered answer) {
-        String output =
-                "HTTP " + call.method() + " " + call.url() + ": " + answer.status() + " Output: " + answer.body();
+        String output = "HTTP " + call.method() + " " + shownUrl + ": " + answer.status() + " Output: " + answer.body();
         if (answer.code() >= 200 && answer.code() <= 299) {
             return CheckResult.passing(output);
         }

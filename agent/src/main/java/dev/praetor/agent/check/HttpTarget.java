@@ -1,6 +1,7 @@
 package dev.praetor.agent.check;
 
 import dev.praetor.base.socket.HostPort;
+import dev.praetor.base.text.RedactedUrl;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -46,7 +47,7 @@ record HttpTarget(
         try {
             return new URI(escaped(url));
         } catch (URISyntaxException cause) {
-            throw new IOException("parse \"" + url + "\": " + cause.getReason(), cause);
+            throw new IOException("parse \"" + RedactedUrl.of(url) + "\": " + cause.getReason(), cause);
         }
     }
 

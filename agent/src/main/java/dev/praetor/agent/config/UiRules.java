@@ -3,6 +3,7 @@ package dev.praetor.agent.config;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.base.text.RedactedUrl;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
@@ -45,7 +46,9 @@ final class UiRules {
         }
         String base = ui.metricsProxy().baseUrl();
         if (!base.isEmpty() && !isWebAddress(base)) {
-            throw refused("ui_config.metrics_proxy.base_url must be a valid http or https URL. received: ", base);
+            throw refused(
+                    "ui_config.metrics_proxy.base_url must be a valid http or https URL. received: ",
+                    RedactedUrl.of(base));
         }
         for (String allowed : ui.metricsProxy().pathAllowlist()) {
             if (!allowed.startsWith("/")) {

@@ -2,11 +2,13 @@ package dev.praetor.agent.http;
 
 import dev.praetor.agent.acl.LocalRights;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Timers;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.Rights;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Keeps from the endpoints that this agent serves itself whoever may not use them. Every such endpoint is registered with what one of these methods makes, so that
@@ -61,6 +63,29 @@ public final class Guard {
     /** For those who may see this agent. */
     public Handler agentRead(Handler handler) {
         return requiring(own -> own.require(Resource.AGENT, Access.READ, nodeName), handler);
+    }
+
+    /** Like {@link #agentRead}, for a streamed response. The stream ends when the token loses the permission. */
+    public Handler agentReadStream(Timers timers, Handler handler) {
+        return agentRead(request -> handler.handle(request).map(response -> guarded(response, request, timers)));
+    }
+
+    private Response guarded(Response response, Request request, Timers timers) {
+        Streaming source = response.stream();
+        if (source == null || isOff()) {
+            return response;
+        }
+        String secret = token.apply(request);
+        Supplier<Reply<Rights>> authorize = () -> rights.of(secret).map(now -> {
+            now.require(Resource.AGENT, Access.READ, nodeName);
+            return now;
+        });
+        return new Response(
+                response.status(),
+                response.contentType(),
+                response.headers(),
+                response.body(),
+                new GuardedStream(source, authorize, timers));
     }
 
     /** For those who may change this agent. */

@@ -1,6 +1,7 @@
 package dev.praetor.agent.local;
 
 import dev.praetor.base.go.GoDuration;
+import dev.praetor.base.text.RedactedUrl;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +34,7 @@ public final class CheckText {
                         check.token().isEmpty() ? "" : HIDDEN,
                         check.status(),
                         list(probe.scriptArgs()),
-                        probe.http(),
+                        RedactedUrl.of(probe.http()),
                         probe.h2Ping(),
                         String.valueOf(h2PingUseTls(probe)),
                         header(probe.header()),

@@ -7,6 +7,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
+import dev.praetor.base.text.Excerpt;
 import java.net.InetAddress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,7 +49,7 @@ public final class HttpTelemetry implements RequestObserver {
                 .addKeyValue("method", request.method())
                 .addKeyValue("url", LoggedUrl.of(escapedPath, query))
                 .addKeyValue("from", from(request))
-                .addKeyValue("error", error)
+                .addKeyValue("error", Excerpt.of(error, LoggedUrl.MAX_LENGTH))
                 .log("Request error");
     }
 

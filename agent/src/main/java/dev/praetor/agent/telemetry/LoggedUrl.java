@@ -1,21 +1,33 @@
 package dev.praetor.agent.telemetry;
 
-/** A URL as the log shows it: without tokens. Pure. */
+import dev.praetor.base.text.Excerpt;
+import dev.praetor.base.text.RedactedUrl;
+import java.util.List;
+
+/** A request's URL as the log shows it: without tokens, and truncated. */
 final class LoggedUrl {
 
-    private static final String TOKEN = "token=";
+    /** Characters of a URL or an error in a log line. */
+    static final int MAX_LENGTH = 8192;
+
+    private static final String HIDDEN = "<hidden>";
+
+    /** Legacy ACL endpoints, whose path ends with a secret. */
+    private static final List<String> SECRET_PATHS = List.of("/v1/acl/info/", "/v1/acl/clone/", "/v1/acl/destroy/");
 
     private LoggedUrl() {}
 
     static String of(String escapedPath, String query) {
-        return query.isEmpty() ? escapedPath : escapedPath + "?" + (query.contains(TOKEN) ? hidden(query) : query);
+        String path = path(escapedPath);
+        return Excerpt.of(query.isEmpty() ? path : path + "?" + RedactedUrl.query(query, HIDDEN), MAX_LENGTH);
     }
 
-    private static String hidden(String query) {
-        StringBuilder out = new StringBuilder();
-        for (String parameter : query.split("&", -1)) {
-            out.append(out.isEmpty() ? "" : "&").append(parameter.startsWith(TOKEN) ? TOKEN + "<hidden>" : parameter);
+    private static String path(String escapedPath) {
+        for (String prefix : SECRET_PATHS) {
+            if (escapedPath.startsWith(prefix) && escapedPath.length() > prefix.length()) {
+                return prefix + HIDDEN;
+            }
         }
-        return out.toString();
+        return escapedPath;
     }
 }

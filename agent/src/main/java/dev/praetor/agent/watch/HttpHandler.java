@@ -1,6 +1,7 @@
 package dev.praetor.agent.watch;
 
 import dev.praetor.agent.check.HttpCaller;
+import dev.praetor.base.text.RedactedUrl;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -25,18 +26,18 @@ final class HttpHandler {
         switch (caller.call(call(index, result))) {
             case HttpCaller.Result.Failed(String text) ->
                 log.atError()
-                        .addKeyValue("watch", settings.path())
+                        .addKeyValue("watch", RedactedUrl.of(settings.path()))
                         .addKeyValue("error", text)
                         .log("Failed to invoke http watch handler");
             case HttpCaller.Result.Answered answer -> {
                 if (answer.code() >= 200 && answer.code() <= 299) {
                     log.atTrace()
-                            .addKeyValue("watch", settings.path())
+                            .addKeyValue("watch", RedactedUrl.of(settings.path()))
                             .addKeyValue("output", answer.output())
                             .log("http watch handler output");
                 } else {
                     log.atError()
-                            .addKeyValue("watch", settings.path())
+                            .addKeyValue("watch", RedactedUrl.of(settings.path()))
                             .addKeyValue("status", answer.status())
                             .addKeyValue("output", answer.output())
                             .log("http watch handler failed with output");

@@ -18,6 +18,11 @@ abstract sealed class GrowingBuffer permits ValueWriter, JsonIndent {
     /** Whether a large allocation fails with {@link dev.praetor.base.memory.MemoryLimitException} if the heap has no room for it. */
     boolean checksHeadroom;
 
+    /** Whether a full buffer is discarded instead of grown, because only the number of bytes is needed. */
+    boolean countsOnly;
+
+    long discarded;
+
     GrowingBuffer(byte[] buffer, boolean checksHeadroom) {
         this.checksHeadroom = checksHeadroom;
         this.buffer = buffer;
@@ -31,6 +36,13 @@ abstract sealed class GrowingBuffer permits ValueWriter, JsonIndent {
     }
 
     private void grow(int more) {
+        if (countsOnly) {
+            discarded += length;
+            length = 0;
+            if (buffer.length >= more) {
+                return;
+            }
+        }
         // Large buffers grow in smaller steps, so that a larger result fits in the heap.
         long grown = buffer.length < DOUBLING_LIMIT ? buffer.length * 2L : buffer.length * 3L / 2;
         buffer = copy(Math.max(Math.min(grown, MAX_ARRAY), (long) length + more));

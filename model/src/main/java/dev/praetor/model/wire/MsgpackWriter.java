@@ -45,6 +45,15 @@ public final class MsgpackWriter extends ValueWriter {
         super(buffer, false);
     }
 
+    /** The length of a value's msgpack in bytes, computed without holding the encoding. */
+    public static <T> long sizeOf(T value, Codec<T> codec) {
+        MsgpackWriter out = new MsgpackWriter(SpareBuffer.take());
+        out.countsOnly = true;
+        out.value(value, codec);
+        SpareBuffer.give(out.buffer);
+        return out.discarded + out.length;
+    }
+
     /** The msgpack of one value. */
     public static <T> byte[] encode(T value, Codec<T> codec) {
         MsgpackWriter out = new MsgpackWriter(SpareBuffer.take());

@@ -5,7 +5,9 @@ import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.interest.Query;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * list of waiters is guarded by this object's lock. Neither is held while waiters are answered.
  */
 final class Subscription<T> {
+
+    private static final int ROW_BYTES = 64;
 
     private final Watches engine;
     private final Query<T> query;
@@ -109,6 +113,22 @@ final class Subscription<T> {
             }
             return made;
         }
+    }
+
+    /** The estimated memory of the current result, in bytes. Rows are mostly shared with the state, so only their number counts. */
+    long resultBytes() {
+        try {
+            return bytesOf(current().found());
+        } catch (RuntimeException failure) {
+            // The read that follows evaluates the query again and reports the error.
+            return 0;
+        }
+    }
+
+    private static long bytesOf(Indexed<?> found) {
+        Object value = found.value();
+        long rows = value instanceof Collection<?> list ? list.size() : value instanceof Map<?, ?> map ? map.size() : 1;
+        return rows * ROW_BYTES;
     }
 
     private boolean holds(Evaluation<T> known, @Unsigned long index) {

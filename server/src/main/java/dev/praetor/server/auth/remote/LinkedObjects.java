@@ -3,6 +3,8 @@ package dev.praetor.server.auth.remote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.wire.Codec;
+import dev.praetor.model.wire.MsgpackWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the policies, or the roles, that a token names: what servers told lately, and the rest by one question. Any thread. */
 final class LinkedObjects<T> {
 
-    private final Remembered<T> remembered = new Remembered<>();
+    private final Remembered<T> remembered;
     private final Duration ttl;
     private final DownPolicy down;
     private final Clock clock;
@@ -32,7 +34,9 @@ final class LinkedObjects<T> {
      *
      * @param ttl how long an answer is believed
      */
-    LinkedObjects(Duration ttl, DownPolicy down, Clock clock, Function<T, String> id, Question<T> question) {
+    LinkedObjects(
+            Duration ttl, DownPolicy down, Clock clock, Codec<T> codec, Function<T, String> id, Question<T> question) {
+        this.remembered = new Remembered<>(value -> MsgpackWriter.sizeOf(value, codec));
         this.ttl = ttl;
         this.down = down;
         this.clock = clock;

@@ -27,7 +27,7 @@ public final class PrimaryRights implements TokenRights {
     private final long startNanos;
 
     /** What the primary told last of each token, for who cannot wait for another answer. */
-    private final Remembered<Outcome<Rights>> told = new Remembered<>();
+    private final Remembered<Outcome<Rights>> told = new Remembered<>(_ -> 0);
 
     /**
      * Knows nothing of the primary yet.
@@ -50,10 +50,13 @@ public final class PrimaryRights implements TokenRights {
 
     @Override
     public @Nullable Reply<Rights> ask(String token) {
-        return copied.getAsBoolean() ? null : asked(token);
+        return copied.getAsBoolean() ? copies.ask(token) : asked(token);
     }
 
     private Reply<Rights> asked(String token) {
+        if (token.length() > RemoteRights.MAX_TOKEN_LENGTH) {
+            return Reply.failed(RemoteRights.tooLong(token));
+        }
         PendingReply<Rights> rights = new PendingReply<>();
         primary.of(token).whenDone(outcome -> {
             told.put(token, outcome, clock.nanoTime());
@@ -66,6 +69,9 @@ public final class PrimaryRights implements TokenRights {
     public Rights of(String token) {
         if (copied.getAsBoolean()) {
             return copies.of(token);
+        }
+        if (token.length() > RemoteRights.MAX_TOKEN_LENGTH) {
+            throw RemoteRights.tooLong(token);
         }
         // Has its answer at once if the primary told of the token lately; if not, the one before counts until there is
         // another.

@@ -1,40 +1,61 @@
 package dev.praetor.server.auth.remote;
 
+import dev.praetor.base.memory.HeapShare;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** What servers told about access control, by ID or secret. When there is too much the one goes that was unused for longest. Guarded by this object's lock. */
+/** Caches ACL responses by ID or secret. Bounded in entries and in bytes; evicts the least recently used entry when full. Thread-safe. */
 final class Remembered<T> {
 
-    private static final int MOST = 16_384;
+    private static final int MAX_ENTRIES = 16_384;
 
-    private final Map<String, Told<T>> entries = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
+    /** The size of an entry without its key and value, in bytes. */
+    private static final int ENTRY = 192;
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Told<T>> eldest) {
-            return size() > MOST;
-        }
-    };
+    private final Map<String, Told<T>> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final ToLongFunction<T> sizeOf;
+    private final long maxBytes;
+    private long bytes;
 
     /**
-     * What was told.
+     * A cached response.
      *
-     * @param value {@code null} when there was nothing under the ID
-     * @param toldNanos when, in the agent's monotonic time
+     * @param value {@code null} if the server had nothing under the ID
+     * @param toldNanos when it arrived, in the agent's monotonic time
+     * @param size of the whole entry, in bytes
      */
-    record Told<T>(@Nullable T value, long toldNanos) {}
+    record Told<T>(@Nullable T value, long toldNanos, long size) {}
+
+    /** A cache that uses at most a sixteenth of the heap. */
+    Remembered(ToLongFunction<T> sizeOf) {
+        this(sizeOf, HeapShare.of(16));
+    }
+
+    Remembered(ToLongFunction<T> sizeOf, long maxBytes) {
+        this.sizeOf = sizeOf;
+        this.maxBytes = maxBytes;
+    }
 
     synchronized @Nullable Told<T> get(String key) {
         return entries.get(key);
     }
 
     synchronized void put(String key, @Nullable T value, long nowNanos) {
-        entries.put(key, new Told<>(value, nowNanos));
+        long size = ENTRY + 2L * key.length() + (value == null ? 0 : sizeOf.applyAsLong(value));
+        Told<T> replaced = entries.put(key, new Told<>(value, nowNanos, size));
+        bytes += size - (replaced == null ? 0 : replaced.size());
+        // The new entry always stays: callers read it back.
+        while (entries.size() > MAX_ENTRIES || (bytes > maxBytes && entries.size() > 1)) {
+            forget(entries.keySet().iterator().next());
+        }
     }
 
     synchronized void forget(String key) {
-        entries.remove(key);
+        Told<T> removed = entries.remove(key);
+        if (removed != null) {
+            bytes -= removed.size();
+        }
     }
 }

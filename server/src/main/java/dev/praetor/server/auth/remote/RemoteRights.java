@@ -4,8 +4,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLPolicy;
+import dev.praetor.model.acl.ACLPolicyCodec;
 import dev.praetor.model.acl.ACLRole;
+import dev.praetor.model.acl.ACLRoleCodec;
 import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenCodec;
+import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.GrantedRights;
 import dev.praetor.server.auth.Rights;
@@ -32,6 +36,9 @@ public final class RemoteRights {
 
     private static final Logger log = LoggerFactory.getLogger("agent.acl");
 
+    /** Longer tokens are rejected without a request to a server. A secret ID has 36 characters. */
+    static final int MAX_TOKEN_LENGTH = 4096;
+
     /** The accessor of a token that no server told of. */
     private static final String UNREACHABLE = "primary-dc-down";
 
@@ -51,7 +58,8 @@ public final class RemoteRights {
     private final RemoteObserver observer;
     private final Clock clock;
     private final GrantedRights granted;
-    private final Remembered<ACLToken> tokens = new Remembered<>();
+    private final Remembered<ACLToken> tokens =
+            new Remembered<>(token -> MsgpackWriter.sizeOf(token, ACLTokenCodec.INSTANCE));
     private final LinkedObjects<ACLRole> roles;
     private final LinkedObjects<ACLPolicy> policies;
     private final Together<Rights> questions = new Together<>();
@@ -77,8 +85,10 @@ public final class RemoteRights {
         this.observer = observer;
         this.clock = clock;
         this.granted = new GrantedRights(calls.datacenter(), settings.allowByDefault());
-        this.roles = new LinkedObjects<>(settings.times().role(), down, clock, ACLRole::id, calls::roles);
-        this.policies = new LinkedObjects<>(settings.times().policy(), down, clock, ACLPolicy::id, calls::policies);
+        this.roles = new LinkedObjects<>(
+                settings.times().role(), down, clock, ACLRoleCodec.INSTANCE, ACLRole::id, calls::roles);
+        this.policies = new LinkedObjects<>(
+                settings.times().policy(), down, clock, ACLPolicyCodec.INSTANCE, ACLPolicy::id, calls::policies);
     }
 
     /**
@@ -91,12 +101,25 @@ public final class RemoteRights {
         if (disabled != null && clock.nanoTime() - disabled < UNTIL_ASKED_AGAIN.toNanos()) {
             return Reply.of(Rights.UNLIMITED);
         }
+        if (token.length() > MAX_TOKEN_LENGTH) {
+            return Reply.failed(tooLong(token));
+        }
         String secret = token.isEmpty() ? Builtin.ANONYMOUS_SECRET : token;
         long start = System.nanoTime();
         return questions.ask(secret, () -> resolve(secret, ATTEMPTS)).map(rights -> {
             observer.resolved(start);
             return rights;
         });
+    }
+
+    static RpcException tooLong(String token) {
+        return new RpcException(
+                "ACL not found: the token has " + token.length() + " characters, the limit is " + MAX_TOKEN_LENGTH);
+    }
+
+    /** Whether permissions come from {@code acl.down_policy} because no server responded, and so say nothing about the token. */
+    public static boolean isFallback(Rights rights) {
+        return rights.accessorId().equals(UNREACHABLE);
     }
 
     /** Whether a server ever told of a token. */

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 /** Gives tokens for the credentials of other systems, and takes them back (semantics.md 11.11). Any thread. */
 final class Logins {
 
+    /** In characters. A bearer token is parsed before its signature is verified, and anyone may send one. */
+    private static final int MAX_BEARER_TOKEN = 128 * 1024;
+
     private static final String DENIED = "Permission denied";
     private static final String DESCRIPTION = "token created via login";
 
@@ -59,6 +62,10 @@ final class Logins {
         ACLLoginParams with = request.auth();
         if (with == null) {
             throw new RpcException("invalid login request");
+        }
+        if (with.bearerToken().length() > MAX_BEARER_TOKEN) {
+            throw new RpcException("invalid login request: BearerToken has "
+                    + with.bearerToken().length() + " characters, the limit is " + MAX_BEARER_TOKEN);
         }
         ACLAuthMethod method = tools.find(AclTables.AUTH_METHODS, with.authMethod());
         if (method == null) {

@@ -63,8 +63,11 @@ public final class AgentRoutes {
                 .route("/v1/agent/version", GET, Guard.open(new VersionInfo()))
                 .listing("/v1/agent/members", GET, guard.by(OnceInPools.before(pools, new Members(parameters, agent))))
                 .listing("/v1/agent/metrics", GET, guard.agentRead(new MetricsRead(metrics)))
-                .route("/v1/agent/metrics/stream", GET, guard.agentRead(new MetricsStream(parameters, metrics)))
-                .route("/v1/agent/monitor", GET, guard.agentRead(new Monitor(logs)))
+                .route(
+                        "/v1/agent/metrics/stream",
+                        GET,
+                        guard.agentReadStream(api.timers(), new MetricsStream(parameters, metrics)))
+                .route("/v1/agent/monitor", GET, guard.agentReadStream(api.timers(), new Monitor(logs)))
                 .route("/v1/agent/leave", PUT, guard.agentWrite(new Leave(api.timers(), leave)))
                 .route("/v1/agent/reload", PUT, guard.agentWrite(new Reload(blocking, reload)))
                 .route("/v1/agent/join/", PUT, guard.agentWrite(new OnceInPools(pools, new Join(parameters, agent))))

@@ -6,6 +6,7 @@ import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.server.auth.Rights;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -44,7 +45,10 @@ final class ConfiguredMetrics implements LocalHandler {
         try {
             return new UiMetricsProxy(ui, executor);
         } catch (IllegalArgumentException unusable) {
-            return refusing(502, String.valueOf(unusable.getMessage()));
+            return refusing(
+                    502,
+                    "Invalid ui_config.metrics_proxy.base_url: "
+                            + RedactedUrl.of(ui.metricsProxy().baseUrl()));
         }
     }
 

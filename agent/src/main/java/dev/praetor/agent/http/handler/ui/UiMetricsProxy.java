@@ -8,6 +8,11 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.go.GoHosts;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.text.RedactedUrl;
+import dev.praetor.base.tls.ServerTrust;
+import dev.praetor.base.tls.SystemAuthorities;
+import dev.praetor.base.tls.TlsContexts;
+import dev.praetor.base.tls.TlsException;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.Rights;
@@ -128,16 +133,18 @@ final class UiMetricsProxy implements LocalHandler {
     }
 
     private Reply<Response> ask(URI target, Request request) {
+        HttpClient client;
         try {
             // The client looks the host up by itself.
             GoHosts.refuseNumber(String.valueOf(target.getHost()));
-        } catch (UnknownHostException e) {
+            client = client();
+        } catch (UnknownHostException | TlsException e) {
             return Reply.of(failed(e));
         }
-        log.atDebug().addKeyValue("to", target).log("proxying request");
-        CompletableFuture<HttpResponse<byte[]>> asked = client().sendAsync(
-                        question(target, request),
-                        HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), LARGEST));
+        log.atDebug().addKeyValue("to", RedactedUrl.of(target.toString())).log("proxying request");
+        CompletableFuture<HttpResponse<byte[]>> asked = client.sendAsync(
+                question(target, request),
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), LARGEST));
         PendingReply<Response> reply = new PendingReply<>(() -> asked.cancel(true));
         CompletableFuture<Response> answered =
                 asked.handle((answer, fault) -> fault == null ? response(answer) : failed(fault));
@@ -180,7 +187,15 @@ final class UiMetricsProxy implements LocalHandler {
         return new Response(answer.statusCode(), null, headers, answer.body());
     }
 
-    private HttpClient client() {
+    private HttpClient.Builder builder() throws TlsException {
+        if (!"https".equalsIgnoreCase(base.getScheme())) {
+            return HttpClient.newBuilder();
+        }
+        ServerTrust trust = ServerTrust.of(SystemAuthorities.of(System.getenv()).loadWithJdk());
+        return HttpClient.newBuilder().sslContext(TlsContexts.with(null, trust));
+    }
+
+    private HttpClient client() throws TlsException {
         HttpClient made = client;
         if (made != null) {
             return made;
@@ -188,7 +203,7 @@ final class UiMetricsProxy implements LocalHandler {
         synchronized (this) {
             made = client;
             if (made == null) {
-                made = HttpClient.newBuilder()
+                made = builder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .followRedirects(HttpClient.Redirect.NEVER)
                         .connectTimeout(CONNECT)

@@ -1,0 +1,74 @@
+package dev.praetor.agent.http;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Timers;
+import dev.praetor.server.auth.Rights;
+import dev.praetor.server.route.RpcException;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Ends a streamed response when its token is deleted or loses the required permission. Checks once a second. */
+final class GuardedStream implements Streaming {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final Streaming source;
+    private final Supplier<Reply<Rights>> authorize;
+    private final Timers timers;
+
+    /** @param authorize resolves the token again; fails with {@link RpcException} if it may no longer read the stream */
+    GuardedStream(Streaming source, Supplier<Reply<Rights>> authorize, Timers timers) {
+        this.source = source;
+        this.authorize = authorize;
+        this.timers = timers;
+    }
+
+    @Override
+    public Runnable begin(Output output) {
+        Runnable stopSource = source.begin(output);
+        Checks checks = new Checks(output);
+        checks.schedule();
+        return () -> {
+            checks.stop();
+            stopSource.run();
+        };
+    }
+
+    /** The checks of one open stream. Thread-safe. */
+    private final class Checks {
+
+        private final Output output;
+        private Timers.@Nullable Timeout next;
+        private boolean stopped;
+
+        private Checks(Output output) {
+            this.output = output;
+        }
+
+        private synchronized void schedule() {
+            if (!stopped) {
+                next = timers.schedule(INTERVAL, this::check);
+            }
+        }
+
+        private void check() {
+            // Starting from a reply turns an exception of the resolver into a failure.
+            Reply.done().then(_ -> authorize.get()).whenDone(outcome -> {
+                if (outcome instanceof Outcome.Failure<Rights>(RpcException _)) {
+                    output.end();
+                } else {
+                    schedule();
+                }
+            });
+        }
+
+        private synchronized void stop() {
+            stopped = true;
+            if (next != null) {
+                next.cancel();
+            }
+        }
+    }
+}

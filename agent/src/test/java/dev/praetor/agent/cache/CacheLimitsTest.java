@@ -1,0 +1,187 @@
+package dev.praetor.agent.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
+import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.request.DatacentersRequest;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.server.auth.Rights;
+import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.Caller;
+import dev.praetor.server.route.Encodings;
+import dev.praetor.server.route.Method;
+import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The agent cache is bounded in bytes, and a token loses its entries together with its permissions. */
+class CacheLimitsTest {
+
+    private static final int BYTES = 100_000;
+    private static final Rights WIDE = new Rights(Authorizer.byDefault(), "accessor");
+    private static final Rights NARROW = new Rights(Authorizer.nothing(), "accessor");
+    private static final QueryOptions OPTIONS =
+            new QueryOptionsBuilder().useCache(true).token("secret").build();
+
+    private final ManualClock clock = new ManualClock();
+    private final ManualTimers timers = new ManualTimers(clock);
+    private final Server server = new Server();
+    private Reply<Rights> rights = Reply.of(WIDE);
+    private final AgentCache cache = new AgentCache(
+            server, _ -> rights, clock, timers, new Random(1), new AgentCache.Limits(1000, BYTES), CacheObserver.NONE);
+
+    /** Responds with its value at once, and never to a blocking query. */
+    private static final class Server implements Router {
+
+        private String value = "wide";
+        private String error = "";
+        private int parked;
+
+        @Override
+        @SuppressWarnings("unchecked") // the only method in use returns a list of strings
+        public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+            if (((DatacentersRequest) request).options().minQueryIndex() != 0) {
+                parked++;
+                return new PendingReply<>(() -> parked--);
+            }
+            return error.isEmpty()
+                    ? Reply.of(new Answer<>((R) List.of(value), Encodings.NONE))
+                    : Reply.failed(new RpcException(error));
+        }
+    }
+
+    private Reply<Cached<List<String>>> start(Question.Kind kind, String name, QueryOptions options) {
+        return cache.read(
+                new Question<>(Methods.CATALOG_LIST_DATACENTERS, DatacentersRequest::new, _ -> 5, kind, name), options);
+    }
+
+    private AtomicReference<String> read(Question.Kind kind, String name, QueryOptions options) {
+        AtomicReference<String> result = new AtomicReference<>("pending");
+        start(kind, name, options)
+                .map(cached -> (cached.hit() ? "hit " : "miss ")
+                        + cached.answer().value().getFirst())
+                .otherwise(cause -> Reply.of(cause.getMessage()))
+                .map(result::getAndSet)
+                .whenDone(_ -> {});
+        return result;
+    }
+
+    private String read(Question.Kind kind) {
+        return read(kind, "", OPTIONS).get();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SIMPLE", "REFRESHED"})
+    void aNarrowedTokenLosesItsEntry(Question.Kind kind) {
+        read(kind);
+        assertThat(read(kind)).isEqualTo("hit wide");
+
+        rights = Reply.of(NARROW);
+        server.value = "narrow";
+
+        assertThat(read(kind)).endsWith(" narrow");
+        assertThat(read(kind)).isEqualTo("hit narrow");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SIMPLE", "REFRESHED"})
+    void aDeletedTokenLosesItsEntry(Question.Kind kind) {
+        read(kind);
+        timers.advance(Duration.ofSeconds(1));
+
+        rights = Reply.failed(new RpcException("ACL not found"));
+        server.error = "rpc error making call: ACL not found";
+
+        assertThat(read(kind)).isEqualTo(server.error);
+        assertThat(cache.size()).isZero();
+        assertThat(server.parked).isZero();
+    }
+
+    @Test
+    void staleIfErrorDoesNotCoverAPermissionError() {
+        read(Question.Kind.SIMPLE);
+        timers.advance(Duration.ofSeconds(3));
+        QueryOptions lenient = QueryOptionsBuilder.from(OPTIONS)
+                .maxAge(Duration.ofSeconds(1))
+                .staleIfError(Duration.ofMinutes(10))
+                .build();
+
+        server.error = "No cluster leader";
+        assertThat(read(Question.Kind.SIMPLE, "", lenient)).hasValue("hit wide");
+        server.error = "Permission denied";
+        assertThat(read(Question.Kind.SIMPLE, "", lenient)).hasValue("Permission denied");
+        assertThat(cache.size()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SIMPLE", "REFRESHED"})
+    void anOutageKeepsTheEntry(Question.Kind kind) {
+        read(kind);
+        server.error = "No known Consul servers";
+        rights = Reply.of(new Rights(Authorizer.nothing(), "primary-dc-down"));
+        assertThat(read(kind)).isEqualTo("hit wide");
+
+        PendingReply<Rights> slow = new PendingReply<>();
+        rights = slow;
+        AtomicReference<String> waiting = read(kind, "", OPTIONS);
+        timers.advance(Duration.ofMillis(250));
+        assertThat(waiting).hasValue("hit wide");
+        assertThat(read(kind)).isEqualTo("hit wide");
+
+        slow.fail(new RpcException("ACL not found"));
+        assertThat(cache.size()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SIMPLE", "REFRESHED"})
+    void aLongRequestIsNotCached(Question.Kind kind) {
+        QueryOptions longToken =
+                QueryOptionsBuilder.from(OPTIONS).token("t".repeat(9_000)).build();
+
+        assertThat(read(kind, "", longToken)).hasValue("miss wide");
+        assertThat(cache.size()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SIMPLE", "REFRESHED"})
+    void largeResponsesEvictTheLeastRecentlyUsedEntries(Question.Kind kind) {
+        server.value = "x".repeat(BYTES / 10);
+        for (int name = 0; name < 20; name++) {
+            read(kind, "name" + name, OPTIONS);
+        }
+
+        assertThat(cache.size()).isBetween(2, 3);
+        assertThat(read(kind, "name19", OPTIONS).get()).startsWith("hit ");
+        assertThat(read(kind, "name0", OPTIONS).get()).startsWith("miss ");
+    }
+
+    @Test
+    void aBlockingReaderContinuesWithoutTheCacheWhenTheResponseIsTooLarge() {
+        read(Question.Kind.REFRESHED);
+        server.value = "x".repeat(BYTES);
+        QueryOptions blocking =
+                QueryOptionsBuilder.from(OPTIONS).minQueryIndex(5).build();
+
+        Reply<Cached<List<String>>> waiting = start(Question.Kind.REFRESHED, "large", blocking);
+        waiting.whenDone(_ -> fail("nothing has changed"));
+
+        assertThat(server.parked).isOne();
+        assertThat(read(Question.Kind.REFRESHED)).isEqualTo("hit wide");
+        assertThat(cache.size()).isOne();
+        waiting.cancel();
+        assertThat(server.parked).isZero();
+    }
+}

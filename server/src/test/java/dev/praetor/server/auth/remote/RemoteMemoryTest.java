@@ -1,0 +1,57 @@
+package dev.praetor.server.auth.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.server.auth.AclLookup;
+import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.TokenRights;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tokens that callers make up cannot fill the ACL caches. */
+class RemoteMemoryTest {
+
+    @Test
+    void rejectsALongTokenWithoutARequestToThePrimary() {
+        ManualClock clock = new ManualClock();
+        FakeAclServer primary = new FakeAclServer();
+        RemoteRights remote = new RemoteRights(
+                new RemoteSettings(false, "extend-cache", AnswerTimes.DEFAULT),
+                new AclCalls(primary, "dc2", "dc1", Runnable::run),
+                () -> AclLookup.NOTHING,
+                RemoteObserver.NONE,
+                clock);
+        PrimaryRights rights = new PrimaryRights(() -> false, TokenRights.OFF, remote, clock);
+        String token = "x".repeat(4097);
+        String error = "ACL not found: the token has 4097 characters, the limit is 4096";
+        List<String> errors = new ArrayList<>();
+
+        for (Reply<Rights> reply : List.of(remote.of(token), rights.ask(token))) {
+            reply.whenDone(outcome ->
+                    errors.add(((Outcome.Failure<Rights>) outcome).cause().getMessage()));
+        }
+
+        assertThat(errors).containsExactly(error, error);
+        assertThatThrownBy(() -> rights.of(token)).hasMessage(error);
+        assertThat(primary.calls).isEmpty();
+    }
+
+    @Test
+    void evictsTheLeastRecentlyUsedEntryWhenTheBytesRunOut() {
+        Remembered<String> cache = new Remembered<>(String::length, 10_000);
+        cache.put("a", "x".repeat(4_000), 0);
+        cache.put("a", "x".repeat(4_000), 0);
+        cache.put("b", "x".repeat(4_000), 0);
+        assertThat(cache.get("a")).isNotNull();
+
+        cache.put("c".repeat(2_000), null, 0);
+
+        assertThat(cache.get("a")).isNotNull();
+        assertThat(cache.get("b")).isNull();
+    }
+}
