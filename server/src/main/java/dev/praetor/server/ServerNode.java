@@ -1,5 +1,6 @@
 package dev.praetor.server;
 
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
@@ -24,7 +25,6 @@ import dev.praetor.server.leader.AclStart;
 import dev.praetor.server.leader.DeletionMark;
 import dev.praetor.server.leader.FirstEntries;
 import dev.praetor.server.leader.LeaderDuties;
-import dev.praetor.server.leader.LeaderDuty;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LockDelayTracker;
 import dev.praetor.server.leader.MemberReconciler;
@@ -63,8 +63,6 @@ import dev.praetor.server.wan.DatacenterRoutes;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateMachine;
 import dev.praetor.state.catalog.CatalogReads;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
@@ -189,32 +187,11 @@ public final class ServerNode implements AutoCloseable {
                 task -> Thread.ofVirtual().name("check-history").start(task),
                 ConsensusFactories.directory(settings));
         Consensus consensus = factory.start(
-                new StateMachine(FIRST_INDEX_OFFSET),
+                new StateMachine(FIRST_INDEX_OFFSET, fault -> Tasks.failed("fsm_apply", fault)),
                 new CommitFeed(watches, lockDelays, deletions, replacement, aclChanges, history, tools.log()));
         watches.attach(consensus);
 
-        SessionTimers sessions = new SessionTimers(
-                settings.datacenter(),
-                consensus,
-                tools.duties(),
-                tools.clock(),
-                tools.timers(),
-                tools.leaderExecutor());
-        TombstoneReaper tombstones = new TombstoneReaper(
-                settings.datacenter(),
-                consensus,
-                deletions,
-                tools.duties(),
-                tools.clock(),
-                tools.timers(),
-                tools.leaderExecutor(),
-                settings.timings().tombstoneTtl(),
-                settings.timings().tombstoneGranularity());
-        MemberReconciler members = members(settings, tools, consensus);
-        tools.pools().lanEvents().add(members);
-        Autopilot autopilot = autopilot(settings, tools, consensus);
         EventBroadcast events = new PoolBroadcast(tools.pools().lan());
-        NewLeaderEvent newLeader = new NewLeaderEvent(events, settings.nodeName());
         UnaryOperator<String> nodeNames =
                 new NodeNames(consensus, tools.pools().lan(), settings.nodeId(), settings.nodeName());
         Replication replication = new Replication(
@@ -226,21 +203,31 @@ public final class ServerNode implements AutoCloseable {
                 tools.leaderExecutor(),
                 tools.duties());
         boolean inPrimary = settings.primary().isHere();
-        List<LeaderDuty> all = new ArrayList<>(List.of(newLeader, new StaleRestore(consensus)));
+        LeaderDuties duties = new LeaderDuties(tools.leaderExecutor(), tools.timers(), nodeNames);
+        duties.add("leader_event", _ -> new NewLeaderEvent(events, settings.nodeName()));
+        duties.add("stale_restore", _ -> new StaleRestore(consensus));
         if (inPrimary) {
-            all.add(new AclStart(consensus, settings.acl(), tools.clock()));
-            all.add(new FirstEntries(consensus, settings.datacenter(), settings.firstEntries()));
+            duties.add("acl_init", _ -> new AclStart(consensus, settings.acl(), tools.clock()));
+            duties.add(
+                    "config_entry_bootstrap",
+                    _ -> new FirstEntries(consensus, settings.datacenter(), settings.firstEntries()));
         }
-        all.addAll(List.of(
-                new TokenReaper(consensus, settings.acl(), tools.clock(), tools.timers(), tools.leaderExecutor()),
-                new RemovalReaper(
-                        settings.datacenter(), consensus, tools.clock(), tools.timers(), tools.leaderExecutor()),
-                sessions,
-                tombstones,
-                autopilot,
-                members));
-        all.addAll(replication.duties());
-        LeaderDuties duties = new LeaderDuties(tools.leaderExecutor(), all, nodeNames);
+        addReapers(duties, settings, tools, consensus, deletions);
+        // A restart gives every session its full TTL again, so one session that keeps failing must not cause restarts.
+        SessionTimers sessions = duties.add(
+                "session_ttl",
+                _ -> new SessionTimers(
+                        settings.datacenter(),
+                        consensus,
+                        tools.duties(),
+                        tools.clock(),
+                        tools.timers(),
+                        Tasks.guarded("session_ttl", tools.leaderExecutor())));
+        Autopilot autopilot = duties.add("autopilot", executor -> autopilot(settings, tools, consensus, executor));
+        MemberReconciler members =
+                duties.add("member_reconcile", executor -> members(settings, tools, consensus, executor));
+        tools.pools().lanEvents().add(members);
+        replication.addDuties(duties);
         replacement.attach(duties);
         ServerLinks links = tools.links();
         OtherLeader leader = links == null ? null : new OtherLeader(consensus, settings.nodeId(), links.servers());
@@ -361,7 +348,35 @@ public final class ServerNode implements AutoCloseable {
         bootstrap.look();
     }
 
-    private static MemberReconciler members(ServerSettings settings, ServerTools tools, Consensus consensus) {
+    private static void addReapers(
+            LeaderDuties duties,
+            ServerSettings settings,
+            ServerTools tools,
+            Consensus consensus,
+            DeletionMark deletions) {
+        duties.add(
+                "token_reaper",
+                executor -> new TokenReaper(consensus, settings.acl(), tools.clock(), tools.timers(), executor));
+        duties.add(
+                "removal_reaper",
+                executor ->
+                        new RemovalReaper(settings.datacenter(), consensus, tools.clock(), tools.timers(), executor));
+        duties.add(
+                "tombstone_reaper",
+                executor -> new TombstoneReaper(
+                        settings.datacenter(),
+                        consensus,
+                        deletions,
+                        tools.duties(),
+                        tools.clock(),
+                        tools.timers(),
+                        executor,
+                        settings.timings().tombstoneTtl(),
+                        settings.timings().tombstoneGranularity()));
+    }
+
+    private static MemberReconciler members(
+            ServerSettings settings, ServerTools tools, Consensus consensus, Executor executor) {
         return new MemberReconciler(
                 settings.datacenter(),
                 settings.nodeId(),
@@ -371,11 +386,12 @@ public final class ServerNode implements AutoCloseable {
                 tools.duties(),
                 tools.clock(),
                 tools.timers(),
-                tools.leaderExecutor(),
+                executor,
                 settings.timings().reconcile());
     }
 
-    private static Autopilot autopilot(ServerSettings settings, ServerTools tools, Consensus consensus) {
+    private static Autopilot autopilot(
+            ServerSettings settings, ServerTools tools, Consensus consensus, Executor executor) {
         ServerLinks links = tools.links();
         return new Autopilot(
                 settings.datacenter(),
@@ -387,7 +403,7 @@ public final class ServerNode implements AutoCloseable {
                 settings.autopilot(),
                 tools.clock(),
                 tools.timers(),
-                tools.leaderExecutor());
+                executor);
     }
 
     private static void forceLeave(String name, String datacenter, Pools pools) {

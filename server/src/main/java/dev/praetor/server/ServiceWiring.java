@@ -258,8 +258,8 @@ final class ServiceWiring {
         String datacenter = settings.datacenter();
         QuerySearch search = new QuerySearch(watches, tokens, datacenter);
         QueryOrder order = new QueryOrder(nearest, datacenter, ThreadLocalRandom::current);
-        Failover failover =
-                new Failover(search, order, new KnownDatacenters(datacenter, datacenters::nearestFirst, others));
+        Failover failover = new Failover(
+                search, order, new KnownDatacenters(datacenter, datacenters::nearestFirst, others), timers);
         services.add(QueryMethods.EXECUTE, new PreparedQueryExecute(consensus, resolution, search, order, failover));
         services.add(QueryMethods.EXECUTE_REMOTE, new PreparedQueryExecuteRemote(consensus, search, order));
     }

@@ -1,14 +1,20 @@
 package dev.praetor.state;
 
+import dev.praetor.base.task.DeepStack;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.catalog.Touches;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.command.CommandFailedException;
+import dev.praetor.state.command.MessageType;
 import dev.praetor.state.command.Refusal;
 import dev.praetor.state.snapshot.Restoration;
 import dev.praetor.state.snapshot.Staging;
 import dev.praetor.state.table.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  * the same indexes give equal states. Owned by the apply thread.
  */
 public final class StateMachine {
+
+    /** Bounds the commands that are kept for {@link #undo} when the caller takes no snapshots. */
+    private static final int MAX_SINCE_CHECKPOINT = 1_024;
+
+    private final Consumer<CommandFailedException> failures;
 
     private Transaction transaction;
     private @Unsigned long index;
@@ -28,6 +39,14 @@ public final class StateMachine {
     /** The present state when it is published already. */
     private @Nullable StateSnapshot published;
 
+    /** The last published state, which a failed command falls back to. */
+    private StateSnapshot checkpoint;
+
+    /** The commands that changed the state since {@link #checkpoint}. */
+    private final List<Entry> sinceCheckpoint = new ArrayList<>();
+
+    private record Entry(long raftIndex, Command command) {}
+
     /** An empty state whose indexes are those of its log. */
     public StateMachine() {
         this(0);
@@ -39,20 +58,81 @@ public final class StateMachine {
      * @param firstOffset by how much its indexes are above those of its log, until a snapshot says otherwise; the same on every member of a cluster
      */
     public StateMachine(@Unsigned long firstOffset) {
+        this(firstOffset, failure -> {
+            throw failure;
+        });
+    }
+
+    /**
+     * An empty state that survives bugs in command handlers.
+     *
+     * @param failures receives each unexpected failure of a command, after the command was undone; the other constructors rethrow it
+     */
+    public StateMachine(@Unsigned long firstOffset, Consumer<CommandFailedException> failures) {
+        this.failures = failures;
         offset = firstOffset;
         StateSnapshot empty = StateSnapshot.empty();
         transaction = new Transaction(empty.tables());
-        published = StateSnapshot.of(0, firstOffset, 0, empty.tables());
+        checkpoint = StateSnapshot.of(0, firstOffset, 0, empty.tables());
+        published = checkpoint;
     }
 
     /**
      * Applies the command of one log entry; Raft indexes rise. Never throws on what a client may send: refusals are
      * results.
+     *
+     * <p>A handler that throws unexpectedly is undone and yields an error with a fixed text, so every server reaches the same state. Failures that depend
+     * on the machine must not become results: a stack overflow is retried on a large stack of fixed size, and other errors, such as running out of memory,
+     * propagate and stop the server.
      */
     public Applied apply(long raftIndex, Command command) {
         if (command.request() instanceof RestoreRequest request) {
             return restore(raftIndex, request);
         }
+        Applied applied;
+        try {
+            applied = applyOnAnyStack(raftIndex, command);
+        } catch (RuntimeException | StackOverflowError failure) {
+            undo();
+            index = clientIndex(raftIndex);
+            // Each command is replayed once at most, however many others fail.
+            snapshot();
+            return failed(raftIndex, command.type(), failure);
+        }
+        if (!applied.changes().isEmpty()) {
+            sinceCheckpoint.add(new Entry(raftIndex, command));
+        }
+        if (sinceCheckpoint.size() == MAX_SINCE_CHECKPOINT) {
+            snapshot();
+        }
+        return applied;
+    }
+
+    private Applied applyOnAnyStack(long raftIndex, Command command) {
+        try {
+            return execute(raftIndex, command);
+        } catch (StackOverflowError overflow) {
+            undo();
+            return DeepStack.call(() -> execute(raftIndex, command));
+        }
+    }
+
+    /**
+     * Rebuilds the state before the current command by replaying its predecessors on the checkpoint. Unlike a savepoint for every command, this costs
+     * nothing until a command fails, and it also repairs a tree that was left half edited.
+     */
+    private void undo() {
+        transaction = new Transaction(checkpoint.tables());
+        DeepStack.run(() -> sinceCheckpoint.forEach(entry -> execute(entry.raftIndex(), entry.command())));
+    }
+
+    private Applied failed(long raftIndex, MessageType type, Throwable cause) {
+        CommandFailedException failure = new CommandFailedException(type, raftIndex, cause);
+        failures.accept(failure);
+        return new Applied(new ApplyError(String.valueOf(failure.getMessage())), ChangeSet.EMPTY);
+    }
+
+    private Applied execute(long raftIndex, Command command) {
         index = clientIndex(raftIndex);
         published = null;
         transaction.begin(index);
@@ -70,12 +150,20 @@ public final class StateMachine {
         index = clientIndex(raftIndex);
         published = null;
         try {
-            return new Applied(null, ChangeSet.EMPTY, step(raftIndex, request));
+            // Snapshots can nest deeply, and a step cannot be retried.
+            return new Applied(null, ChangeSet.EMPTY, DeepStack.call(() -> step(raftIndex, request)));
         } catch (Refusal refusal) {
-            if (restoration != null && restoration.id().equals(request.id())) {
-                restoration = null;
-            }
+            abandon(request);
             return new Applied(new ApplyError(refusal.text()), ChangeSet.EMPTY);
+        } catch (RuntimeException | StackOverflowError failure) {
+            abandon(request);
+            return failed(raftIndex, MessageType.RESTORE, failure);
+        }
+    }
+
+    private void abandon(RestoreRequest request) {
+        if (restoration != null && restoration.id().equals(request.id())) {
+            restoration = null;
         }
     }
 
@@ -117,6 +205,7 @@ public final class StateMachine {
             present = new StateSnapshot(
                     index, offset, floor, transaction.freeze(), restoration == null ? null : restoration.staging());
             published = present;
+            setCheckpoint(present);
         }
         return present;
     }
@@ -130,6 +219,12 @@ public final class StateMachine {
         Staging staging = snapshot.staging();
         restoration = staging == null ? null : Restoration.resume(staging);
         published = snapshot;
+        setCheckpoint(snapshot);
+    }
+
+    private void setCheckpoint(StateSnapshot snapshot) {
+        checkpoint = snapshot;
+        sinceCheckpoint.clear();
     }
 
     /**
@@ -144,5 +239,6 @@ public final class StateMachine {
         floor = lowest;
         transaction = new Transaction(restored.tables());
         published = null;
+        setCheckpoint(restored);
     }
 }

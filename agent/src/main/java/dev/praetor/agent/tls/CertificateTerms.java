@@ -2,6 +2,7 @@ package dev.praetor.agent.tls;
 
 import dev.praetor.base.metrics.Gauge;
 import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
@@ -48,7 +49,7 @@ public final class CertificateTerms {
     }
 
     private void warnDaily() {
-        warn();
+        Tasks.run("certificate_expiry", this::warn);
         timers.schedule(BETWEEN_WARNINGS, this::warnDaily);
     }
 

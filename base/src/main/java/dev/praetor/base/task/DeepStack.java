@@ -15,6 +15,14 @@ public final class DeepStack {
 
     private DeepStack() {}
 
+    /** Like {@link #call}, for a computation without a result. */
+    public static void run(Runnable computation) {
+        call(() -> {
+            computation.run();
+            return true;
+        });
+    }
+
     /** Blocks until the computation ends, then returns its result or rethrows its failure. */
     public static <T> T call(Supplier<T> computation) {
         Thread.Builder threads = Thread.ofPlatform().daemon().name("deep-stack").stackSize(STACK_BYTES);

@@ -1,6 +1,7 @@
 package dev.praetor.gossip.serf;
 
 import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.gossip.Member;
 import dev.praetor.model.wire.Unsigned;
@@ -68,8 +69,10 @@ final class RejoinLog {
         if (closed) {
             return;
         }
-        noteClock();
-        flush(false);
+        Tasks.run("gossip_snapshot", () -> {
+            noteClock();
+            flush(false);
+        });
         timers.schedule(FLUSH_INTERVAL, this::tick);
     }
 

@@ -2,6 +2,7 @@ package dev.praetor.gossip.serf;
 
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.gossip.KeyringAnswer;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.PoolException;
@@ -138,7 +139,7 @@ final class Serf {
     private void every(Duration interval, Runnable task) {
         core.thread.schedule(interval, () -> {
             if (!core.isClosed()) {
-                task.run();
+                Tasks.run("gossip", task);
                 every(interval, task);
             }
         });

@@ -1,5 +1,6 @@
 package dev.praetor.gossip.swim;
 
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
@@ -46,13 +47,7 @@ public final class SingleThread implements PoolThread, AutoCloseable {
     }
 
     private static Runnable guarded(Runnable task) {
-        return () -> {
-            try {
-                task.run();
-            } catch (RuntimeException | Error cause) {
-                LOG.error("a task of a gossip pool failed", cause);
-            }
-        };
+        return () -> Tasks.run("gossip", task);
     }
 
     @Override

@@ -32,7 +32,9 @@ public final class Filter<T> implements Predicate<T> {
         if (text.isEmpty()) {
             return new Filter<>(text, selectors, null);
         }
-        return new Filter<>(text, selectors, condition(Parser.parse(text), selectors));
+        Expression expression = Parser.parse(text);
+        PatternBudget.check(expression);
+        return new Filter<>(text, selectors, condition(expression, selectors));
     }
 
     private static <T> Predicate<@Nullable T> condition(Expression expression, Selectors<T> selectors) {

@@ -4,19 +4,31 @@ import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.praetor.base.go.GoParseException;
+import dev.praetor.base.task.DeepStack;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * A regular expression of Go, searched for in texts: in time linear in the text, whatever the expression. It runs on
  * RE2/J, bounded as Go bounds it: 1,000 repetitions, also of repetitions, and 1,000 parentheses deep. Immutable.
+ *
+ * <p>RE2/J recurses while it compiles and while it follows states that consume no input. Expressions that may recurse deeply run on a {@link DeepStack},
+ * so that no result depends on the stack of the caller.
  */
 public final class GoRegexp {
 
-    private final Pattern pattern;
+    /** The largest size, in states, that compiles on the caller's stack. */
+    private static final int SHALLOW_SIZE = 256;
 
-    private GoRegexp(Pattern pattern) {
+    /** The deepest recursion of the matcher that runs on the caller's stack; about 250 kB. */
+    private static final int SHALLOW_DEPTH = 1_500;
+
+    private final Pattern pattern;
+    private final boolean deep;
+
+    private GoRegexp(Pattern pattern, boolean deep) {
         this.pattern = pattern;
+        this.deep = deep;
     }
 
     /**
@@ -25,12 +37,37 @@ public final class GoRegexp {
      * @throws GoParseException {@code error parsing regexp: …}
      */
     public static GoRegexp compile(String text) {
-        RegexpBounds.check(text);
+        long added = RegexpBounds.check(text);
         try {
-            return new GoRegexp(Pattern.compile(text));
+            Pattern pattern = text.length() + added > SHALLOW_SIZE
+                    ? DeepStack.call(() -> Pattern.compile(text))
+                    : Pattern.compile(text);
+            int depth = added > 0 ? pattern.programSize() : operatorStates(text);
+            return new GoRegexp(pattern, depth > SHALLOW_DEPTH);
         } catch (PatternSyntaxException malformed) {
             throw new GoParseException(message(malformed.getDescription(), malformed.getPattern(), text));
         }
+    }
+
+    /** An upper bound on the states that consume no input, for an expression without counted repetitions. */
+    private static int operatorStates(String text) {
+        return text.chars()
+                .map(character -> switch (character) {
+                    case '|', '^', '$', '\\' -> 1;
+                    case '(', ')', '?', '*', '+', '{' -> 2;
+                    default -> 0;
+                })
+                .sum();
+    }
+
+    /** The number of states of the compiled expression. */
+    public int size() {
+        return pattern.programSize();
+    }
+
+    /** The number of capturing groups. {@link #groups} needs memory in proportion to this times {@link #size}. */
+    public int groupCount() {
+        return pattern.groupCount();
     }
 
     /** RE2/J words two errors in another way than Go. */
@@ -43,6 +80,10 @@ public final class GoRegexp {
 
     /** The first part of a text that matches, then its groups, empty ones for those that took no part; no texts at all when nothing matches. */
     public List<String> groups(String text) {
+        return deep ? DeepStack.call(() -> findGroups(text)) : findGroups(text);
+    }
+
+    private List<String> findGroups(String text) {
         Matcher matcher = pattern.matcher(text);
         if (!matcher.find()) {
             return List.of();
@@ -57,6 +98,7 @@ public final class GoRegexp {
 
     /** Whether some part of a text matches. */
     public boolean isFoundIn(String text) {
-        return pattern.matcher(text).find();
+        Matcher matcher = pattern.matcher(text);
+        return deep ? DeepStack.call(matcher::find) : matcher.find();
     }
 }

@@ -1,14 +1,17 @@
 package dev.praetor.server.leader;
 
+import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Leadership;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the leader's duties with a term and stops them with it, and logs who leads. State is owned by the leader's
+ * Starts the leader's duties with a term and stops them with it, and logs who leads. A duty that throws is restarted and does not affect the others. State is owned by the leader's
  * executor, which runs one task at a time.
  */
 public final class LeaderDuties {
@@ -16,7 +19,8 @@ public final class LeaderDuties {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
 
     private final Executor executor;
-    private final List<LeaderDuty> duties;
+    private final Timers timers;
+    private final List<LeaderDuty> duties = new ArrayList<>();
     private final UnaryOperator<String> nodeNames;
     private String knownLeader = "";
     private boolean leading;
@@ -26,10 +30,24 @@ public final class LeaderDuties {
      * @param executor runs one task at a time; the duties run on it too
      * @param nodeNames the name of a member's node by its ID
      */
-    public LeaderDuties(Executor executor, List<LeaderDuty> duties, UnaryOperator<String> nodeNames) {
+    public LeaderDuties(Executor executor, Timers timers, UnaryOperator<String> nodeNames) {
         this.executor = executor;
-        this.duties = List.copyOf(duties);
+        this.timers = timers;
         this.nodeNames = nodeNames;
+    }
+
+    /**
+     * Adds a duty during setup, before the first call of {@link #leadership}. Duties start in the order in which they were added and stop in reverse.
+     *
+     * @param name identifies the duty in the log and in the metric {@code task.failed}
+     * @param factory creates the duty from the executor that it must use; a task that throws on that executor restarts the duty
+     */
+    public <D extends LeaderDuty> D add(String name, Function<Executor, D> factory) {
+        SupervisedDuty supervised = new SupervisedDuty(name, executor, timers);
+        D duty = factory.apply(supervised.executor());
+        supervised.supervise(duty);
+        duties.add(supervised);
+        return duty;
     }
 
     /** Learns who leads; see {@link dev.praetor.consensus.Consensus#onLeadership}. */

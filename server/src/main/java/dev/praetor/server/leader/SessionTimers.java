@@ -1,5 +1,6 @@
 package dev.praetor.server.leader;
 
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
@@ -90,7 +91,7 @@ public final class SessionTimers implements SessionExpiry, LeaderDuty {
         for (Session session : new ListSessions().run(consensus.snapshot()).value()) {
             Duration ttl = SessionRules.ttl(session);
             if (ttl.isPositive()) {
-                restart(session.id(), ttl.multipliedBy(TTL_FACTOR));
+                Tasks.run("session_ttl", () -> restart(session.id(), ttl.multipliedBy(TTL_FACTOR)));
             }
         }
     }

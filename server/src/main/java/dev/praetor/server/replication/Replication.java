@@ -11,12 +11,11 @@ import dev.praetor.server.auth.remote.PrimaryRights;
 import dev.praetor.server.auth.remote.RemoteObserver;
 import dev.praetor.server.auth.remote.RemoteRights;
 import dev.praetor.server.auth.remote.RemoteSettings;
-import dev.praetor.server.leader.LeaderDuty;
+import dev.praetor.server.leader.LeaderDuties;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.route.Router;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -54,27 +53,29 @@ public final class Replication {
     }
 
     /** What the leader does: it copies in other datacenters than the primary one, and tells all of this one's mesh gateways. */
-    public List<LeaderDuty> duties() {
-        List<LeaderDuty> duties = new ArrayList<>();
+    public void addDuties(LeaderDuties duties) {
         if (acl.enabled()) {
-            duties.addAll(AclReplication.duties(tools, status));
+            AclReplication.factories(tools, status).forEach(duties::add);
         }
         if (!tools.settings().isHere()) {
-            duties.add(new Replicator<>(
-                    new CopiedConfigEntries(tools.settings().name(), tools.consensus()::snapshot),
-                    tools,
-                    acl.enabled(),
-                    Pace::ofOthers,
-                    RoundObserver.NONE));
-            duties.add(new Replicator<>(
-                    new CopiedFederationStates(tools.settings().name()),
-                    tools,
-                    false,
-                    Pace::ofOthers,
-                    RoundObserver.NONE));
+            duties.add(
+                    "config_entry_replication",
+                    executor -> new Replicator<>(
+                            new CopiedConfigEntries(tools.settings().name(), tools.consensus()::snapshot),
+                            tools.on(executor),
+                            acl.enabled(),
+                            Pace::ofOthers,
+                            RoundObserver.NONE));
+            duties.add(
+                    "federation_state_replication",
+                    executor -> new Replicator<>(
+                            new CopiedFederationStates(tools.settings().name()),
+                            tools.on(executor),
+                            false,
+                            Pace::ofOthers,
+                            RoundObserver.NONE));
         }
-        duties.add(new FederationUpkeep(tools, primary::others));
-        return duties;
+        duties.add("federation_state_sync", executor -> new FederationUpkeep(tools.on(executor), primary::others));
     }
 
     /**

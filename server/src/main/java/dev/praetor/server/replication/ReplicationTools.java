@@ -20,4 +20,10 @@ public record ReplicationTools(
         Clock clock,
         Timers timers,
         Executor executor,
-        LeaderObserver figures) {}
+        LeaderObserver figures) {
+
+    /** The same tools with the executor of one duty. */
+    ReplicationTools on(Executor dutyExecutor) {
+        return new ReplicationTools(settings, primary, consensus, clock, timers, dutyExecutor, figures);
+    }
+}

@@ -3,6 +3,7 @@ package dev.praetor.server.watch;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
@@ -29,8 +30,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers reads, and parks those that wait for a change (ARCHITECTURE.md section 4).
@@ -47,8 +46,6 @@ import org.slf4j.LoggerFactory;
  * <p>Any thread; the methods of {@link CommitListener} on the apply thread.
  */
 public final class Watches implements CommitListener {
-
-    private static final Logger LOG = LoggerFactory.getLogger("agent.server.watch");
 
     private static final int SUBSCRIPTIONS_A_PACE = 64;
     private static final String OVERLOADED = "RPC rate limit exceeded";
@@ -353,7 +350,7 @@ public final class Watches implements CommitListener {
         try {
             waiter.answer();
         } catch (RuntimeException failure) {
-            LOG.error("cannot deliver the answer of a blocking read", failure);
+            Tasks.failed("watches", failure);
         }
     }
 
@@ -361,7 +358,7 @@ public final class Watches implements CommitListener {
         timers.schedule(
                 settings.idleSweep(),
                 () -> execute(() -> {
-                    idle.sweep();
+                    Tasks.run("watches", idle::sweep);
                     sweepLater();
                 }));
     }

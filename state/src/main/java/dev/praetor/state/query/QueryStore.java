@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** The writes of prepared queries within a transaction (semantics.md rows 9.1 and 9.3). Runs on the apply thread. */
 public final class QueryStore {
 
+    /** The prefix of errors about a template. */
+    public static final String BAD_TEMPLATE = "failed compiling template: ";
+
     private final Transaction transaction;
 
     public QueryStore(Transaction transaction) {
@@ -39,11 +42,7 @@ public final class QueryStore {
             throw new Refusal("invalid session \"" + query.session() + "\"");
         }
         if (query.isTemplate()) {
-            try {
-                QueryTemplate.compile(query);
-            } catch (TemplateException malformed) {
-                throw new Refusal("failed compiling template: " + malformed.text());
-            }
+            requireWellFormed(query);
         }
         PreparedQuery present = table.rows().get(QueryTables.key(query.id()));
         long created =
@@ -53,6 +52,20 @@ public final class QueryStore {
                 PreparedQueryBuilder.from(query)
                         .raftIndex(new RaftIndex(created, transaction.index()))
                         .build());
+    }
+
+    /**
+     * The leader rejects a template that exceeds a limit before it proposes it. One that is in the log anyway was accepted by an earlier version, and other
+     * servers may have stored it. It is stored here too, so that the replicas stay equal; executing it reports the limit.
+     */
+    private static void requireWellFormed(PreparedQuery template) {
+        try {
+            QueryTemplate.compile(template);
+        } catch (TemplateException invalid) {
+            if (!invalid.isOverLimit()) {
+                throw new Refusal(BAD_TEMPLATE + invalid.text());
+            }
+        }
     }
 
     /** Names are looked up after IDs: one that is an ID would lead to the other query. */

@@ -10,6 +10,7 @@ import dev.praetor.model.query.ServiceQueryBuilder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A query that answers to all names which begin with its own, and searches for what its expressions come to for a name. Immutable. */
@@ -21,16 +22,20 @@ public final class QueryTemplate {
     /** What the texts that hold expressions come to, by their path. */
     private final Map<String, Formula> formulas;
 
-    private QueryTemplate(PreparedQuery query, @Nullable GoRegexp pattern, Map<String, Formula> formulas) {
+    private final long sourceLength;
+
+    private QueryTemplate(
+            PreparedQuery query, @Nullable GoRegexp pattern, Map<String, Formula> formulas, long sourceLength) {
         this.query = query;
         this.pattern = pattern;
         this.formulas = formulas;
+        this.sourceLength = sourceLength;
     }
 
     /**
      * Checks a template whole: what it comes to for its own name, the shortest that it answers to, is tried too.
      *
-     * @throws TemplateException when it is malformed or has no value for its own name
+     * @throws TemplateException when it is malformed, exceeds a limit or has no value for its own name
      */
     public static QueryTemplate compile(PreparedQuery query) {
         QueryTemplateOptions options = query.template();
@@ -38,8 +43,10 @@ public final class QueryTemplate {
             throw new TemplateException("Bad Template.Type '" + options.type() + "'");
         }
         Map<String, Expression> expressions = new HashMap<>();
+        AtomicLong source = new AtomicLong();
         ServiceTexts.replaced(query.service(), (path, text) -> {
             if (text.indexOf('$') >= 0) {
+                TemplateLimits.checkSource(path, source.addAndGet(text.length()));
                 expressions.put(path, parse(path, text));
             }
             return text;
@@ -54,7 +61,13 @@ public final class QueryTemplate {
             }
             return text;
         });
-        return new QueryTemplate(query, pattern, Map.copyOf(formulas));
+        return new QueryTemplate(query, pattern, Map.copyOf(formulas), source.get());
+    }
+
+    /** A rough upper estimate of the memory that the compiled expressions and their matcher retain. */
+    public long estimatedBytes() {
+        long patternBytes = pattern == null ? 0 : 200L * pattern.size() + 16 * TemplateLimits.captureSlots(pattern);
+        return 100 * sourceLength + patternBytes;
     }
 
     private static Expression parse(String path, String text) {
@@ -77,6 +90,9 @@ public final class QueryTemplate {
     }
 
     private static TemplateException evaluationError(String path, String text, TemplateException cause) {
+        if (cause.isOverLimit()) {
+            return cause;
+        }
         return new TemplateException("Bad evaluation for '" + text + "' in Service" + path + ": " + cause.text());
     }
 
@@ -85,13 +101,17 @@ public final class QueryTemplate {
             return null;
         }
         try {
-            return GoRegexp.compile(regexp);
+            GoRegexp pattern = GoRegexp.compile(regexp);
+            TemplateLimits.checkPattern(pattern);
+            return pattern;
         } catch (GoParseException malformed) {
             throw new TemplateException("Bad Regexp: " + malformed.getMessage());
         }
     }
 
     private static Scope scope(PreparedQuery query, @Nullable GoRegexp pattern, String name, String segment) {
+        TemplateLimits.checkName("Query name", name);
+        TemplateLimits.checkName("Segment", segment);
         String prefix = query.name();
         return new Scope(
                 Map.of(
@@ -107,7 +127,7 @@ public final class QueryTemplate {
      *
      * @param name that it answers to
      * @param segment of the network in which the agent is that asks, as a rule empty
-     * @throws TemplateException when an expression has no value for this name
+     * @throws TemplateException when an expression has no value for this name, or a limit is exceeded
      */
     public PreparedQuery render(String name, String segment) {
         Scope scope = scope(query, pattern, name, segment);

@@ -1,12 +1,28 @@
 package dev.praetor.model.query.template;
 
-/** A template is malformed, or one of its expressions has no value. The message is Consul's. */
+/** A template is malformed, or one of its expressions has no value, in Consul's words; or it exceeds a limit. */
 public final class TemplateException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
+    private final boolean overLimit;
+
     TemplateException(String message) {
+        this(message, false);
+    }
+
+    private TemplateException(String message, boolean overLimit) {
         super(message, null, false, false);
+        this.overLimit = overLimit;
+    }
+
+    static TemplateException overLimit(String message) {
+        return new TemplateException(message, true);
+    }
+
+    /** Whether the template may be valid but exceeds one of {@link TemplateLimits}. */
+    public boolean isOverLimit() {
+        return overLimit;
     }
 
     /** The message, which is never null. */

@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.query;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Timers;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryBuilder;
 import dev.praetor.model.query.PreparedQueryExecuteRemoteRequest;
@@ -10,6 +11,7 @@ import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
 import dev.praetor.model.query.QueryFailoverTarget;
 import dev.praetor.model.query.ServiceQueryBuilder;
 import dev.praetor.server.auth.Rights;
+import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,11 +21,16 @@ public final class Failover {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.prepared-query");
 
+    /** How long a target may stay silent before the next one is queried too. Gossip needs far longer to detect a hanging datacenter. */
+    private static final Duration NEXT_TARGET_DELAY = Duration.ofSeconds(2);
+
     private final QuerySearch search;
     private final QueryOrder order;
     private final OtherDatacenters others;
+    private final Timers timers;
 
-    public Failover(QuerySearch search, QueryOrder order, OtherDatacenters others) {
+    public Failover(QuerySearch search, QueryOrder order, OtherDatacenters others, Timers timers) {
+        this.timers = timers;
         this.search = search;
         this.order = order;
         this.others = others;
@@ -40,7 +47,17 @@ public final class Failover {
             Rights rights,
             PreparedQueryExecuteResponse here) {
         List<QueryFailoverTarget> places = FailoverPlan.of(query.service().failover(), others.nearestFirst());
-        return new Search(query, request, rights, places).next(0, here);
+        return new StaggeredAttempts<>(
+                        places.size(),
+                        position -> attempt(query, request, rights, places.get(position)),
+                        Failover::hasInstances,
+                        here,
+                        timers,
+                        NEXT_TARGET_DELAY)
+                .run()
+                .map(result -> PreparedQueryExecuteResponseBuilder.from(result.value())
+                        .failovers(result.attempts())
+                        .build());
     }
 
     /** Whether an answer found anything, so that nobody else is asked. */
@@ -48,57 +65,32 @@ public final class Failover {
         return answer.nodes() != null && !answer.nodes().isEmpty();
     }
 
-    /** One execution on its way from place to place. */
-    private final class Search {
+    private Reply<PreparedQueryExecuteResponse> attempt(
+            PreparedQuery query, PreparedQueryExecuteRequest request, Rights rights, QueryFailoverTarget place) {
+        return ask(query, request, rights, place).otherwise(failure -> {
+            LOG.warn(
+                    "Failed querying for service in datacenter: service={} target={} error={}",
+                    query.service().service(),
+                    place,
+                    failure.getMessage());
+            return Reply.failed(failure);
+        });
+    }
 
-        private final PreparedQuery query;
-        private final PreparedQueryExecuteRequest request;
-        private final Rights rights;
-        private final List<QueryFailoverTarget> places;
-
-        Search(
-                PreparedQuery query,
-                PreparedQueryExecuteRequest request,
-                Rights rights,
-                List<QueryFailoverTarget> places) {
-            this.query = query;
-            this.request = request;
-            this.rights = rights;
-            this.places = places;
+    private Reply<PreparedQueryExecuteResponse> ask(
+            PreparedQuery query, PreparedQueryExecuteRequest request, Rights rights, QueryFailoverTarget place) {
+        PreparedQuery there = PreparedQueryBuilder.from(query)
+                .service(ServiceQueryBuilder.from(query.service())
+                        .peer(place.peer())
+                        .build())
+                .build();
+        if (place.peer().isEmpty()) {
+            return others.execute(new PreparedQueryExecuteRemoteRequest(
+                    place.datacenter(), there, request.limit(), request.connect(), request.options()));
         }
-
-        Reply<PreparedQueryExecuteResponse> next(int tried, PreparedQueryExecuteResponse last) {
-            if (hasInstances(last) || tried == places.size()) {
-                return Reply.of(PreparedQueryExecuteResponseBuilder.from(last)
-                        .failovers(tried)
+        return search.run(there, request.connect(), rights)
+                .map(answer -> PreparedQueryExecuteResponseBuilder.from(answer.value())
+                        .nodes(order.shuffled(answer.value().nodes(), request.limit()))
                         .build());
-            }
-            return ask(places.get(tried))
-                    .otherwise(failure -> {
-                        LOG.warn(
-                                "Failed querying for service in datacenter: service={} target={} error={}",
-                                query.service().service(),
-                                places.get(tried),
-                                failure.getMessage());
-                        return Reply.of(last);
-                    })
-                    .then(answer -> next(tried + 1, answer));
-        }
-
-        private Reply<PreparedQueryExecuteResponse> ask(QueryFailoverTarget place) {
-            PreparedQuery there = PreparedQueryBuilder.from(query)
-                    .service(ServiceQueryBuilder.from(query.service())
-                            .peer(place.peer())
-                            .build())
-                    .build();
-            if (place.peer().isEmpty()) {
-                return others.execute(new PreparedQueryExecuteRemoteRequest(
-                        place.datacenter(), there, request.limit(), request.connect(), request.options()));
-            }
-            return search.run(there, request.connect(), rights)
-                    .map(answer -> PreparedQueryExecuteResponseBuilder.from(answer.value())
-                            .nodes(order.shuffled(answer.value().nodes(), request.limit()))
-                            .build());
-        }
     }
 }

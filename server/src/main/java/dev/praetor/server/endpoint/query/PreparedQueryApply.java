@@ -17,8 +17,10 @@ import dev.praetor.state.command.MessageType;
 import dev.praetor.state.query.FindPreparedQuery;
 import java.util.function.Supplier;
 
-/** Creates, replaces or deletes a prepared query. The ID of a new one is made here, so that the log carries it. */
+/** Creates, replaces or deletes a prepared query; an existing one is identified by ID or name. The ID of a new one is made here, so that the log carries it. */
 public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequest, String> {
+
+    private static final String APPLY_FAILED = "raft apply failed: ";
 
     private final Proposals proposals;
     private final Supplier<String> newId;
@@ -36,21 +38,24 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
         if (creates && !given.id().isEmpty()) {
             throw new RpcException("ID must be empty when creating a new prepared query");
         }
-        PreparedQuery query =
-                creates ? PreparedQueryBuilder.from(given).id(unusedId()).build() : given;
+        String id = creates ? unusedId() : QueryIds.resolve(proposals.state(), given.id());
+        PreparedQuery query = PreparedQueryBuilder.from(given).id(id).build();
         requireWrite(query, rights);
         if (!creates) {
             requireWrite(present(query.id()), rights);
         }
         switch (request.op()) {
-            case PreparedQueryRequest.CREATE, PreparedQueryRequest.UPDATE -> QueryRules.check(query);
+            case PreparedQueryRequest.CREATE, PreparedQueryRequest.UPDATE -> {
+                QueryRules.check(query);
+                QueryRules.checkTemplate(query, APPLY_FAILED);
+            }
             case PreparedQueryRequest.DELETE -> {}
             default -> throw new RpcException("Unknown prepared query operation: " + request.op());
         }
         PreparedQueryRequest logged =
                 new PreparedQueryRequest(request.datacenter(), request.op(), query, Answers.NO_TOKEN);
         return proposals
-                .propose(MessageType.PREPARED_QUERY, logged, "raft apply failed: ")
+                .propose(MessageType.PREPARED_QUERY, logged, APPLY_FAILED)
                 .map(applied -> Answers.own(query.id()));
     }
 

@@ -17,7 +17,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.query.GetPreparedQuery;
 import java.util.List;
 
-/** Reads one prepared query by its ID. Who knows the ID of one without a name may see it. */
+/** Reads one prepared query by its ID or name. Who knows the ID of one without a name may see it. */
 public final class PreparedQueryGet implements ServiceMethod<PreparedQuerySpecificRequest, IndexedPreparedQueries> {
 
     private final Watches watches;
@@ -30,9 +30,10 @@ public final class PreparedQueryGet implements ServiceMethod<PreparedQuerySpecif
 
     @Override
     public Reply<Answer<IndexedPreparedQueries>> call(PreparedQuerySpecificRequest request, Rights rights) {
-        boolean exists = QueryIds.find(proposals.state(), request.queryId()) != null;
+        String id = QueryIds.resolve(proposals.state(), request.queryId());
+        boolean exists = QueryIds.find(proposals.state(), id) != null;
         Read<PreparedQuery, PreparedQuery, IndexedPreparedQueries> read = Read.row(
-                new GetPreparedQuery(request.queryId()),
+                new GetPreparedQuery(id),
                 (query, meta) -> new IndexedPreparedQueries(query == null ? null : List.of(query), meta));
         return watches.read(read.allowedBy(rights), exists ? request.options() : atOnce(request.options()))
                 .map(answer -> Answers.own(seen(answer.value(), rights)));

@@ -4,6 +4,7 @@ import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.server.endpoint.TableIds;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.state.query.FindPreparedQuery;
+import dev.praetor.state.query.QueryTables;
 import dev.praetor.state.table.StateReader;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,17 @@ final class QueryIds {
     static @Nullable PreparedQuery find(StateReader state, String id) {
         requireId(id);
         return FindPreparedQuery.byId(state, id);
+    }
+
+    /** Returns the ID of the query with exactly this name, in any letter case. A valid ID, or a name that no query has, is returned unchanged. */
+    static String resolve(StateReader state, String idOrName) {
+        if (TableIds.fault(idOrName) == null) {
+            return idOrName;
+        }
+        PreparedQuery named = state.table(QueryTables.QUERIES)
+                .rows(QueryTables.QUERIES_BY_NAME)
+                .get(QueryTables.key(idOrName));
+        return named == null ? idOrName : named.id();
     }
 
     /** @throws RpcException as {@link #find} does */

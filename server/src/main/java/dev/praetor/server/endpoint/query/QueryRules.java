@@ -5,8 +5,11 @@ import dev.praetor.base.go.GoParseException;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.QueryFailoverOptions;
 import dev.praetor.model.query.ServiceQuery;
+import dev.praetor.model.query.template.QueryTemplate;
+import dev.praetor.model.query.template.TemplateException;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.state.catalog.MetaLimits;
+import dev.praetor.state.query.QueryStore;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,18 @@ final class QueryRules {
         String fault = fault(query);
         if (fault != null) {
             throw new RpcException("Invalid prepared query: " + fault);
+        }
+    }
+
+    /** Rejects a bad template before it reaches the log, with the error that Consul returns when it applies one. */
+    static void checkTemplate(PreparedQuery query, String errorPrefix) {
+        if (!query.isTemplate()) {
+            return;
+        }
+        try {
+            QueryTemplate.compile(query);
+        } catch (TemplateException invalid) {
+            throw new RpcException(errorPrefix + QueryStore.BAD_TEMPLATE + invalid.text());
         }
     }
 

@@ -15,7 +15,8 @@ public final class Resolution {
     public static final String NOT_FOUND = "Query not found";
 
     /** Fails with a {@link TemplateException} when one is malformed, as one from a Consul's archive could be. */
-    private final MadeOfQueries<QueryTemplate> templates = new MadeOfQueries<>(QueryTemplate::compile);
+    private final MadeOfQueries<QueryTemplate> templates =
+            new MadeOfQueries<>(QueryTemplate::compile, QueryTemplate::estimatedBytes);
 
     /**
      * The query to execute or to explain.

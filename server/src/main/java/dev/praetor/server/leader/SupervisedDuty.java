@@ -1,0 +1,92 @@
+package dev.praetor.server.leader;
+
+import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Timers;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one leader duty and restarts it when it throws. The failure may have broken the duty's timer chain or left its state half updated, so the duty is
+ * stopped and started again after a delay that doubles with each failure in a term. Owned by the leader's executor.
+ */
+final class SupervisedDuty implements LeaderDuty {
+
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
+    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+
+    private final String name;
+    private final Executor executor;
+    private final Timers timers;
+
+    private @Nullable LeaderDuty duty;
+    private Timers.@Nullable Timeout restart;
+    private Duration delay = FIRST_DELAY;
+    private boolean leading;
+    private long term;
+
+    SupervisedDuty(String name, Executor executor, Timers timers) {
+        this.name = name;
+        this.executor = executor;
+        this.timers = timers;
+    }
+
+    /** The leader's executor as the duty must use it, so that its failing tasks are noticed. Thread-safe. */
+    Executor executor() {
+        return task -> executor.execute(() -> run(task));
+    }
+
+    /** Sets the duty, once, before the first term. */
+    void supervise(LeaderDuty supervised) {
+        duty = supervised;
+    }
+
+    private LeaderDuty duty() {
+        if (duty == null) {
+            throw new IllegalStateException("leader duty " + name + " was not set");
+        }
+        return duty;
+    }
+
+    @Override
+    public void start(long newTerm) {
+        leading = true;
+        term = newTerm;
+        delay = FIRST_DELAY;
+        run(() -> duty().start(newTerm));
+    }
+
+    @Override
+    public void restored(long sameTerm) {
+        run(() -> duty().restored(sameTerm));
+    }
+
+    @Override
+    public void stop() {
+        leading = false;
+        if (restart != null) {
+            restart.cancel();
+            restart = null;
+        }
+        Tasks.run(name, duty()::stop);
+    }
+
+    private void run(Runnable task) {
+        if (Tasks.run(name, task) || !leading || restart != null) {
+            return;
+        }
+        long failedTerm = term;
+        restart = timers.schedule(delay, () -> executor.execute(() -> restart(failedTerm)));
+        Duration doubled = delay.multipliedBy(2);
+        delay = doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY;
+    }
+
+    private void restart(long failedTerm) {
+        if (!leading || term != failedTerm) {
+            return;
+        }
+        restart = null;
+        Tasks.run(name, duty()::stop);
+        run(() -> duty().start(failedTerm));
+    }
+}
