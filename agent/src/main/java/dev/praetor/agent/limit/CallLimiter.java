@@ -6,8 +6,11 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Clock;
 import dev.praetor.grpc.PublicMethods;
 import dev.praetor.grpc.ServerMethods;
+import dev.praetor.server.route.AllMethods;
+import dev.praetor.server.route.Method;
+import dev.praetor.server.route.RateClass;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,50 +29,13 @@ public final class CallLimiter {
     static final String LATER =
             "rate limit exceeded for operation that can only be performed by the leader, try again later";
 
-    private static final Set<String> READS = Set.of(
-            "Catalog.ListDatacenters",
-            "Catalog.ListNodes",
-            "Catalog.ListServices",
-            "Catalog.NodeServiceList",
-            "Catalog.NodeServices",
-            "Catalog.ServiceNodes",
-            "Coordinate.ListDatacenters",
-            "Coordinate.ListNodes",
-            "Coordinate.Node",
-            "Health.ChecksInState",
-            "Health.NodeChecks",
-            "Health.ServiceChecks",
-            "Health.ServiceNodes",
-            "Internal.CatalogOverview",
-            "Internal.ExportedServicesForPeer",
-            "Internal.KeyringOperation",
-            "Internal.NodeDump",
-            "Internal.NodeInfo",
-            "Internal.ServiceDump",
-            "KVS.Get",
-            "KVS.List",
-            "KVS.ListKeys",
-            "Session.Get",
-            "Session.List",
-            "Session.NodeSessions",
-            "Txn.Read",
-            ServerMethods.SUBSCRIBE,
-            PublicMethods.DNS_QUERY,
-            PublicMethods.WATCH_SERVERS);
-
-    private static final Set<String> WRITES = Set.of(
-            "Catalog.Deregister",
-            "Catalog.Register",
-            "Catalog.RemovalDone",
-            "Catalog.Remove",
-            "Coordinate.Update",
-            "Internal.EventFire",
-            "KVS.Apply",
-            "Session.Apply",
-            "Session.Renew",
-            "Txn.Apply",
-            PublicMethods.LOGIN,
-            PublicMethods.LOGOUT);
+    /** RPC methods declare their own class; see {@link Method#rateClass}. */
+    private static final Map<String, RateClass> GRPC = Map.of(
+            ServerMethods.SUBSCRIBE, RateClass.READ,
+            PublicMethods.DNS_QUERY, RateClass.READ,
+            PublicMethods.WATCH_SERVERS, RateClass.READ,
+            PublicMethods.LOGIN, RateClass.WRITE,
+            PublicMethods.LOGOUT, RateClass.WRITE);
 
     private final Supplier<RequestLimits> configured;
     private final BooleanSupplier leading;
@@ -111,10 +77,12 @@ public final class CallLimiter {
         if (limits.mode() == RequestLimits.Mode.DISABLED) {
             return null;
         }
-        boolean writes = WRITES.contains(method);
-        if (!writes && !READS.contains(method)) {
+        Method<?, ?> declared = AllMethods.find(method);
+        RateClass rateClass = declared == null ? GRPC.getOrDefault(method, RateClass.EXEMPT) : declared.rateClass();
+        if (rateClass == RateClass.EXEMPT) {
             return null;
         }
+        boolean writes = rateClass == RateClass.WRITE;
         Buckets current = current(limits);
         if ((writes ? current.writes() : current.reads()).take(clock.nanoTime())) {
             return null;

@@ -13,9 +13,8 @@ import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.rpc.CallOrigin;
+import dev.praetor.server.route.AllMethods;
 import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -138,12 +137,18 @@ class CallLimiterTest {
 
     /** Those about the servers themselves are never refused; each other method that exists has its kind. */
     @Test
-    void knowsEveryMethod() throws IllegalAccessException {
-        for (Field field : Methods.class.getFields()) {
-            String name = ((Method<?, ?>) field.get(null)).name();
-            boolean exempt = name.startsWith("Status.") || name.startsWith("Operator.");
-            assertThat(allowed(name) == 1000).as(name).isEqualTo(exempt);
+    void knowsEveryMethod() {
+        for (Method<?, ?> method : AllMethods.list()) {
+            String name = method.name();
+            boolean exempt = name.matches("(Status|Operator|FederationState)\\..*");
+            boolean writes = name.matches(
+                    ".*(Apply|Set|Delete|Clone|BootstrapTokens|Login|Logout|egister|Remove|RemovalDone|Update|Fire|Renew)");
+            clock.advance(Duration.ofMinutes(1));
+            assertThat(allowed(name)).as(name).isEqualTo(exempt ? 1000 : writes ? 10 : 20);
         }
+        assertThat(AllMethods.list())
+                .extracting(Method::name)
+                .contains("ConfigEntry.Apply", "ACL.TokenSet", "PreparedQuery.Execute");
         assertThat(allowed("Guessed.Name")).isEqualTo(1000);
     }
 }

@@ -105,6 +105,7 @@ public final class AclMethods {
     /** Makes the first token with all rights, once. */
     public static final Method<ACLInitialTokenBootstrapRequest, ACLToken> BOOTSTRAP = new Method<>(
             "ACL.BootstrapTokens",
+            RateClass.WRITE,
             Routing.openWrite(ACLInitialTokenBootstrapRequest::datacenter),
             ACLInitialTokenBootstrapRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);
@@ -112,6 +113,7 @@ public final class AclMethods {
     /** A token by its accessor, or by its secret for whoever knows that. */
     public static final Method<ACLTokenGetRequest, ACLTokenResponse> TOKEN_READ = new Method<>(
             "ACL.TokenRead",
+            RateClass.READ,
             Routing.<ACLTokenGetRequest>openRead()
                     .with(AclMethods::tokenOfReader)
                     .inPrimary(
@@ -128,6 +130,7 @@ public final class AclMethods {
     /** Makes a token with the links of another one. */
     public static final Method<ACLTokenSetRequest, ACLToken> TOKEN_CLONE = new Method<>(
             "ACL.TokenClone",
+            RateClass.WRITE,
             Routing.<ACLTokenSetRequest>write().inPrimary(AclMethods::withoutTokens, AclMethods::moved),
             ACLTokenSetRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);
@@ -135,6 +138,7 @@ public final class AclMethods {
     /** Creates or replaces a token. */
     public static final Method<ACLTokenSetRequest, ACLToken> TOKEN_SET = new Method<>(
             "ACL.TokenSet",
+            RateClass.WRITE,
             Routing.<ACLTokenSetRequest>write()
                     .inPrimary(
                             (request, accessControl, _) ->
@@ -146,6 +150,7 @@ public final class AclMethods {
     /** Removes a token; answers its accessor. */
     public static final Method<ACLTokenDeleteRequest, String> TOKEN_DELETE = new Method<>(
             "ACL.TokenDelete",
+            RateClass.WRITE,
             Routing.<ACLTokenDeleteRequest>write().inPrimary(AclMethods::withoutTokens, AclMethods::moved),
             ACLTokenDeleteRequestCodec.INSTANCE,
             Codecs.STRING);
@@ -153,6 +158,7 @@ public final class AclMethods {
     /** Tokens, without secrets for who may not write. */
     public static final Method<ACLTokenListRequest, ACLTokenListResponse> TOKEN_LIST = new Method<>(
             "ACL.TokenList",
+            RateClass.READ,
             Routing.<ACLTokenListRequest>read().inPrimary(AclMethods::withoutTokens, AclMethods::globalTokens),
             ACLTokenListRequestCodec.INSTANCE,
             ACLTokenListResponseCodec.INSTANCE);
@@ -160,6 +166,7 @@ public final class AclMethods {
     /** Tokens by their accessors, for replication. */
     public static final Method<ACLTokenBatchGetRequest, ACLTokenBatchResponse> TOKEN_BATCH_READ = new Method<>(
             "ACL.TokenBatchRead",
+            RateClass.READ,
             Routing.<ACLTokenBatchGetRequest>read()
                     .inPrimary(
                             AclMethods::withoutTokens,
@@ -170,11 +177,16 @@ public final class AclMethods {
 
     /** One policy, or none. */
     public static final Method<ACLPolicyGetRequest, ACLPolicyResponse> POLICY_READ = new Method<>(
-            "ACL.PolicyRead", Routing.read(), ACLPolicyGetRequestCodec.INSTANCE, ACLPolicyResponseCodec.INSTANCE);
+            "ACL.PolicyRead",
+            RateClass.READ,
+            Routing.read(),
+            ACLPolicyGetRequestCodec.INSTANCE,
+            ACLPolicyResponseCodec.INSTANCE);
 
     /** Policies by their IDs, for replication. */
     public static final Method<ACLPolicyBatchGetRequest, ACLPolicyBatchResponse> POLICY_BATCH_READ = new Method<>(
             "ACL.PolicyBatchRead",
+            RateClass.READ,
             Routing.read(),
             ACLPolicyBatchGetRequestCodec.INSTANCE,
             ACLPolicyBatchResponseCodec.INSTANCE);
@@ -182,6 +194,7 @@ public final class AclMethods {
     /** Creates or replaces a policy. */
     public static final Method<ACLPolicySetRequest, ACLPolicy> POLICY_SET = new Method<>(
             "ACL.PolicySet",
+            RateClass.WRITE,
             Routing.<ACLPolicySetRequest>write()
                     .inPrimary(
                             AclMethods::always,
@@ -193,6 +206,7 @@ public final class AclMethods {
     /** Removes a policy; answers its name. */
     public static final Method<ACLPolicyDeleteRequest, String> POLICY_DELETE = new Method<>(
             "ACL.PolicyDelete",
+            RateClass.WRITE,
             Routing.<ACLPolicyDeleteRequest>write()
                     .inPrimary(
                             AclMethods::always,
@@ -203,11 +217,16 @@ public final class AclMethods {
 
     /** All policies without their rules. */
     public static final Method<ACLPolicyListRequest, ACLPolicyListResponse> POLICY_LIST = new Method<>(
-            "ACL.PolicyList", Routing.read(), ACLPolicyListRequestCodec.INSTANCE, ACLPolicyListResponseCodec.INSTANCE);
+            "ACL.PolicyList",
+            RateClass.READ,
+            Routing.read(),
+            ACLPolicyListRequestCodec.INSTANCE,
+            ACLPolicyListResponseCodec.INSTANCE);
 
     /** Policies of the very token that asks, for client agents. */
     public static final Method<ACLPolicyBatchGetRequest, ACLPolicyBatchResponse> POLICY_RESOLVE = new Method<>(
             "ACL.PolicyResolve",
+            RateClass.READ,
             Routing.<ACLPolicyBatchGetRequest>read()
                     .inPrimary(
                             AclMethods::withoutTokens,
@@ -218,11 +237,16 @@ public final class AclMethods {
 
     /** One role, or none. */
     public static final Method<ACLRoleGetRequest, ACLRoleResponse> ROLE_READ = new Method<>(
-            "ACL.RoleRead", Routing.read(), ACLRoleGetRequestCodec.INSTANCE, ACLRoleResponseCodec.INSTANCE);
+            "ACL.RoleRead",
+            RateClass.READ,
+            Routing.read(),
+            ACLRoleGetRequestCodec.INSTANCE,
+            ACLRoleResponseCodec.INSTANCE);
 
     /** Roles by their IDs, for replication. */
     public static final Method<ACLRoleBatchGetRequest, ACLRoleBatchResponse> ROLE_BATCH_READ = new Method<>(
             "ACL.RoleBatchRead",
+            RateClass.READ,
             Routing.read(),
             ACLRoleBatchGetRequestCodec.INSTANCE,
             ACLRoleBatchResponseCodec.INSTANCE);
@@ -230,6 +254,7 @@ public final class AclMethods {
     /** Creates or replaces a role. */
     public static final Method<ACLRoleSetRequest, ACLRole> ROLE_SET = new Method<>(
             "ACL.RoleSet",
+            RateClass.WRITE,
             Routing.<ACLRoleSetRequest>write()
                     .inPrimary(
                             AclMethods::always,
@@ -241,6 +266,7 @@ public final class AclMethods {
     /** Removes a role; answers its name. */
     public static final Method<ACLRoleDeleteRequest, String> ROLE_DELETE = new Method<>(
             "ACL.RoleDelete",
+            RateClass.WRITE,
             Routing.<ACLRoleDeleteRequest>write()
                     .inPrimary(
                             AclMethods::always,
@@ -251,11 +277,16 @@ public final class AclMethods {
 
     /** Roles, all of them or those with a policy. */
     public static final Method<ACLRoleListRequest, ACLRoleListResponse> ROLE_LIST = new Method<>(
-            "ACL.RoleList", Routing.read(), ACLRoleListRequestCodec.INSTANCE, ACLRoleListResponseCodec.INSTANCE);
+            "ACL.RoleList",
+            RateClass.READ,
+            Routing.read(),
+            ACLRoleListRequestCodec.INSTANCE,
+            ACLRoleListResponseCodec.INSTANCE);
 
     /** Roles of the very token that asks, for client agents. */
     public static final Method<ACLRoleBatchGetRequest, ACLRoleBatchResponse> ROLE_RESOLVE = new Method<>(
             "ACL.RoleResolve",
+            RateClass.READ,
             Routing.<ACLRoleBatchGetRequest>read()
                     .inPrimary(
                             AclMethods::withoutTokens,
@@ -267,6 +298,7 @@ public final class AclMethods {
     /** One binding rule, or none. */
     public static final Method<ACLBindingRuleGetRequest, ACLBindingRuleResponse> BINDING_RULE_READ = new Method<>(
             "ACL.BindingRuleRead",
+            RateClass.READ,
             Routing.read(),
             ACLBindingRuleGetRequestCodec.INSTANCE,
             ACLBindingRuleResponseCodec.INSTANCE);
@@ -274,17 +306,23 @@ public final class AclMethods {
     /** Creates or replaces a binding rule. */
     public static final Method<ACLBindingRuleSetRequest, ACLBindingRule> BINDING_RULE_SET = new Method<>(
             "ACL.BindingRuleSet",
+            RateClass.WRITE,
             Routing.write(),
             ACLBindingRuleSetRequestCodec.INSTANCE,
             ACLBindingRuleCodec.INSTANCE);
 
     /** Removes a binding rule. */
     public static final Method<ACLBindingRuleDeleteRequest, Boolean> BINDING_RULE_DELETE = new Method<>(
-            "ACL.BindingRuleDelete", Routing.write(), ACLBindingRuleDeleteRequestCodec.INSTANCE, Codecs.BOOL);
+            "ACL.BindingRuleDelete",
+            RateClass.WRITE,
+            Routing.write(),
+            ACLBindingRuleDeleteRequestCodec.INSTANCE,
+            Codecs.BOOL);
 
     /** Binding rules, all of them or those of an auth method. */
     public static final Method<ACLBindingRuleListRequest, ACLBindingRuleListResponse> BINDING_RULE_LIST = new Method<>(
             "ACL.BindingRuleList",
+            RateClass.READ,
             Routing.read(),
             ACLBindingRuleListRequestCodec.INSTANCE,
             ACLBindingRuleListResponseCodec.INSTANCE);
@@ -292,21 +330,31 @@ public final class AclMethods {
     /** One auth method, or none. */
     public static final Method<ACLAuthMethodGetRequest, ACLAuthMethodResponse> AUTH_METHOD_READ = new Method<>(
             "ACL.AuthMethodRead",
+            RateClass.READ,
             Routing.read(),
             ACLAuthMethodGetRequestCodec.INSTANCE,
             ACLAuthMethodResponseCodec.INSTANCE);
 
     /** Creates or replaces an auth method. */
     public static final Method<ACLAuthMethodSetRequest, ACLAuthMethod> AUTH_METHOD_SET = new Method<>(
-            "ACL.AuthMethodSet", Routing.write(), ACLAuthMethodSetRequestCodec.INSTANCE, ACLAuthMethodCodec.INSTANCE);
+            "ACL.AuthMethodSet",
+            RateClass.WRITE,
+            Routing.write(),
+            ACLAuthMethodSetRequestCodec.INSTANCE,
+            ACLAuthMethodCodec.INSTANCE);
 
     /** Removes an auth method with the tokens of its logins. */
     public static final Method<ACLAuthMethodDeleteRequest, Boolean> AUTH_METHOD_DELETE = new Method<>(
-            "ACL.AuthMethodDelete", Routing.write(), ACLAuthMethodDeleteRequestCodec.INSTANCE, Codecs.BOOL);
+            "ACL.AuthMethodDelete",
+            RateClass.WRITE,
+            Routing.write(),
+            ACLAuthMethodDeleteRequestCodec.INSTANCE,
+            Codecs.BOOL);
 
     /** All auth methods without their configuration. */
     public static final Method<ACLAuthMethodListRequest, ACLAuthMethodListResponse> AUTH_METHOD_LIST = new Method<>(
             "ACL.AuthMethodList",
+            RateClass.READ,
             Routing.read(),
             ACLAuthMethodListRequestCodec.INSTANCE,
             ACLAuthMethodListResponseCodec.INSTANCE);
@@ -314,17 +362,23 @@ public final class AclMethods {
     /** Makes a token for a credential of another system. */
     public static final Method<ACLLoginRequest, ACLToken> LOGIN = new Method<>(
             "ACL.Login",
+            RateClass.WRITE,
             Routing.openWrite(ACLLoginRequest::datacenter),
             ACLLoginRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);
 
     /** Removes the token that asks, which a login made. */
     public static final Method<ACLLogoutRequest, Boolean> LOGOUT = new Method<>(
-            "ACL.Logout", Routing.openWrite(ACLLogoutRequest::datacenter), ACLLogoutRequestCodec.INSTANCE, Codecs.BOOL);
+            "ACL.Logout",
+            RateClass.WRITE,
+            Routing.openWrite(ACLLogoutRequest::datacenter),
+            ACLLogoutRequestCodec.INSTANCE,
+            Codecs.BOOL);
 
     /** Whether the token that asks may do things. */
     public static final Method<RemoteACLAuthorizationRequest, List<ACLAuthorizationResponse>> AUTHORIZE = new Method<>(
             "ACL.Authorize",
+            RateClass.READ,
             Routing.read(),
             RemoteACLAuthorizationRequestCodec.INSTANCE,
             Codecs.list(ACLAuthorizationResponseCodec.INSTANCE));
@@ -332,6 +386,7 @@ public final class AclMethods {
     /** How the copying from the primary datacenter goes. */
     public static final Method<DCSpecificRequest, ACLReplicationStatus> REPLICATION_STATUS = new Method<>(
             "ACL.ReplicationStatus",
+            RateClass.READ,
             Routing.openRead(),
             DCSpecificRequestCodec.INSTANCE,
             ACLReplicationStatusCodec.INSTANCE);

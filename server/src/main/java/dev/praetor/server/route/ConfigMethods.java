@@ -15,6 +15,7 @@ import dev.praetor.model.config.IndexedConfigEntries;
 import dev.praetor.model.config.IndexedConfigEntriesCodec;
 import dev.praetor.model.config.IndexedGenericConfigEntries;
 import dev.praetor.model.wire.Codecs;
+import java.util.List;
 
 /** The methods about configuration entries, one constant each (wire-rpc.md section 5). */
 public final class ConfigMethods {
@@ -22,6 +23,7 @@ public final class ConfigMethods {
     /** Writes an entry; answers whether it did. */
     public static final Method<ConfigEntryRequest, Boolean> APPLY = new Method<>(
             "ConfigEntry.Apply",
+            RateClass.WRITE,
             Routing.<ConfigEntryRequest>write().onlyInPrimary(ConfigMethods::isCopied, ConfigMethods::moved),
             ConfigEntryRequestCodec.INSTANCE,
             Codecs.BOOL);
@@ -29,21 +31,32 @@ public final class ConfigMethods {
     /** Deletes an entry. */
     public static final Method<ConfigEntryRequest, ConfigEntryDeleteResponse> DELETE = new Method<>(
             "ConfigEntry.Delete",
+            RateClass.WRITE,
             Routing.<ConfigEntryRequest>write().onlyInPrimary(ConfigMethods::isCopied, ConfigMethods::moved),
             ConfigEntryRequestCodec.INSTANCE,
             ConfigEntryDeleteResponseCodec.INSTANCE);
 
     /** One entry. */
-    public static final Method<ConfigEntryQuery, ConfigEntryResponse> GET =
-            new Method<>("ConfigEntry.Get", Routing.read(), ConfigEntryQueryCodec.INSTANCE, EntryAnswers.ONE);
+    public static final Method<ConfigEntryQuery, ConfigEntryResponse> GET = new Method<>(
+            "ConfigEntry.Get", RateClass.READ, Routing.read(), ConfigEntryQueryCodec.INSTANCE, EntryAnswers.ONE);
 
     /** The entries of one kind, or of all. */
     public static final Method<ConfigEntryQuery, IndexedConfigEntries> LIST = new Method<>(
-            "ConfigEntry.List", Routing.read(), ConfigEntryQueryCodec.INSTANCE, IndexedConfigEntriesCodec.INSTANCE);
+            "ConfigEntry.List",
+            RateClass.READ,
+            Routing.read(),
+            ConfigEntryQueryCodec.INSTANCE,
+            IndexedConfigEntriesCodec.INSTANCE);
 
     /** The entries of several kinds. */
     public static final Method<ConfigEntryListAllRequest, IndexedGenericConfigEntries> LIST_ALL = new Method<>(
-            "ConfigEntry.ListAll", Routing.read(), ConfigEntryListAllRequestCodec.INSTANCE, EntryAnswers.SEVERAL_KINDS);
+            "ConfigEntry.ListAll",
+            RateClass.READ,
+            Routing.read(),
+            ConfigEntryListAllRequestCodec.INSTANCE,
+            EntryAnswers.SEVERAL_KINDS);
+
+    static final List<Method<?, ?>> ALL = List.of(APPLY, DELETE, GET, LIST, LIST_ALL);
 
     private ConfigMethods() {}
 

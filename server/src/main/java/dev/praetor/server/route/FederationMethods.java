@@ -13,6 +13,7 @@ import dev.praetor.model.federation.IndexedFederationStatesCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
+import java.util.List;
 
 /** The methods about what datacenters know of each other, one constant each (wire-rpc.md section 5). */
 public final class FederationMethods {
@@ -20,6 +21,7 @@ public final class FederationMethods {
     /** Writes or removes what is known of a datacenter. */
     public static final Method<FederationStateRequest, Boolean> APPLY = new Method<>(
             "FederationState.Apply",
+            RateClass.EXEMPT,
             Routing.<FederationStateRequest>write()
                     .inPrimary(
                             (_, _, _) -> true,
@@ -31,6 +33,7 @@ public final class FederationMethods {
     /** What is known of one datacenter. */
     public static final Method<FederationStateQuery, FederationStateResponse> GET = new Method<>(
             "FederationState.Get",
+            RateClass.EXEMPT,
             Routing.read(FederationStateQuery::targetDatacenter, FederationStateQuery::options),
             FederationStateQueryCodec.INSTANCE,
             FederationStateResponseCodec.INSTANCE);
@@ -38,6 +41,7 @@ public final class FederationMethods {
     /** What is known of all. */
     public static final Method<DCSpecificRequest, IndexedFederationStates> LIST = new Method<>(
             "FederationState.List",
+            RateClass.EXEMPT,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedFederationStatesCodec.INSTANCE);
@@ -45,9 +49,12 @@ public final class FederationMethods {
     /** The mesh gateways of all datacenters that have some. */
     public static final Method<DCSpecificRequest, DatacenterIndexedCheckServiceNodes> LIST_MESH_GATEWAYS = new Method<>(
             "FederationState.ListMeshGateways",
+            RateClass.EXEMPT,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             DatacenterIndexedCheckServiceNodesCodec.INSTANCE);
+
+    static final List<Method<?, ?>> ALL = List.of(APPLY, GET, LIST, LIST_MESH_GATEWAYS);
 
     private FederationMethods() {}
 }

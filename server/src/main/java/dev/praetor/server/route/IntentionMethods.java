@@ -13,6 +13,7 @@ import dev.praetor.model.intention.IntentionQueryRequestCodec;
 import dev.praetor.model.intention.IntentionRequest;
 import dev.praetor.model.intention.IntentionRequestCodec;
 import dev.praetor.model.wire.Codecs;
+import java.util.List;
 
 /** The methods about intentions, one constant each (wire-rpc.md section 5). */
 public final class IntentionMethods {
@@ -20,21 +21,31 @@ public final class IntentionMethods {
     /** Writes or deletes an intention, always in the primary datacenter; answers the ID of one that has one. */
     public static final Method<IntentionRequest, String> APPLY = new Method<>(
             "Intention.Apply",
+            RateClass.WRITE,
             Routing.<IntentionRequest>write().onlyInPrimary((_, _, _) -> true, IntentionMethods::moved),
             IntentionRequestCodec.INSTANCE,
             Codecs.STRING);
 
     /** One intention. */
     public static final Method<IntentionQueryRequest, IndexedIntentions> GET = new Method<>(
-            "Intention.Get", Routing.read(), IntentionQueryRequestCodec.INSTANCE, IndexedIntentionsCodec.INSTANCE);
+            "Intention.Get",
+            RateClass.READ,
+            Routing.read(),
+            IntentionQueryRequestCodec.INSTANCE,
+            IndexedIntentionsCodec.INSTANCE);
 
     /** All intentions. */
     public static final Method<IntentionListRequest, IndexedIntentions> LIST = new Method<>(
-            "Intention.List", Routing.read(), IntentionListRequestCodec.INSTANCE, IndexedIntentionsCodec.INSTANCE);
+            "Intention.List",
+            RateClass.READ,
+            Routing.read(),
+            IntentionListRequestCodec.INSTANCE,
+            IndexedIntentionsCodec.INSTANCE);
 
     /** The intentions that are about services. */
     public static final Method<IntentionQueryRequest, IndexedIntentionMatches> MATCH = new Method<>(
             "Intention.Match",
+            RateClass.READ,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,
             IndexedIntentionMatchesCodec.INSTANCE);
@@ -42,9 +53,12 @@ public final class IntentionMethods {
     /** Whether a service may connect to another. */
     public static final Method<IntentionQueryRequest, IntentionQueryCheckResponse> CHECK = new Method<>(
             "Intention.Check",
+            RateClass.READ,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,
             IntentionQueryCheckResponseCodec.INSTANCE);
+
+    static final List<Method<?, ?>> ALL = List.of(APPLY, GET, LIST, MATCH, CHECK);
 
     private IntentionMethods() {}
 

@@ -110,74 +110,108 @@ public final class Methods {
 
     /** Whether a cas, delete-cas, lock or unlock took place; a plain set or delete answers false. */
     public static final Method<KVSRequest, Boolean> KVS_APPLY =
-            new Method<>("KVS.Apply", Routing.write(), KVSRequestCodec.INSTANCE, Codecs.BOOL);
+            new Method<>("KVS.Apply", RateClass.WRITE, Routing.write(), KVSRequestCodec.INSTANCE, Codecs.BOOL);
 
     /** One key; no entries on a miss. */
-    public static final Method<KeyRequest, IndexedDirEntries> KVS_GET =
-            new Method<>("KVS.Get", Routing.read(), KeyRequestCodec.INSTANCE, IndexedDirEntriesCodec.INSTANCE);
+    public static final Method<KeyRequest, IndexedDirEntries> KVS_GET = new Method<>(
+            "KVS.Get", RateClass.READ, Routing.read(), KeyRequestCodec.INSTANCE, IndexedDirEntriesCodec.INSTANCE);
 
     /** All keys that begin with the key of the request. */
-    public static final Method<KeyRequest, IndexedDirEntries> KVS_LIST =
-            new Method<>("KVS.List", Routing.read(), KeyRequestCodec.INSTANCE, IndexedDirEntriesCodec.INSTANCE);
+    public static final Method<KeyRequest, IndexedDirEntries> KVS_LIST = new Method<>(
+            "KVS.List", RateClass.READ, Routing.read(), KeyRequestCodec.INSTANCE, IndexedDirEntriesCodec.INSTANCE);
 
     /** Names of keys, grouped by a separator. */
-    public static final Method<KeyListRequest, IndexedKeyList> KVS_LIST_KEYS =
-            new Method<>("KVS.ListKeys", Routing.read(), KeyListRequestCodec.INSTANCE, IndexedKeyListCodec.INSTANCE);
+    public static final Method<KeyListRequest, IndexedKeyList> KVS_LIST_KEYS = new Method<>(
+            "KVS.ListKeys", RateClass.READ, Routing.read(), KeyListRequestCodec.INSTANCE, IndexedKeyListCodec.INSTANCE);
 
     /** Creates a session and answers its ID, or destroys one. */
-    public static final Method<SessionRequest, String> SESSION_APPLY =
-            new Method<>("Session.Apply", Routing.write(), SessionRequestCodec.INSTANCE, Codecs.STRING);
+    public static final Method<SessionRequest, String> SESSION_APPLY = new Method<>(
+            "Session.Apply", RateClass.WRITE, Routing.write(), SessionRequestCodec.INSTANCE, Codecs.STRING);
 
     /** One session, or none. */
     public static final Method<SessionSpecificRequest, IndexedSessions> SESSION_GET = new Method<>(
-            "Session.Get", Routing.read(), SessionSpecificRequestCodec.INSTANCE, IndexedSessionsCodec.INSTANCE);
+            "Session.Get",
+            RateClass.READ,
+            Routing.read(),
+            SessionSpecificRequestCodec.INSTANCE,
+            IndexedSessionsCodec.INSTANCE);
 
     /** All sessions. */
     public static final Method<SessionSpecificRequest, IndexedSessions> SESSION_LIST = new Method<>(
-            "Session.List", Routing.read(), SessionSpecificRequestCodec.INSTANCE, IndexedSessionsCodec.INSTANCE);
+            "Session.List",
+            RateClass.READ,
+            Routing.read(),
+            SessionSpecificRequestCodec.INSTANCE,
+            IndexedSessionsCodec.INSTANCE);
 
     /** The sessions of a node. */
     public static final Method<NodeSpecificRequest, IndexedSessions> SESSION_NODE_SESSIONS = new Method<>(
-            "Session.NodeSessions", Routing.read(), NodeSpecificRequestCodec.INSTANCE, IndexedSessionsCodec.INSTANCE);
+            "Session.NodeSessions",
+            RateClass.READ,
+            Routing.read(),
+            NodeSpecificRequestCodec.INSTANCE,
+            IndexedSessionsCodec.INSTANCE);
 
     /** Starts the time to live again; no session when it is unknown. */
     public static final Method<SessionSpecificRequest, IndexedSessions> SESSION_RENEW = new Method<>(
-            "Session.Renew", Routing.change(), SessionSpecificRequestCodec.INSTANCE, IndexedSessionsCodec.INSTANCE);
+            "Session.Renew",
+            RateClass.WRITE,
+            Routing.change(),
+            SessionSpecificRequestCodec.INSTANCE,
+            IndexedSessionsCodec.INSTANCE);
 
     /** Registers a node, a service and checks. */
-    public static final Method<RegisterRequest, Nothing> CATALOG_REGISTER =
-            new Method<>("Catalog.Register", Routing.write(), RegisterRequestCodec.INSTANCE, new NothingCodec());
+    public static final Method<RegisterRequest, Nothing> CATALOG_REGISTER = new Method<>(
+            "Catalog.Register", RateClass.WRITE, Routing.write(), RegisterRequestCodec.INSTANCE, new NothingCodec());
 
     /** Removes a check, a service or a node. */
-    public static final Method<DeregisterRequest, Nothing> CATALOG_DEREGISTER =
-            new Method<>("Catalog.Deregister", Routing.write(), DeregisterRequestCodec.INSTANCE, new NothingCodec());
+    public static final Method<DeregisterRequest, Nothing> CATALOG_DEREGISTER = new Method<>(
+            "Catalog.Deregister",
+            RateClass.WRITE,
+            Routing.write(),
+            DeregisterRequestCodec.INSTANCE,
+            new NothingCodec());
 
     /** Takes an instance or a node out for good. Our own, as the next one. */
-    public static final Method<RemoveRequest, RemoveReply> CATALOG_REMOVE =
-            new Method<>("Catalog.Remove", Routing.write(), RemoveRequestCodec.INSTANCE, RemoveReplyCodec.INSTANCE);
+    public static final Method<RemoveRequest, RemoveReply> CATALOG_REMOVE = new Method<>(
+            "Catalog.Remove", RateClass.WRITE, Routing.write(), RemoveRequestCodec.INSTANCE, RemoveReplyCodec.INSTANCE);
 
     /** An agent has taken out what was removed. */
-    public static final Method<RemovalDoneRequest, Nothing> CATALOG_REMOVAL_DONE =
-            new Method<>("Catalog.RemovalDone", Routing.write(), RemovalDoneRequestCodec.INSTANCE, new NothingCodec());
+    public static final Method<RemovalDoneRequest, Nothing> CATALOG_REMOVAL_DONE = new Method<>(
+            "Catalog.RemovalDone",
+            RateClass.WRITE,
+            Routing.write(),
+            RemovalDoneRequestCodec.INSTANCE,
+            new NothingCodec());
 
     /** The known datacenters, the nearest first. */
     public static final Method<DatacentersRequest, List<String>> CATALOG_LIST_DATACENTERS = new Method<>(
             "Catalog.ListDatacenters",
+            RateClass.READ,
             Routing.open(request -> ""),
             DatacentersRequestCodec.INSTANCE,
             Codecs.list(Codecs.STRING));
 
     /** All nodes. */
     public static final Method<DCSpecificRequest, IndexedNodes> CATALOG_LIST_NODES = new Method<>(
-            "Catalog.ListNodes", Routing.read(), DCSpecificRequestCodec.INSTANCE, IndexedNodesCodec.INSTANCE);
+            "Catalog.ListNodes",
+            RateClass.READ,
+            Routing.read(),
+            DCSpecificRequestCodec.INSTANCE,
+            IndexedNodesCodec.INSTANCE);
 
     /** All services with their tags. */
     public static final Method<DCSpecificRequest, IndexedServices> CATALOG_LIST_SERVICES = new Method<>(
-            "Catalog.ListServices", Routing.read(), DCSpecificRequestCodec.INSTANCE, IndexedServicesCodec.INSTANCE);
+            "Catalog.ListServices",
+            RateClass.READ,
+            Routing.read(),
+            DCSpecificRequestCodec.INSTANCE,
+            IndexedServicesCodec.INSTANCE);
 
     /** The instances of a service with their nodes. */
     public static final Method<ServiceSpecificRequest, IndexedServiceNodes> CATALOG_SERVICE_NODES = new Method<>(
             "Catalog.ServiceNodes",
+            RateClass.READ,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
             IndexedServiceNodesCodec.INSTANCE);
@@ -185,6 +219,7 @@ public final class Methods {
     /** A node with its services by ID. */
     public static final Method<NodeSpecificRequest, IndexedNodeServices> CATALOG_NODE_SERVICES = new Method<>(
             "Catalog.NodeServices",
+            RateClass.READ,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
             IndexedNodeServicesCodec.INSTANCE);
@@ -192,6 +227,7 @@ public final class Methods {
     /** A node with its services as a list. */
     public static final Method<NodeSpecificRequest, IndexedNodeServiceList> CATALOG_NODE_SERVICE_LIST = new Method<>(
             "Catalog.NodeServiceList",
+            RateClass.READ,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
             IndexedNodeServiceListCodec.INSTANCE);
@@ -199,6 +235,7 @@ public final class Methods {
     /** The instances of a service with nodes and checks. */
     public static final Method<ServiceSpecificRequest, IndexedCheckServiceNodes> HEALTH_SERVICE_NODES = new Method<>(
             "Health.ServiceNodes",
+            RateClass.READ,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
             IndexedCheckServiceNodesCodec.INSTANCE);
@@ -206,36 +243,43 @@ public final class Methods {
     /** The checks of a service. */
     public static final Method<ServiceSpecificRequest, IndexedHealthChecks> HEALTH_SERVICE_CHECKS = new Method<>(
             "Health.ServiceChecks",
+            RateClass.READ,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
             IndexedHealthChecksCodec.INSTANCE);
 
     /** The checks of a node and its services. */
     public static final Method<NodeSpecificRequest, IndexedHealthChecks> HEALTH_NODE_CHECKS = new Method<>(
-            "Health.NodeChecks", Routing.read(), NodeSpecificRequestCodec.INSTANCE, IndexedHealthChecksCodec.INSTANCE);
+            "Health.NodeChecks",
+            RateClass.READ,
+            Routing.read(),
+            NodeSpecificRequestCodec.INSTANCE,
+            IndexedHealthChecksCodec.INSTANCE);
 
     /** The checks in a state. */
     public static final Method<ChecksInStateRequest, IndexedHealthChecks> HEALTH_CHECKS_IN_STATE = new Method<>(
             "Health.ChecksInState",
+            RateClass.READ,
             Routing.read(),
             ChecksInStateRequestCodec.INSTANCE,
             IndexedHealthChecksCodec.INSTANCE);
 
     /** A transaction that may write. */
-    public static final Method<TxnRequest, TxnResponse> TXN_APPLY =
-            new Method<>("Txn.Apply", Routing.write(), TxnRequestCodec.INSTANCE, TxnResponseCodec.INSTANCE);
+    public static final Method<TxnRequest, TxnResponse> TXN_APPLY = new Method<>(
+            "Txn.Apply", RateClass.WRITE, Routing.write(), TxnRequestCodec.INSTANCE, TxnResponseCodec.INSTANCE);
 
     /** A transaction of reads. */
-    public static final Method<TxnReadRequest, TxnReadResponse> TXN_READ =
-            new Method<>("Txn.Read", Routing.read(), TxnReadRequestCodec.INSTANCE, TxnReadResponseCodec.INSTANCE);
+    public static final Method<TxnReadRequest, TxnReadResponse> TXN_READ = new Method<>(
+            "Txn.Read", RateClass.READ, Routing.read(), TxnReadRequestCodec.INSTANCE, TxnReadResponseCodec.INSTANCE);
 
     /** Whether a server answers at all. */
-    public static final Method<Nothing, Nothing> STATUS_PING =
-            new Method<>("Status.Ping", Routing.open(request -> ""), new NothingCodec(), new NothingCodec());
+    public static final Method<Nothing, Nothing> STATUS_PING = new Method<>(
+            "Status.Ping", RateClass.EXEMPT, Routing.open(request -> ""), new NothingCodec(), new NothingCodec());
 
     /** The leader's address, empty when there is none. */
     public static final Method<DCSpecificRequest, String> STATUS_LEADER = new Method<>(
             "Status.Leader",
+            RateClass.EXEMPT,
             Routing.open(DCSpecificRequest::datacenter),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.STRING);
@@ -243,18 +287,24 @@ public final class Methods {
     /** The servers' addresses. */
     public static final Method<DCSpecificRequest, List<String>> STATUS_PEERS = new Method<>(
             "Status.Peers",
+            RateClass.EXEMPT,
             Routing.open(DCSpecificRequest::datacenter),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(Codecs.STRING));
 
     /** How far the log of the asked server is. */
-    public static final Method<Nothing, RaftStats> STATUS_RAFT_STATS =
-            new Method<>("Status.RaftStats", Routing.open(request -> ""), new NothingCodec(), RaftStatsCodec.INSTANCE);
+    public static final Method<Nothing, RaftStats> STATUS_RAFT_STATS = new Method<>(
+            "Status.RaftStats",
+            RateClass.EXEMPT,
+            Routing.open(request -> ""),
+            new NothingCodec(),
+            RaftStatsCodec.INSTANCE);
 
     /** The members of the Raft group. */
     public static final Method<DCSpecificRequest, RaftConfigurationResponse> OPERATOR_RAFT_GET_CONFIGURATION =
             new Method<>(
                     "Operator.RaftGetConfiguration",
+                    RateClass.EXEMPT,
                     Routing.read(),
                     DCSpecificRequestCodec.INSTANCE,
                     RaftConfigurationResponseCodec.INSTANCE);
@@ -262,21 +312,31 @@ public final class Methods {
     /** Removes the member of the Raft group that has an address. */
     public static final Method<RaftRemovePeerRequest, Nothing> OPERATOR_RAFT_REMOVE_PEER_BY_ADDRESS = new Method<>(
             "Operator.RaftRemovePeerByAddress",
+            RateClass.EXEMPT,
             Routing.write(),
             RaftRemovePeerRequestCodec.INSTANCE,
             new NothingCodec());
 
     /** Removes the member of the Raft group that has an ID. */
     public static final Method<RaftRemovePeerRequest, Nothing> OPERATOR_RAFT_REMOVE_PEER_BY_ID = new Method<>(
-            "Operator.RaftRemovePeerByID", Routing.write(), RaftRemovePeerRequestCodec.INSTANCE, new NothingCodec());
+            "Operator.RaftRemovePeerByID",
+            RateClass.EXEMPT,
+            Routing.write(),
+            RaftRemovePeerRequestCodec.INSTANCE,
+            new NothingCodec());
 
     /** Has another server lead. Our own: Consul does it over gRPC. */
-    public static final Method<LeaderTransferRequest, Boolean> OPERATOR_TRANSFER_LEADER =
-            new Method<>("Operator.TransferLeader", Routing.write(), LeaderTransferRequestCodec.INSTANCE, Codecs.BOOL);
+    public static final Method<LeaderTransferRequest, Boolean> OPERATOR_TRANSFER_LEADER = new Method<>(
+            "Operator.TransferLeader",
+            RateClass.EXEMPT,
+            Routing.write(),
+            LeaderTransferRequestCodec.INSTANCE,
+            Codecs.BOOL);
 
     /** The settings of autopilot. */
     public static final Method<DCSpecificRequest, AutopilotConfig> OPERATOR_AUTOPILOT_GET_CONFIGURATION = new Method<>(
             "Operator.AutopilotGetConfiguration",
+            RateClass.EXEMPT,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             AutopilotConfigCodec.INSTANCE);
@@ -284,6 +344,7 @@ public final class Methods {
     /** Replaces the settings of autopilot; false without check-and-set. */
     public static final Method<AutopilotSetConfigRequest, Boolean> OPERATOR_AUTOPILOT_SET_CONFIGURATION = new Method<>(
             "Operator.AutopilotSetConfiguration",
+            RateClass.EXEMPT,
             Routing.write(),
             AutopilotSetConfigRequestCodec.INSTANCE,
             Codecs.BOOL);
@@ -291,52 +352,87 @@ public final class Methods {
     /** How the servers are, as the leader knows it. */
     public static final Method<DCSpecificRequest, AutopilotHealthReply> OPERATOR_SERVER_HEALTH = new Method<>(
             "Operator.ServerHealth",
+            RateClass.EXEMPT,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             AutopilotHealthReplyCodec.INSTANCE);
 
     /** All that the leader's autopilot knows. */
     public static final Method<DCSpecificRequest, AutopilotState> OPERATOR_AUTOPILOT_STATE = new Method<>(
-            "Operator.AutopilotState", Routing.read(), DCSpecificRequestCodec.INSTANCE, AutopilotStateCodec.INSTANCE);
+            "Operator.AutopilotState",
+            RateClass.EXEMPT,
+            Routing.read(),
+            DCSpecificRequestCodec.INSTANCE,
+            AutopilotStateCodec.INSTANCE);
 
     /** How much is in the catalog. */
-    public static final Method<OperatorUsageRequest, Usage> OPERATOR_USAGE =
-            new Method<>("Operator.Usage", Routing.local(), OperatorUsageRequestCodec.INSTANCE, UsageCodec.INSTANCE);
+    public static final Method<OperatorUsageRequest, Usage> OPERATOR_USAGE = new Method<>(
+            "Operator.Usage",
+            RateClass.EXEMPT,
+            Routing.local(),
+            OperatorUsageRequestCodec.INSTANCE,
+            UsageCodec.INSTANCE);
 
     /** An operation on the keyrings of all members. */
     public static final Method<KeyringRequest, KeyringResponses> INTERNAL_KEYRING_OPERATION = new Method<>(
-            "Internal.KeyringOperation", Routing.local(), KeyringRequestCodec.INSTANCE, KeyringResponsesCodec.INSTANCE);
+            "Internal.KeyringOperation",
+            RateClass.READ,
+            Routing.local(),
+            KeyringRequestCodec.INSTANCE,
+            KeyringResponsesCodec.INSTANCE);
 
     /** Takes over the coordinate of a node. */
     public static final Method<CoordinateUpdateRequest, Nothing> COORDINATE_UPDATE = new Method<>(
-            "Coordinate.Update", Routing.write(), CoordinateUpdateRequestCodec.INSTANCE, new NothingCodec());
+            "Coordinate.Update",
+            RateClass.WRITE,
+            Routing.write(),
+            CoordinateUpdateRequestCodec.INSTANCE,
+            new NothingCodec());
 
     /** The coordinates of the servers of all datacenters. */
     public static final Method<Nothing, List<DatacenterMap>> COORDINATE_LIST_DATACENTERS = new Method<>(
             "Coordinate.ListDatacenters",
+            RateClass.READ,
             Routing.open(request -> ""),
             new NothingCodec(),
             Codecs.list(DatacenterMapCodec.INSTANCE));
 
     /** The coordinates of all nodes. */
     public static final Method<DCSpecificRequest, IndexedCoordinates> COORDINATE_LIST_NODES = new Method<>(
-            "Coordinate.ListNodes", Routing.read(), DCSpecificRequestCodec.INSTANCE, IndexedCoordinatesCodec.INSTANCE);
+            "Coordinate.ListNodes",
+            RateClass.READ,
+            Routing.read(),
+            DCSpecificRequestCodec.INSTANCE,
+            IndexedCoordinatesCodec.INSTANCE);
 
     /** The coordinates of a node. */
     public static final Method<NodeSpecificRequest, IndexedCoordinates> COORDINATE_NODE = new Method<>(
-            "Coordinate.Node", Routing.read(), NodeSpecificRequestCodec.INSTANCE, IndexedCoordinatesCodec.INSTANCE);
+            "Coordinate.Node",
+            RateClass.READ,
+            Routing.read(),
+            NodeSpecificRequestCodec.INSTANCE,
+            IndexedCoordinatesCodec.INSTANCE);
 
     /** All nodes with their services and checks. */
     public static final Method<DCSpecificRequest, IndexedNodeDump> INTERNAL_NODE_DUMP = new Method<>(
-            "Internal.NodeDump", Routing.read(), DCSpecificRequestCodec.INSTANCE, IndexedNodeDumpCodec.INSTANCE);
+            "Internal.NodeDump",
+            RateClass.READ,
+            Routing.read(),
+            DCSpecificRequestCodec.INSTANCE,
+            IndexedNodeDumpCodec.INSTANCE);
 
     /** A node with its services and checks; no node when there is none. */
     public static final Method<NodeSpecificRequest, IndexedNodeDump> INTERNAL_NODE_INFO = new Method<>(
-            "Internal.NodeInfo", Routing.read(), NodeSpecificRequestCodec.INSTANCE, IndexedNodeDumpCodec.INSTANCE);
+            "Internal.NodeInfo",
+            RateClass.READ,
+            Routing.read(),
+            NodeSpecificRequestCodec.INSTANCE,
+            IndexedNodeDumpCodec.INSTANCE);
 
     /** All service instances with their nodes and checks. */
     public static final Method<ServiceDumpRequest, IndexedNodesWithGateways> INTERNAL_SERVICE_DUMP = new Method<>(
             "Internal.ServiceDump",
+            RateClass.READ,
             Routing.read(),
             ServiceDumpRequestCodec.INSTANCE,
             IndexedNodesWithGatewaysCodec.INSTANCE);
@@ -345,17 +441,77 @@ public final class Methods {
     public static final Method<ServiceDumpRequest, IndexedServiceList> INTERNAL_EXPORTED_SERVICES_FOR_PEER =
             new Method<>(
                     "Internal.ExportedServicesForPeer",
+                    RateClass.READ,
                     Routing.read(),
                     ServiceDumpRequestCodec.INSTANCE,
                     IndexedServiceListCodec.INSTANCE);
 
     /** The catalog in numbers. */
     public static final Method<DCSpecificRequest, CatalogSummary> INTERNAL_CATALOG_OVERVIEW = new Method<>(
-            "Internal.CatalogOverview", Routing.read(), DCSpecificRequestCodec.INSTANCE, CatalogSummaryCodec.INSTANCE);
+            "Internal.CatalogOverview",
+            RateClass.READ,
+            Routing.read(),
+            DCSpecificRequestCodec.INSTANCE,
+            CatalogSummaryCodec.INSTANCE);
 
     /** Tells a user event to all agents of a datacenter. */
     public static final Method<EventFireRequest, EventFireResponse> INTERNAL_EVENT_FIRE = new Method<>(
-            "Internal.EventFire", Routing.local(), EventFireRequestCodec.INSTANCE, EventFireResponseCodec.INSTANCE);
+            "Internal.EventFire",
+            RateClass.WRITE,
+            Routing.local(),
+            EventFireRequestCodec.INSTANCE,
+            EventFireResponseCodec.INSTANCE);
+
+    static final List<Method<?, ?>> ALL = List.of(
+            KVS_APPLY,
+            KVS_GET,
+            KVS_LIST,
+            KVS_LIST_KEYS,
+            SESSION_APPLY,
+            SESSION_GET,
+            SESSION_LIST,
+            SESSION_NODE_SESSIONS,
+            SESSION_RENEW,
+            CATALOG_REGISTER,
+            CATALOG_DEREGISTER,
+            CATALOG_REMOVE,
+            CATALOG_REMOVAL_DONE,
+            CATALOG_LIST_DATACENTERS,
+            CATALOG_LIST_NODES,
+            CATALOG_LIST_SERVICES,
+            CATALOG_SERVICE_NODES,
+            CATALOG_NODE_SERVICES,
+            CATALOG_NODE_SERVICE_LIST,
+            HEALTH_SERVICE_NODES,
+            HEALTH_SERVICE_CHECKS,
+            HEALTH_NODE_CHECKS,
+            HEALTH_CHECKS_IN_STATE,
+            TXN_APPLY,
+            TXN_READ,
+            STATUS_PING,
+            STATUS_LEADER,
+            STATUS_PEERS,
+            STATUS_RAFT_STATS,
+            OPERATOR_RAFT_GET_CONFIGURATION,
+            OPERATOR_RAFT_REMOVE_PEER_BY_ADDRESS,
+            OPERATOR_RAFT_REMOVE_PEER_BY_ID,
+            OPERATOR_TRANSFER_LEADER,
+            OPERATOR_AUTOPILOT_GET_CONFIGURATION,
+            OPERATOR_AUTOPILOT_SET_CONFIGURATION,
+            OPERATOR_SERVER_HEALTH,
+            OPERATOR_AUTOPILOT_STATE,
+            OPERATOR_USAGE,
+            INTERNAL_KEYRING_OPERATION,
+            COORDINATE_UPDATE,
+            COORDINATE_LIST_DATACENTERS,
+            COORDINATE_LIST_NODES,
+            COORDINATE_NODE,
+            INTERNAL_NODE_DUMP,
+            INTERNAL_NODE_INFO,
+            INTERNAL_SERVICE_DUMP,
+            INTERNAL_EXPORTED_SERVICES_FOR_PEER,
+            INTERNAL_CATALOG_OVERVIEW,
+            INTERNAL_EVENT_FIRE);
 
     private Methods() {}
 }

@@ -24,11 +24,16 @@ public final class PraetorMethods {
 
     /** Looks for a text in keys, values and names. */
     public static final Method<SearchRequest, IndexedSearchAnswer> SEARCH = new Method<>(
-            "Praetor.Search", Routing.read(), SearchRequestCodec.INSTANCE, IndexedSearchAnswerCodec.INSTANCE);
+            "Praetor.Search",
+            RateClass.READ,
+            Routing.read(),
+            SearchRequestCodec.INSTANCE,
+            IndexedSearchAnswerCodec.INSTANCE);
 
     /** Why a service or node is not passing. */
     public static final Method<ExplainHealthRequest, IndexedHealthExplanation> EXPLAIN_HEALTH = new Method<>(
             "Praetor.ExplainHealth",
+            RateClass.READ,
             Routing.read(),
             ExplainHealthRequestCodec.INSTANCE,
             IndexedHealthExplanationCodec.INSTANCE);
@@ -36,6 +41,7 @@ public final class PraetorMethods {
     /** Why a token may do things or not. */
     public static final Method<ExplainAccessRequest, List<ExplainedAccess>> EXPLAIN_ACCESS = new Method<>(
             "Praetor.ExplainAccess",
+            RateClass.READ,
             Routing.read(),
             ExplainAccessRequestCodec.INSTANCE,
             Codecs.list(ExplainedAccessCodec.INSTANCE));
@@ -43,9 +49,12 @@ public final class PraetorMethods {
     /** Why a node or an instance is listed. */
     public static final Method<ExplainListingRequest, IndexedListingExplanation> EXPLAIN_LISTING = new Method<>(
             "Praetor.ExplainListing",
+            RateClass.READ,
             Routing.read(),
             ExplainListingRequestCodec.INSTANCE,
             IndexedListingExplanationCodec.INSTANCE);
+
+    static final List<Method<?, ?>> ALL = List.of(SEARCH, EXPLAIN_HEALTH, EXPLAIN_ACCESS, EXPLAIN_LISTING);
 
     private PraetorMethods() {}
 }

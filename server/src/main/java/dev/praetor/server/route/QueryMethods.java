@@ -17,17 +17,19 @@ import dev.praetor.model.query.PreparedQuerySpecificRequestCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
+import java.util.List;
 
 /** The methods about prepared queries, one constant each (wire-rpc.md section 5). */
 public final class QueryMethods {
 
     /** Creates, replaces or deletes a query; answers its ID. */
-    public static final Method<PreparedQueryRequest, String> APPLY =
-            new Method<>("PreparedQuery.Apply", Routing.write(), PreparedQueryRequestCodec.INSTANCE, Codecs.STRING);
+    public static final Method<PreparedQueryRequest, String> APPLY = new Method<>(
+            "PreparedQuery.Apply", RateClass.WRITE, Routing.write(), PreparedQueryRequestCodec.INSTANCE, Codecs.STRING);
 
     /** One query by its ID. */
     public static final Method<PreparedQuerySpecificRequest, IndexedPreparedQueries> GET = new Method<>(
             "PreparedQuery.Get",
+            RateClass.READ,
             Routing.read(),
             PreparedQuerySpecificRequestCodec.INSTANCE,
             IndexedPreparedQueriesCodec.INSTANCE);
@@ -35,6 +37,7 @@ public final class QueryMethods {
     /** All queries. */
     public static final Method<DCSpecificRequest, IndexedPreparedQueries> LIST = new Method<>(
             "PreparedQuery.List",
+            RateClass.READ,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedPreparedQueriesCodec.INSTANCE);
@@ -42,6 +45,7 @@ public final class QueryMethods {
     /** The query that a name leads to, its template filled in. */
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExplainResponse> EXPLAIN = new Method<>(
             "PreparedQuery.Explain",
+            RateClass.READ,
             Routing.read(),
             PreparedQueryExecuteRequestCodec.INSTANCE,
             PreparedQueryExplainResponseCodec.INSTANCE);
@@ -49,6 +53,7 @@ public final class QueryMethods {
     /** The instances that a query finds, here or elsewhere. */
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> EXECUTE = new Method<>(
             "PreparedQuery.Execute",
+            RateClass.READ,
             Routing.read(),
             PreparedQueryExecuteRequestCodec.INSTANCE,
             PreparedQueryExecuteResponseCodec.INSTANCE);
@@ -57,9 +62,12 @@ public final class QueryMethods {
     public static final Method<PreparedQueryExecuteRemoteRequest, PreparedQueryExecuteResponse> EXECUTE_REMOTE =
             new Method<>(
                     "PreparedQuery.ExecuteRemote",
+                    RateClass.READ,
                     Routing.read(),
                     PreparedQueryExecuteRemoteRequestCodec.INSTANCE,
                     PreparedQueryExecuteResponseCodec.INSTANCE);
+
+    static final List<Method<?, ?>> ALL = List.of(APPLY, GET, LIST, EXPLAIN, EXECUTE, EXECUTE_REMOTE);
 
     private QueryMethods() {}
 }

@@ -52,6 +52,10 @@ public final class Services {
         private Builder() {}
 
         public <Q, R> Builder add(Method<Q, R> method, ServiceMethod<Q, R> service) {
+            if (AllMethods.find(method.name()) == null) {
+                throw new IllegalArgumentException(
+                        "method is missing in AllMethods, so it would escape rate limits: " + method.name());
+            }
             if (methods.put(method.name(), new Registered<>(method, service)) != null) {
                 throw new IllegalArgumentException("method registered twice: " + method.name());
             }
