@@ -2,14 +2,11 @@ package dev.praetor.consensus;
 
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.state.command.Command;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A command on its way through the log, and whoever waits for what becomes of it. The first answer counts. */
 public final class Proposal {
-
-    private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
     private final Command command;
     private final long expectedTerm;
@@ -47,8 +44,8 @@ public final class Proposal {
     public void answer(Submission submission) {
         try {
             reply.succeed(submission);
-        } catch (RuntimeException broken) {
-            LOG.error("the receiver of a result failed, command {}", command.type(), broken);
+        } catch (RuntimeException | Error broken) {
+            Tasks.failed("raft_result", broken);
         }
     }
 }

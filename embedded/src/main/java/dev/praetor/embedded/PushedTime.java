@@ -1,5 +1,6 @@
 package dev.praetor.embedded;
 
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.OwnedTimers;
 import java.time.Duration;
@@ -7,18 +8,13 @@ import java.util.Comparator;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A clock that runs on like the machine's and can be pushed ahead, with timers that follow it. Tasks run one after the other on a thread of its own, in the order of
  * their times. State is guarded by this object's lock, which is not held while a task runs. Any thread.
  */
 final class PushedTime implements Clock, OwnedTimers {
-
-    private static final Logger LOG = LoggerFactory.getLogger("agent.timers");
 
     private static final long NANOS_A_MILLI = 1_000_000;
 
@@ -71,13 +67,7 @@ final class PushedTime implements Clock, OwnedTimers {
 
     private void work() {
         for (Task task = next(); task != null; task = next()) {
-            try {
-                task.action().run();
-            } catch (RejectedExecutionException stopped) {
-                LOG.debug("a timed task came after the end of who should run it", stopped);
-            } catch (RuntimeException | Error failure) {
-                LOG.error("a timed task failed", failure);
-            }
+            Tasks.run("timer", task.action());
         }
     }
 

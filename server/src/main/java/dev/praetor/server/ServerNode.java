@@ -45,6 +45,7 @@ import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.Admission;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.LeaderHold;
+import dev.praetor.server.route.LeaderTokens;
 import dev.praetor.server.route.OtherLeader;
 import dev.praetor.server.route.Placement;
 import dev.praetor.server.route.Router;
@@ -237,11 +238,15 @@ public final class ServerNode implements AutoCloseable {
                 ? settings.acl()
                         .around()
                         .apply(replication.rights(
-                                new StateRights(
-                                        consensus::snapshot,
-                                        tools.clock(),
-                                        settings.datacenter(),
-                                        settings.acl().allowByDefault()),
+                                LeaderTokens.awaited(
+                                        new StateRights(
+                                                consensus::snapshot,
+                                                tools.clock(),
+                                                settings.datacenter(),
+                                                settings.acl().allowByDefault()),
+                                        links,
+                                        leader,
+                                        tools.timers()),
                                 tools.watchExecutor()))
                 : TokenRights.OFF;
         GuardedCalls guard = new GuardedCalls(
