@@ -13,6 +13,7 @@ import dev.praetor.rpc.CallHandler;
 import dev.praetor.server.auth.AclChanges;
 import dev.praetor.server.auth.GuardedCalls;
 import dev.praetor.server.auth.StateRights;
+import dev.praetor.server.auth.StreamTokens;
 import dev.praetor.server.auth.TokenRights;
 import dev.praetor.server.autopilot.Autopilot;
 import dev.praetor.server.autopilot.Overview;
@@ -325,7 +326,7 @@ public final class ServerNode implements AutoCloseable {
                 snapshots,
                 calls,
                 tokens,
-                new Admission(placement, guard),
+                new Admission(placement, guard, new StreamTokens(tokens, tools.timers(), tools.watchExecutor())),
                 history,
                 elsewhere,
                 stopTools);
