@@ -23,6 +23,7 @@ import io.netty.channel.ChannelOption;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,7 +31,9 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -144,8 +147,30 @@ final class GrpcPortsTest {
 
     private static HttpClient client(FreshAuthority authority, Identity shown) throws Exception {
         return HttpClient.newBuilder()
-                .sslContext(TlsContexts.of(shown, java.util.List.of(authority.certificate())))
+                .sslContext(TlsContexts.of(shown, List.of(authority.certificate())))
                 .build();
+    }
+
+    @Test
+    void limitsTheConnectionsOfAnAddress() throws Exception {
+        int port = AgentTest.freePort();
+        // The handshake timeout extends the deadline for the preface, which these clients never send.
+        String fragment = "{\"ports\": {\"grpc\": " + port + "}, \"limits\": {\"https_handshake_timeout\": \"5m\"}}";
+        List<Socket> clients = new ArrayList<>();
+        try (Agent _ = Agent.start(AgentTest.config(AgentTest.freePort(), fragment), ID, controls())) {
+            for (int count = 0; count <= 512; count++) {
+                Socket client = new Socket(InetAddress.getLoopbackAddress(), port);
+                clients.add(client);
+                client.setSoTimeout(60_000);
+                assertThat(client.getInputStream().read()).isNotNegative();
+            }
+            assertThat(new String(clients.getLast().getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .contains("too many gRPC connections from 127.0.0.1: the limit is 512");
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
+        }
     }
 
     @Test
