@@ -6,6 +6,7 @@ import dev.praetor.consensus.Member;
 import dev.praetor.consensus.local.LocalCluster;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.leader.ServerRule;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -25,6 +26,9 @@ public final class TestCluster implements AutoCloseable {
     public final FakeGossip gossip = new FakeGossip();
     /** Which servers may become members; to be set before servers start. */
     public ServerRule rule = ServerRule.ALL;
+
+    /** The ACL settings of the servers; to be set before they start. */
+    public AclSettings acl = AclSettings.OFF;
 
     final RunToCompletion executor = new RunToCompletion();
     private final List<TestServer> servers = new ArrayList<>();

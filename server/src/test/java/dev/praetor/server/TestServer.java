@@ -57,7 +57,7 @@ public final class TestServer implements AutoCloseable {
 
     /** A member of a cluster. */
     TestServer(TestCluster cluster, String id) {
-        this(cluster, id, AclSettings.OFF);
+        this(cluster, id, cluster.acl);
     }
 
     private TestServer(TestCluster cluster, String id, AclSettings acl) {
