@@ -11,7 +11,10 @@ import dev.praetor.server.leader.ServerRule;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 
 /** Servers in memory on one clock that is moved by hand. The first one leads when a majority runs. For one thread. */
@@ -29,6 +32,8 @@ public final class TestCluster implements AutoCloseable {
 
     /** The ACL settings of the servers; to be set before they start. */
     public AclSettings acl = AclSettings.OFF;
+
+    private final Map<String, List<Runnable>> delayed = new HashMap<>();
 
     final RunToCompletion executor = new RunToCompletion();
     private final List<TestServer> servers = new ArrayList<>();
@@ -69,6 +74,25 @@ public final class TestCluster implements AutoCloseable {
                                 new InetSocketAddress("127.0.0.1", port(id)),
                                 false),
                 null);
+    }
+
+    /** Keeps a member from applying the log until {@link #resume} is called. It stays in contact with the leader. */
+    public void delay(int number) {
+        delayed.put(id(number), new ArrayList<>());
+    }
+
+    public void resume(int number) {
+        delayed.remove(id(number)).forEach(executor::execute);
+    }
+
+    Executor applyExecutor(String id) {
+        return task -> {
+            if (delayed.containsKey(id)) {
+                delayed.get(id).add(task);
+            } else {
+                executor.execute(task);
+            }
+        };
     }
 
     /** Starts a member. */

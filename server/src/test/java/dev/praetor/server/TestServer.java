@@ -79,7 +79,8 @@ public final class TestServer implements AutoCloseable {
                         LogObserver.NONE,
                         LeaderObserver.NONE,
                         cluster.links()),
-                (machine, listener) -> LocalConsensus.start(id, cluster.consensus, machine, listener, executor));
+                (machine, listener) ->
+                        LocalConsensus.start(id, cluster.consensus, machine, listener, cluster.applyExecutor(id)));
     }
 
     int port() {

@@ -1,5 +1,6 @@
 package dev.praetor.server.watch;
 
+import dev.praetor.base.memory.HeapShare;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +15,11 @@ final class IdleViews {
     /** Characters of the question, names and filter together. */
     private static final int LONGEST_QUESTION = 4096;
 
-    /** Each view holds an authorizer, which is large for a large policy and differs for each version of it. */
-    private static final long MAX_PERMISSION_BYTES = Runtime.getRuntime().maxMemory() / 16;
+    /** Each view holds a result and an authorizer, which differs for each version of a policy. */
+    private static final long MAX_BYTES = HeapShare.of(8);
 
     private final int capacity;
-    private long permissionBytes;
+    private long bytes;
     private final ArrayDeque<View<?, ?>> queue = new ArrayDeque<>();
 
     IdleViews(int capacity) {
@@ -38,6 +39,7 @@ final class IdleViews {
             view.releaseWhenUnused();
             return;
         }
+        long size = view.retainedBytes();
         List<View<?, ?>> dropped = new ArrayList<>(0);
         synchronized (this) {
             if (view.kept) {
@@ -45,15 +47,16 @@ final class IdleViews {
             }
             view.kept = true;
             queue.add(view);
-            permissionBytes += view.permissionBytes();
-            while (queue.size() > capacity || permissionBytes > MAX_PERMISSION_BYTES) {
+            view.keptBytes = size;
+            bytes += size;
+            while (queue.size() > capacity || bytes > MAX_BYTES) {
                 View<?, ?> oldest = queue.remove();
                 if (oldest.read && oldest != view) {
                     oldest.read = false;
                     queue.add(oldest);
                 } else {
                     oldest.kept = false;
-                    permissionBytes -= oldest.permissionBytes();
+                    bytes -= oldest.keptBytes;
                     dropped.add(oldest);
                 }
             }
@@ -71,7 +74,7 @@ final class IdleViews {
                     return false;
                 }
                 view.kept = false;
-                permissionBytes -= view.permissionBytes();
+                bytes -= view.keptBytes;
                 dropped.add(view);
                 return true;
             });

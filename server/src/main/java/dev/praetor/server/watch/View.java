@@ -13,6 +13,9 @@ final class View<T, V> {
     final Waiters waiters = new Waiters();
     boolean closed;
     volatile boolean kept;
+
+    /** The size with which it was kept. Guarded by the lock of the {@link IdleViews}. */
+    long keptBytes;
     /** Read since the idle views were last looked through; a lost write costs an evaluation. */
     volatile boolean read;
 
@@ -55,9 +58,9 @@ final class View<T, V> {
                 + rule.toString().length();
     }
 
-    /** The heap taken by the permissions of this view, which may outlive the policies they came from. */
-    long permissionBytes() {
-        return sight.retainedBytes();
+    /** The heap taken by the result and by the permissions, which may outlive the policies they came from. */
+    long retainedBytes() {
+        return subscription.resultBytes() + sight.retainedBytes();
     }
 
     /** Whether what is seen of the newest snapshot is known. */

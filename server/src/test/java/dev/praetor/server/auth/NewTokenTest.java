@@ -15,7 +15,6 @@ import dev.praetor.server.TestServer;
 import dev.praetor.server.route.AclMethods;
 import dev.praetor.server.route.Methods;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +35,8 @@ class NewTokenTest {
             TestServer leader = cluster.start(0);
             cluster.start(1);
             TestServer follower = cluster.start(2);
-            cluster.consensus.isolate(List.of(TestCluster.id(2)));
+            leader.pass(TestCluster.ELECTION);
+            cluster.delay(2);
             String secret = leader.call(
                             AclMethods.TOKEN_SET,
                             new ACLTokenSetRequest(
@@ -51,7 +51,7 @@ class NewTokenTest {
                     .isEqualTo("ACL not found");
             assertThat(keys.isDone()).isFalse();
 
-            cluster.consensus.heal();
+            cluster.resume(2);
             follower.pass(Duration.ofMillis(100));
             assertThat(keys.failed()).isFalse();
             assertThat(self.value().token().secretId()).isEqualTo(secret);

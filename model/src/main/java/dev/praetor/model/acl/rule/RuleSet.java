@@ -1,9 +1,13 @@
 package dev.praetor.model.acl.rule;
 
+import dev.praetor.base.memory.Headroom;
+import dev.praetor.base.memory.MemoryLimitException;
 import java.util.List;
 
 /** The rules of one policy. Immutable. */
 public final class RuleSet {
+
+    private static final long PARSING_BYTES_PER_CHARACTER = 32;
 
     private final List<Rule> rules;
     private final List<String> warnings;
@@ -22,11 +26,21 @@ public final class RuleSet {
         return RulesReader.read(rules);
     }
 
-    /** The {@link #warnings} of a policy's rules; none if they cannot be parsed. */
+    /**
+     * Checks that the heap has room for parsing rules that come from a request.
+     *
+     * @throws MemoryLimitException if it does not
+     */
+    public static void requireHeadroom(String rules) {
+        Headroom.PROCESS.require(PARSING_BYTES_PER_CHARACTER * rules.length(), "parsing the rules");
+    }
+
+    /** The {@link #warnings} of a policy's rules; none if they are invalid or too large for this process to parse. */
     public static List<String> warningsOf(String rules) {
         try {
+            requireHeadroom(rules);
             return parse(rules).warnings();
-        } catch (RulesException invalid) {
+        } catch (RulesException | MemoryLimitException unreadable) {
             return List.of();
         }
     }

@@ -121,6 +121,7 @@ final class PolicyWriter {
     }
 
     private static RuleSet parse(String rules) {
+        RuleSet.requireHeadroom(rules);
         try {
             return RuleSet.parse(rules);
         } catch (RulesException wrong) {
