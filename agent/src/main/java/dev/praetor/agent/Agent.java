@@ -160,7 +160,7 @@ public final class Agent implements AutoCloseable {
         Router keeping = config.node().server() && config.settings().flag("use_streaming_backend", true)
                 ? new MarkedReads(measured)
                 : measured;
-        cache = new AgentCache(keeping, clock, timers, random, AgentCache.DEFAULT_ENTRIES, caching);
+        cache = new AgentCache(keeping, access.rights(core), clock, timers, random, AgentCache.Limits.DEFAULT, caching);
         caching.entries(cache::size);
         Api api = new Api(measured, cache, settings, node.datacenter(), node.name(), tokens::ofRequests);
         CommonParameters parameters = api.parameters();
