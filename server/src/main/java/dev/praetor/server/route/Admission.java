@@ -9,7 +9,6 @@ import dev.praetor.server.auth.GuardedCalls;
 import dev.praetor.server.auth.HeldRights;
 import dev.praetor.server.auth.StreamTokens;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Lets streams of changes begin, which any server answers from its own state as soon as it has heard of a leader. Any thread. */
 public final class Admission {
@@ -21,15 +20,10 @@ public final class Admission {
 
     private final Placement placement;
     private final GuardedCalls guard;
-    private final @Nullable StreamTokens tokens;
-
-    /** Makes it; a call decides where, and the guard with which rights. */
-    public Admission(Placement placement, GuardedCalls guard) {
-        this(placement, guard, null);
-    }
+    private final StreamTokens tokens;
 
     /** Creates an instance whose streams end when their token does. */
-    public Admission(Placement placement, GuardedCalls guard, @Nullable StreamTokens tokens) {
+    public Admission(Placement placement, GuardedCalls guard, StreamTokens tokens) {
         this.tokens = tokens;
         this.placement = placement;
         this.guard = guard;
@@ -43,8 +37,7 @@ public final class Admission {
      * @return fails with {@link RpcException} when the stream is refused
      */
     public Reply<HeldRights> admit(String datacenter, String token, HeldRights.End end) {
-        Supplier<Reply<HeldRights>> here =
-                () -> tokens == null ? Reply.of(guard.hold(token, end)) : tokens.hold(guard, token, end);
+        Supplier<Reply<HeldRights>> here = () -> tokens.hold(guard, token, end);
         DCSpecificRequest question = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", STALE);
         return placement.answer(
                 ROUTING, question, here, here, other -> Reply.failed(new RpcException(DatacenterCalls.NO_PATH)));
