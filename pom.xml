@@ -11,8 +11,14 @@
   <licenses>
     <license>
       <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>Praetor maintainers</name>
+    </developer>
+  </developers>
 
   <modules>
     <module>build/format</module>
@@ -117,6 +123,27 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- Signs the artifacts with the default key of gpg, as Maven Central requires. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 
   <properties>
@@ -163,19 +190,6 @@
     </test.timeouts>
     <test.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.flags>
   </properties>
-
-  <repositories>
-    <repository>
-      <id>in-tree</id>
-      <url>file://${maven.multiModuleProjectDirectory}/build/repository</url>
-      <releases>
-        <checksumPolicy>ignore</checksumPolicy>
-      </releases>
-      <snapshots>
-        <enabled>false</enabled>
-      </snapshots>
-    </repository>
-  </repositories>
 
   <dependencyManagement>
     <dependencies>

@@ -8,6 +8,19 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>praetor-consensus</artifactId>
+  <repositories>
+    <repository>
+      <!-- Has the parent POM of jraft-core. Not declared in our parent POM, which is published. -->
+      <id>in-tree</id>
+      <url>file://${maven.multiModuleProjectDirectory}/build/repository</url>
+      <releases>
+        <checksumPolicy>ignore</checksumPolicy>
+      </releases>
+      <snapshots>
+        <enabled>false</enabled>
+      </snapshots>
+    </repository>
+  </repositories>
   <dependencies>
     <dependency>
       <groupId>dev.praetor</groupId>

@@ -13,6 +13,19 @@
   <properties>
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
   </properties>
+  <repositories>
+    <repository>
+      <!-- Has the parent POM of jraft-core. Not declared in our parent POM, which is published. -->
+      <id>in-tree</id>
+      <url>file://${maven.multiModuleProjectDirectory}/build/repository</url>
+      <releases>
+        <checksumPolicy>ignore</checksumPolicy>
+      </releases>
+      <snapshots>
+        <enabled>false</enabled>
+      </snapshots>
+    </repository>
+  </repositories>
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>

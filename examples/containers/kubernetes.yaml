@@ -1,10 +1,10 @@
-# Three servers on three nodes, each with a volume of its own. Programs reach them at http://praetor:8500.
+# Three servers on three nodes, each with a volume of its own. Applications reach them at http://praetor:8500.
 apiVersion: v1
 kind: Service
 metadata: {name: praetor}
 spec:
   clusterIP: None
-  # The servers' names have to be known before they are ready.
+  # The servers must resolve each other's names to elect a leader, and they are not ready before that.
   publishNotReadyAddresses: true
   selector: {app: praetor}
   ports: [{name: http, port: 8500}]
@@ -15,7 +15,9 @@ metadata: {name: praetor}
 spec:
   serviceName: praetor
   replicas: 3
-  # Each server joins those before it. In an update it has the time to catch up before the next one stops.
+  # A server is not ready until there is a leader, which takes all three.
+  podManagementPolicy: Parallel
+  # During an update, gives each server time to catch up before the next one stops.
   minReadySeconds: 10
   selector: {matchLabels: {app: praetor}}
   template:
@@ -38,10 +40,16 @@ spec:
             - -retry-join=praetor-0.praetor
             - -retry-join=praetor-1.praetor
             - -retry-join=praetor-2.praetor
-          # Half an hour to read large data at the start.
-          startupProbe: {httpGet: &leader {path: /v1/status/leader, port: 8500}, failureThreshold: 180}
-          readinessProbe: {httpGet: *leader}
-          livenessProbe: {httpGet: *leader, timeoutSeconds: 10, failureThreshold: 6}
+            - -retry-interval=5s
+          resources: {requests: {memory: 512Mi}}
+          # Allows half an hour to load a large snapshot. This endpoint returns 200 with or without a leader.
+          startupProbe: {httpGet: &serving {path: /v1/status/leader, port: 8500}, failureThreshold: 180}
+          livenessProbe: {httpGet: *serving, timeoutSeconds: 10, failureThreshold: 6}
+          # Without a leader, the response is "" instead of "address:port".
+          readinessProbe:
+            exec:
+              command: [sh, -c, 'wget -qO- http://127.0.0.1:8500/v1/status/leader | grep -q :']
+            timeoutSeconds: 5
           volumeMounts: [{name: data, mountPath: /consul/data}]
   volumeClaimTemplates:
     - metadata: {name: data}

@@ -6,28 +6,38 @@ bundle=$1 target=$2 architecture=$4
 version=$(echo "$3" | sed 's/-SNAPSHOT/~snapshot/')
 sources=${0%/*}/../debian
 root=$target/debian-$architecture
+# Whoever distributes the package sets DEBEMAIL. The default is in a reserved domain and reaches nobody.
+maintainer="${DEBFULLNAME:-Praetor maintainers} <${DEBEMAIL:-maintainers@praetor.invalid}>"
 
 put() {
     install -D -m "$1" "$sources/$2" "$root/$3"
 }
 
+# Prints a source file with its placeholders filled in.
+fill() {
+    sed "s|@LIBC@|${libc#GLIBC_}|; s|@VERSION@|$version|; s|@ARCHITECTURE@|$architecture|; s|@SIZE@|$(du -sk "$root" | cut -f1)|; s|@MAINTAINER@|$maintainer|" \
+        "$sources/$1"
+}
+
+umask 022
+libc=$(find "$bundle/runtime" "$bundle/lib/native" -type f -name '*.so' -exec grep -aoh 'GLIBC_2\.[0-9]*' {} + | sort -Vu | tail -n 1)
 rm -rf "$root"
-mkdir -p "$root/usr/lib" "$root/usr/bin" "$root/DEBIAN"
+mkdir -p "$root/etc/praetor" "$root/usr/lib" "$root/usr/bin" "$root/DEBIAN"
 cp -a "$bundle" "$root/usr/lib/praetor"
 ln -s ../lib/praetor/praetor "$root/usr/bin/praetor"
 mkdir -p "$root/usr/share/doc"
 mv "$root/usr/lib/praetor/docs" "$root/usr/share/doc/praetor"
+cat "$sources/copyright" "$bundle/THIRD-PARTY.md" >"$root/usr/share/doc/praetor/copyright"
+fill changelog | gzip -9n >"$root/usr/share/doc/praetor/changelog.gz"
 put 644 praetor.service usr/lib/systemd/system/praetor.service
-put 640 praetor.hcl etc/praetor/praetor.hcl
+put 644 praetor.hcl usr/share/praetor/praetor.hcl
 put 644 praetor.completion usr/share/bash-completion/completions/praetor
 put 644 praetor.1 usr/share/man/man1/praetor.1
 gzip -9n "$root/usr/share/man/man1/praetor.1"
 put 755 postinst DEBIAN/postinst
 put 755 prerm DEBIAN/prerm
 put 755 postrm DEBIAN/postrm
-echo /etc/praetor/praetor.hcl >"$root/DEBIAN/conffiles"
-libc=$(find "$bundle/runtime" "$bundle/lib/native" -type f -name '*.so' -exec grep -aoh 'GLIBC_2\.[0-9]*' {} + | sort -Vu | tail -n 1)
-sed "s/@LIBC@/${libc#GLIBC_}/; s/@VERSION@/$version/; s/@ARCHITECTURE@/$architecture/; s/@SIZE@/$(du -sk "$root" | cut -f1)/" "$sources/control" >"$root/DEBIAN/control"
+fill control >"$root/DEBIAN/control"
 find "$root" -exec touch -h -d 2026-01-01T00:00:00Z {} +
 SOURCE_DATE_EPOCH=1767225600 dpkg-deb --root-owner-group -Zgzip --build "$root" "$target/praetor_${version}_$architecture.deb" >/dev/null
 rm -rf "$root"

@@ -1,18 +1,27 @@
-# How this machine's agent runs. All files in this folder count, in the order of their names; `praetor validate /etc/praetor` checks them.
+# Agent configuration. The service reads every .hcl and .json file in this directory in alphabetical order.
+# Check them with `praetor validate /etc/praetor`. The production guide is /usr/share/doc/praetor/operate.md.
+#
+# As installed, this is a client agent that has not joined a cluster. Choose a role below, or in a file of your own.
 data_dir = "/var/lib/praetor"
-
-# A cluster of one server. For three, give each of them bootstrap_expect = 3 and the addresses of all:
-#   retry_join = ["10.0.0.1", "10.0.0.2", "10.0.0.3"]
-# A client agent needs retry_join alone: delete the next two lines there.
-server = true
-bootstrap_expect = 1
 
 ui_config {
   enabled = true
 }
 
-# The address that other machines reach this one at, where it has several.
+# One of three servers:
+# server           = true
+# bootstrap_expect = 3
+# retry_join       = ["10.0.0.1", "10.0.0.2", "10.0.0.3"]
+
+# A client agent:
+# retry_join = ["10.0.0.1", "10.0.0.2", "10.0.0.3"]
+
+# A single-server cluster. Never use this on more than one server: each would create its own cluster.
+# server           = true
+# bootstrap_expect = 1
+
+# The address that other agents connect to. Required if this machine has several private addresses.
 # bind_addr = "{{ GetInterfaceIP \"eth0\" }}"
 
-# A secret for the gossip between all agents, the same for all: praetor keygen
+# The gossip encryption key, the same on all agents. Create it with `praetor keygen`.
 # encrypt = ""

@@ -8,7 +8,7 @@ tar -C /praetor --strip-components=1 -xzf /praetor.tar.gz
 cd /praetor
 ./praetor agent -dev >/log 2>&1 &
 agent=$!
-until ./praetor kv put app/colour blue 2>/dev/null; do kill -0 "$agent"; done
+until ./praetor kv put app/colour blue 2>/dev/null; do kill -0 "$agent"; sleep 0.2; done
 ./praetor kv get app/colour
 kill "$agent"
 wait "$agent" || true

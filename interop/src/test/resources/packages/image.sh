@@ -1,7 +1,9 @@
 #!/bin/sh
-# image.sh IMAGE FOLDER: in a namespace of its own, runs containers of the image in the file IMAGE without an engine or a runtime.
+# image.sh IMAGE FOLDER MANIFEST: in a namespace of its own, runs containers of the image in the file IMAGE without an engine or a runtime.
+# MANIFEST is the example for Kubernetes.
 # Ends with 1 at the first thing that is not as it should be.
 set -eu
+readiness_probe=$(sed -n "s/^ *command: \[sh, -c, '\(.*\)'\]$/\1/p" "$3")
 . "${0%/*}/image-files.sh"
 ip link set lo up
 mount -t proc proc "$root/proc"
@@ -27,6 +29,7 @@ stop() {
 until_done() {
     until (container A=B "$@") 2>../error; do
         kill -0 "$agent" || { cat ../log ../error; exit 1; }
+        sleep 0.2
     done
 }
 
@@ -36,6 +39,14 @@ start
 until_done kv put colour blue
 echo "the data belongs to user $(stat -c %u:%g "$root/consul/data/raft")"
 (container A=B members)
+(container A=B sh -c "$readiness_probe") && echo 'a server with a leader is ready'
+(container LANG=en_US.UTF-8 kv put greeting grüße)
+echo "under a missing locale the value is $(container A=B kv get greeting)"
+stop
+container A=B agent -server -bootstrap-expect 3 -data-dir /tmp/waiting >>../log 2>&1 &
+agent=$!
+until_done members >/dev/null
+(container A=B sh -c "$readiness_probe") || echo 'a server without a leader is not ready'
 stop
 start
 echo "after a restart the key is $(until_done kv get colour)"

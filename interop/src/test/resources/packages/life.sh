@@ -1,6 +1,6 @@
 #!/bin/sh
-# The life of the package /package.deb on a fresh Debian system: install, serve, reload, update while somebody writes, remove, purge. Ends with 1 at the first thing that is
-# not as it should be.
+# The life of the package /package.deb on a fresh Debian system: install, serve, reload, remove, purge. If the file /with-upgrade exists, also an upgrade
+# while a client writes. Exits with 1 at the first failed check.
 set -eu
 
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive
@@ -18,53 +18,65 @@ stop() {
     kill "$agent"
     wait "$agent" || [ $? = 1 ]
 }
+# Between two attempts: fails if the agent has exited.
+pause() {
+    kill -0 "$agent"
+    sleep 0.2
+}
 need() {
     echo "checks: $*"
     "$@"
 }
 
 ! command -v java || exit 1
-# The same program under a higher version, so that dpkg updates and does not just install again.
-dpkg-deb --raw-extract /package.deb /tmp/newer
-sed -i 's/^Version: .*/Version: 999/' /tmp/newer/DEBIAN/control
-dpkg-deb -Znone --build /tmp/newer /tmp/newer.deb
 dpkg --install /package.deb
 need test -s /usr/lib/praetor/cache/agent.aot -a -s /usr/lib/praetor/cache/client.aot -a -s /usr/lib/praetor/cache/dev.aot
 need test "$(stat -c %U:%a /var/lib/praetor)" = praetor:700
 need test "$(stat -c %G:%a /etc/praetor/praetor.hcl)" = praetor:640
 need praetor validate /etc/praetor
+printf 'server = true\nbootstrap_expect = 1\n' >/etc/praetor/single-server.hcl
 start
-until consul kv put first written 2>/dev/null; do kill -0 "$agent"; done
+until consul kv put first written 2>/dev/null; do pause; done
 
 echo 'service { name = "reloaded" }' >/etc/praetor/reloaded.hcl
 need reload
-until consul catalog services | grep -q reloaded; do kill -0 "$agent"; done
+until consul catalog services | grep -q reloaded; do pause; done
 rm /etc/praetor/reloaded.hcl
 
-# One key after the other; a line for each that was acknowledged.
-(number=0
-while [ ! -e /tmp/enough ]; do
-    number=$((number + 1))
-    if praetor kv put "number/$number" "$number" >/dev/null 2>&1; then echo "$number" >>/tmp/acknowledged; fi
-done) &
-writer=$!
-until [ -s /tmp/acknowledged ]; do kill -0 "$writer"; done
-echo "# ours" >>/etc/praetor/praetor.hcl
-dpkg --install --force-confold /tmp/newer.deb
-need test "$(dpkg-query --show praetor | cut -f 2)" = 999
-before=$(wc -l </tmp/acknowledged)
-stop
-start
-until [ "$(wc -l </tmp/acknowledged)" -gt "$((before + 3))" ]; do kill -0 "$agent"; done
-touch /tmp/enough
-wait "$writer"
-need test -s /usr/lib/praetor/cache/agent.aot -a -s /usr/lib/praetor/cache/client.aot -a -s /usr/lib/praetor/cache/dev.aot
-need grep -q "# ours" /etc/praetor/praetor.hcl
-need test "$(praetor kv get first)" = written
-while read -r number; do
-    [ "$(praetor kv get "number/$number")" = "$number" ] || { echo "lost: $number"; exit 1; }
-done </tmp/acknowledged
-echo "kept all keys: $(wc -l </tmp/acknowledged)"
+upgrade_while_writing() {
+    # The same program under a higher version, so that dpkg updates and does not just install again.
+    dpkg-deb --raw-extract /package.deb /tmp/newer
+    sed -i 's/^Version: .*/Version: 999/' /tmp/newer/DEBIAN/control
+    dpkg-deb -Znone --build /tmp/newer /tmp/newer.deb
+
+    # One key after the other; a line for each that was acknowledged.
+    (number=0
+    while [ ! -e /tmp/enough ]; do
+        number=$((number + 1))
+        if praetor kv put "number/$number" "$number" >/dev/null 2>&1; then echo "$number" >>/tmp/acknowledged; fi
+        # The upgrade creates its cache at a low priority, and a busy writer would starve it.
+        sleep 2
+    done) &
+    writer=$!
+    until [ -s /tmp/acknowledged ]; do pause; done
+    echo "# ours" >>/etc/praetor/praetor.hcl
+    dpkg --install /tmp/newer.deb
+    need test "$(dpkg-query --show praetor | cut -f 2)" = 999
+    before=$(wc -l </tmp/acknowledged)
+    stop
+    start
+    until [ "$(wc -l </tmp/acknowledged)" -gt "$((before + 1))" ]; do pause; done
+    touch /tmp/enough
+    wait "$writer"
+    need test -s /usr/lib/praetor/cache/agent.aot -a -s /usr/lib/praetor/cache/client.aot -a -s /usr/lib/praetor/cache/dev.aot
+    need grep -q "# ours" /etc/praetor/praetor.hcl
+    need test "$(praetor kv get first)" = written
+    while read -r number; do
+        [ "$(praetor kv get "number/$number")" = "$number" ] || { echo "lost: $number"; exit 1; }
+    done </tmp/acknowledged
+    echo "kept all keys: $(wc -l </tmp/acknowledged)"
+}
+[ ! -e /with-upgrade ] || upgrade_while_writing
 stop
 
 dpkg --remove praetor

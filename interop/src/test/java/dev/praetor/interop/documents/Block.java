@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A fenced block of a page.
@@ -15,9 +16,11 @@ import java.util.regex.Pattern;
  *   <li>{@code console agent}: starts an agent that goes on running, and waits until it has a leader
  *   <li>{@code console unrun=REASON}: not run, for the reason that follows
  *   <li>{@code json file=NAME} and the like: a file that later commands of the page use
+ *   <li>{@code console on=s1,s2} and {@code json file=NAME on=s1,s2}: the same on each of these {@linkplain Terminal#machines machines}
  * </ul>
  *
- * <p>A line {@code <!-- run: COMMAND -->} is a command that readers do not see: what must be there before the next block.
+ * <p>A line {@code <!-- run: COMMAND -->} or {@code <!-- run on=s1: COMMAND -->} is a command that readers do not see: it prepares the next block or checks
+ * the previous one.
  *
  * @param line the line of the page on which the block opens, from 1
  * @param language the first word of the opening line, empty if there is none
@@ -26,7 +29,7 @@ import java.util.regex.Pattern;
 record Block(int line, String language, String note, List<String> lines) {
 
     private static final Pattern FENCE = Pattern.compile("\\s*```(\\w*)\\s*(.*)");
-    private static final Pattern UNSEEN = Pattern.compile("<!-- run: (.*) -->");
+    private static final Pattern UNSEEN = Pattern.compile("\\s*<!-- run((?: on=[\\w,]+)?): (.*) -->");
 
     /** The blocks of a page, in order. */
     static List<Block> of(String page) {
@@ -35,7 +38,7 @@ record Block(int line, String language, String note, List<String> lines) {
         for (int at = 0; at < lines.size(); at++) {
             Matcher unseen = UNSEEN.matcher(lines.get(at));
             if (unseen.matches()) {
-                blocks.add(new Block(at, "console", "", List.of("$ " + unseen.group(1))));
+                blocks.add(new Block(at, "console", unseen.group(1).strip(), List.of("$ " + unseen.group(2))));
             }
             Matcher opening = FENCE.matcher(lines.get(at));
             if (!opening.matches()) {
@@ -66,7 +69,21 @@ record Block(int line, String language, String note, List<String> lines) {
 
     /** The name of the file that the block is the content of, empty if it is none. */
     String file() {
-        return note.startsWith("file=") ? note.substring("file=".length()) : "";
+        return option("file=");
+    }
+
+    /** The machines that the block applies to, empty for the page's own shell. */
+    List<String> machines() {
+        String names = option("on=");
+        return names.isEmpty() ? List.of() : List.of(names.split(",", -1));
+    }
+
+    private String option(String prefix) {
+        return Stream.of(note.split(" ", -1))
+                .filter(word -> word.startsWith(prefix))
+                .map(word -> word.substring(prefix.length()))
+                .findFirst()
+                .orElse("");
     }
 
     /** The commands of a console block with what they print. */

@@ -23,10 +23,18 @@ final class PageRun {
         assumeTrue(
                 Terminal.isAvailable(),
                 "the pages need namespaces of their own: run as root, with iproute2 and util-linux");
-        Terminal terminal = new Terminal(folder);
+        List<Block> blocks = Block.of(page);
+        boolean oneMachine = blocks.stream().allMatch(block -> block.machines().isEmpty());
+        assumeTrue(
+                oneMachine || Terminal.canCreateMachines(), "this page needs dpkg, overlay mounts and PID namespaces");
+        Terminal terminal = oneMachine ? Terminal.local(folder) : Terminal.machines(folder);
         List<Block.Command> commands = new ArrayList<>();
-        for (Block block : Block.of(page)) {
-            add(block, terminal, commands);
+        for (Block block : blocks) {
+            if (block.machines().isEmpty()) {
+                add(block, terminal, commands);
+            } else {
+                addOnMachines(block, terminal, commands);
+            }
         }
         List<Terminal.Result> results = terminal.run();
         List<String> problems = new ArrayList<>();
@@ -39,6 +47,19 @@ final class PageRun {
             }
         }
         assertThat(problems).as(() -> "\n" + String.join("\n", problems)).isEmpty();
+    }
+
+    private static void addOnMachines(Block block, Terminal terminal, List<Block.Command> commands) {
+        String write =
+                "cat >%s <<'END_OF_FILE'\n%s\nEND_OF_FILE".formatted(block.file(), String.join("\n", block.lines()));
+        List<Block.Command> steps =
+                block.isRun() ? block.commands() : List.of(new Block.Command(block.line(), write, ""));
+        for (String machine : block.machines()) {
+            for (Block.Command step : steps) {
+                terminal.addOn(machine, step.text());
+                commands.add(new Block.Command(step.line(), "(on " + machine + ") " + step.text(), step.shown()));
+            }
+        }
     }
 
     private static void add(Block block, Terminal terminal, List<Block.Command> commands) throws IOException {

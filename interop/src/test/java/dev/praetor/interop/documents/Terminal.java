@@ -1,5 +1,7 @@
 package dev.praetor.interop.documents;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.praetor.interop.agent.Executable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,18 +14,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs the commands of one page in one shell, in a folder, a network and a copy of {@code /etc} and {@code /var/lib} of their own: the pages use the usual ports and
- * places, and addresses from 10.0.0.1 to 10.0.0.9. Needs the right to make namespaces. Owned by one test.
+ * Runs the commands of one page in one shell. The shell has its own directory, network, {@code /etc} and {@code /var/lib}, because the pages use the default
+ * ports and paths. Needs permission to create namespaces. Owned by one test.
  */
 final class Terminal {
 
-    /** A page has some dozen commands; most take a tenth of a second. */
-    private static final long LIMIT_SECONDS = 240;
+    /** A page has up to a hundred commands; most take a tenth of a second. */
+    private static final long LIMIT_SECONDS = 480;
 
     private static final Pattern END = Pattern.compile("(?ms)^@@ (\\d+)\\n(.*?)\\n@@ (\\d+) end (\\d+)$");
 
     private final Path folder;
-    private final StringBuilder script = new StringBuilder();
+    private final List<String> namespaces;
+    private final StringBuilder script;
     private int commands;
 
     /**
@@ -33,17 +36,24 @@ final class Terminal {
      */
     record Result(int status, String printed) {}
 
+    private Terminal(Path folder, List<String> namespaces, String setup) {
+        this.folder = folder;
+        this.namespaces = namespaces;
+        this.script = new StringBuilder(setup);
+    }
+
     /**
+     * A single machine with the addresses 10.0.0.1 to 10.0.0.9.
+     *
      * @param folder empty; the shell's working directory
      */
-    Terminal(Path folder) throws IOException {
-        this.folder = folder;
+    static Terminal local(Path folder) throws IOException {
         Path programs = Files.createDirectories(folder.resolve("bin"));
         for (Path name : List.of(programs.resolve("praetor"), programs.resolve("consul"), folder.resolve("praetor"))) {
             Files.writeString(name, "#!/bin/sh\nexec '%s' \"$@\"\n".formatted(Executable.path()));
             Files.setPosixFilePermissions(name, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
-        script.append("""
+        return new Terminal(folder, List.of("-mn"), """
             ip link set lo up
             for last in 1 2 3 4 5 6 7 8 9; do ip address add 10.0.0.$last/32 dev lo; done
             mkdir own && mount -t tmpfs own own && mkdir own/etc own/lib && cp -a /etc/. own/etc
@@ -51,6 +61,24 @@ final class Terminal {
             export PATH="$PWD/bin:$PATH" HOME="$PWD"
             trap 'kill $(jobs -p) 2>/dev/null; wait' EXIT
             """);
+    }
+
+    /** A workstation and the machines {@code s1} to {@code s3} and {@code c1}, which have the Debian package installed; see {@code machines.sh}. */
+    static Terminal machines(Path folder) {
+        String setup = requireNonNull(Terminal.class.getResource("/packages/machines.sh"))
+                .getPath();
+        return new Terminal(
+                folder,
+                List.of("-mnp", "--kill-child", "--mount-proc"),
+                "checkout='%s'\n. '%s'\n".formatted(Executable.root(), setup));
+    }
+
+    static boolean canCreateMachines() throws IOException, InterruptedException {
+        String probe = "command -v deb-systemd-helper && mount -t overlay -o lowerdir=/usr:/etc overlay /mnt";
+        return new ProcessBuilder("unshare", "-mnpf", "--mount-proc", "sh", "-c", probe)
+                        .start()
+                        .waitFor()
+                == 0;
     }
 
     /** Whether this machine and user may make a network namespace. */
@@ -70,6 +98,11 @@ final class Terminal {
                 .formatted(number, command, number));
     }
 
+    /** Adds a command that runs as root on one of the {@linkplain #machines machines}. */
+    void addOn(String machine, String command) {
+        add("on %s <<'END_OF_COMMAND'\n%s\nEND_OF_COMMAND".formatted(machine, command));
+    }
+
     /** Adds an agent that goes on running; the next command begins when the one at {@code CONSUL_HTTP_ADDR} has a leader. */
     void addAgent(String command) {
         add("""
@@ -83,14 +116,17 @@ final class Terminal {
         Path file = folder.resolve("commands.sh");
         Path output = folder.resolve("output");
         Files.writeString(file, script);
-        ProcessBuilder builder = new ProcessBuilder("unshare", "-mn", "bash", file.toString())
+        List<String> command = new ArrayList<>(List.of("unshare"));
+        command.addAll(namespaces);
+        command.addAll(List.of("bash", file.toString()));
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         Process process = builder.start();
         if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-            process.destroy();
-            process.waitFor();
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().waitFor();
         }
         List<Result> results = new ArrayList<>();
         String all = Files.readString(output);

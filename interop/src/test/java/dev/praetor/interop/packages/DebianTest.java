@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The package and the archive with its own Java runtime, on a fresh Debian system without Java. Only the profile {@code packages} runs it; without root or
@@ -18,18 +18,24 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class DebianTest {
 
+    /** An upgrade creates the startup cache again, which is slow and the same on every release, so only one release runs it. */
     @ParameterizedTest
-    @ValueSource(strings = {"bookworm", "trixie"})
-    void packageAndArchiveNeedNothingElse(String release, @TempDir Path folder)
+    @CsvSource({"bookworm, false", "trixie, true"})
+    void packageAndArchiveNeedNothingElse(String release, boolean withUpgrade, @TempDir Path folder)
             throws IOException, InterruptedException, URISyntaxException {
         Profile.require("packages");
         Outside.require("/usr/sbin/debootstrap");
         Path root = Outside.debian(folder, release);
 
         Files.copy(Outside.made("_amd64.deb"), root.resolve("package.deb"));
-        assertThat(Outside.within(root, "life.sh", folder))
-                .containsPattern("kept all keys: [1-9]")
-                .endsWith("the system is as it was\n");
+        if (withUpgrade) {
+            Files.createFile(root.resolve("with-upgrade"));
+        }
+        String printed = Outside.within(root, "life.sh", folder);
+        assertThat(printed).endsWith("the system is as it was\n");
+        if (withUpgrade) {
+            assertThat(printed).containsPattern("kept all keys: [1-9]");
+        }
 
         Files.copy(Outside.made("-linux-x64.tar.gz"), root.resolve("praetor.tar.gz"));
         assertThat(Outside.within(root, "archive.sh", folder)).endsWith("blue\n");

@@ -2,6 +2,7 @@ package dev.praetor.interop.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.Profile;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -20,11 +21,19 @@ final class ImageTest {
         Profile.require("packages");
         Outside.require("/usr/bin/unshare");
         // With mounts, network and processes of its own, which end with it.
-        String printed = Outside.inside("image.sh", folder, Outside.madeWithDebian("-image-amd64.tar"), folder);
+        String printed = Outside.inside(
+                "image.sh",
+                folder,
+                Outside.madeWithDebian("-image-amd64.tar"),
+                folder,
+                Executable.root().resolve("examples/containers/kubernetes.yaml"));
         assertThat(printed)
                 .contains("the digests are right\n")
                 .contains("the data belongs to user 100:1000\n")
                 .containsPattern("first +127\\.0\\.0\\.1:8301 +alive +server")
+                .contains("a server with a leader is ready\n")
+                .contains("a server without a leader is not ready\n")
+                .contains("under a missing locale the value is gr\u00fc\u00dfe\n")
                 .contains("after a restart the key is blue\n")
                 .contains("in a development agent the key is green\n")
                 .contains("a development agent has source: shared objects file\n")

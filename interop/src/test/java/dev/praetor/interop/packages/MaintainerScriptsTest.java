@@ -1,0 +1,29 @@
+package dev.praetor.interop.packages;
+
+import dev.praetor.interop.agent.Executable;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Installs, upgrades and removes the Debian package with the real dpkg on a scratch system. The checks are in the script. */
+final class MaintainerScriptsTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "installation_bootstraps_nothing",
+                "upgrade_keeps_the_original_configuration",
+                "upgrade_keeps_an_edited_configuration",
+                "upgrade_keeps_a_deleted_configuration_deleted",
+                "policy_can_forbid_the_restart",
+                "only_purge_disables_the_service"
+            })
+    void scenarioPasses(String scenario, @TempDir Path folder)
+            throws IOException, InterruptedException, URISyntaxException {
+        Outside.require("/usr/bin/deb-systemd-helper");
+        Outside.inside("maintainer-scripts.sh", folder, Executable.root(), Path.of(scenario));
+    }
+}

@@ -1,0 +1,72 @@
+# Sourced by the shell that runs a manual page. That shell is the workstation; s1 to s3 (10.0.0.1 to 10.0.0.3) and c1 (10.0.0.4) are machines on the same
+# network with the Debian package installed. Each has its own network stack, host name, /etc, /var/lib, /run and home directory.
+# Needs $checkout, and new mount, network and PID namespaces.
+# shellcheck shell=bash disable=SC2154
+set -e
+jdk=$("$checkout/praetor" --jdk)
+# shellcheck source=interop/src/test/resources/packages/scratch-system.sh
+. "${BASH_SOURCE%/*}/scratch-system.sh"
+scratch_system
+build_package 1
+quiet_dpkg --install praetor_1_all.deb
+
+# Complete the installation with the program under test.
+cp "$checkout/praetor" /usr/lib/praetor/praetor
+mount --bind "$jdk" /usr/lib/praetor/runtime
+for part in lib cache; do
+    mkdir -p /usr/lib/praetor/$part
+    [ ! -d "$checkout/distribution/target/praetor/$part" ] || mount --bind "$checkout/distribution/target/praetor/$part" /usr/lib/praetor/$part
+done
+install "${BASH_SOURCE%/*}/systemctl.sh" /usr/bin/systemctl
+
+homes=$PWD/scratch/homes
+declare -A machines
+ip link set lo up
+ip link add name lan type bridge
+ip address add 10.0.0.100/24 dev lan
+ip link set lan up
+
+# on MACHINE: runs the commands from standard input as root on that machine. Exported variables and functions last until the next call.
+on() {
+    nsenter --target "${machines[$1]}" --mount --net --uts env HOME="$homes/$1" bash -c "
+        umask 022 && cd && . ./.session
+        trap '{ export -p; declare -f; } >~/.session' EXIT
+        $(cat)" </dev/null
+}
+
+# scp FILE... root@MACHINE:
+scp() {
+    local target=${*: -1}
+    target=${target#root@}
+    cp "${@:1:$#-1}" "$homes/${target%:}"
+}
+
+add_machine() {
+    mkdir -p "$homes/$1"
+    : >"$homes/$1/.session"
+    unshare --mount --net --uts sleep infinity &
+    machines[$1]=$!
+    until [ "$(cat /proc/$!/comm)" = sleep ]; do sleep 0.01; done
+    ip link add name "to-$1" type veth peer name eth0 netns $!
+    ip link set "to-$1" master lan up
+    on "$1" <<END
+        set -e
+        hostname $1
+        ip link set lo up
+        ip address add $2/24 dev eth0
+        ip link set eth0 up
+        for directory in /etc /var/lib /run; do
+            mkdir -p .root\$directory && cp -a \$directory/. .root\$directory && mount --bind .root\$directory \$directory
+        done
+        mount -t tmpfs -o mode=755 backups /var/backups
+END
+}
+
+add_machine s1 10.0.0.1
+add_machine s2 10.0.0.2
+add_machine s3 10.0.0.3
+add_machine c1 10.0.0.4
+mkdir workstation
+cd workstation
+export HOME=$PWD
+set +e

@@ -1,0 +1,97 @@
+#!/bin/sh
+# maintainer-scripts.sh CHECKOUT SCENARIO: installs, upgrades and removes the package on a scratch system. Exits with 1 at the first failed check.
+set -eu
+checkout=$1
+# shellcheck source=interop/src/test/resources/packages/scratch-system.sh
+. "${0%/*}/scratch-system.sh"
+scratch_system
+build_package 1
+build_package 2
+
+# A running systemd, as far as the package can tell.
+mkdir -p /run/systemd/system
+rm -f /usr/bin/systemctl
+cat >/usr/bin/systemctl <<'END'
+#!/bin/sh
+echo "$*" >>/run/systemctl-calls
+END
+chmod 755 /usr/bin/systemctl
+: >/run/systemctl-calls
+
+config=/etc/praetor/praetor.hcl
+link=/etc/systemd/system/multi-user.target.wants/praetor.service
+
+need() {
+    "$@" || { echo "failed: $*"; exit 1; }
+}
+
+not() {
+    ! "$@"
+}
+
+called() {
+    grep -qE -- "(^| )($1) " /run/systemctl-calls
+}
+
+# Installs a package laid out like the first releases, whose conffile configures a single server.
+install_first_release() {
+    mkdir -p first/DEBIAN first/etc/praetor
+    printf 'Package: praetor\nVersion: 0.1\nArchitecture: all\nMaintainer: none\nDescription: first release\n' >first/DEBIAN/control
+    echo $config >first/DEBIAN/conffiles
+    printf 'data_dir = "/var/lib/praetor"\nserver = true\nbootstrap_expect = 1\n' >first$config
+    dpkg-deb --build first first.deb >/dev/null
+    quiet_dpkg --install first.deb
+}
+
+installation_bootstraps_nothing() {
+    quiet_dpkg --install praetor_1_all.deb
+    need test "$(stat -c %U:%G:%a /etc/praetor $config /var/lib/praetor | xargs)" = 'root:praetor:750 root:praetor:640 praetor:praetor:700'
+    need not grep -E '^[^#]*(server|bootstrap)' $config
+    need not called 'start|restart|try-restart|enable'
+    need test ! -L $link
+    need test -s /usr/share/doc/praetor/copyright -a -s /usr/share/doc/praetor/changelog.gz
+}
+
+upgrade_keeps_the_original_configuration() {
+    install_first_release
+    quiet_dpkg --install praetor_1_all.deb
+    quiet_dpkg --install praetor_2_all.deb
+    need cmp first$config $config
+    need called try-restart
+}
+
+upgrade_keeps_an_edited_configuration() {
+    install_first_release
+    echo 'node_name = "s1"' | tee -a first$config >>$config
+    quiet_dpkg --install praetor_1_all.deb
+    need cmp first$config $config
+}
+
+upgrade_keeps_a_deleted_configuration_deleted() {
+    install_first_release
+    rm $config
+    quiet_dpkg --install praetor_1_all.deb
+    need test ! -e $config
+}
+
+policy_can_forbid_the_restart() {
+    quiet_dpkg --install praetor_1_all.deb
+    printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d
+    chmod 755 /usr/sbin/policy-rc.d
+    quiet_dpkg --install praetor_2_all.deb
+    need not called try-restart
+}
+
+only_purge_disables_the_service() {
+    quiet_dpkg --install praetor_1_all.deb
+    mkdir -p ${link%/*}
+    ln -s /usr/lib/systemd/system/praetor.service $link
+    quiet_dpkg --remove praetor
+    need called stop
+    need not called disable
+    need test -L $link -a -f $config
+    quiet_dpkg --purge praetor
+    need test ! -L $link -a ! -e /etc/praetor -a ! -e /var/lib/praetor
+}
+
+"$2"
