@@ -1,11 +1,18 @@
 package dev.praetor.state.config;
 
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
+import dev.praetor.model.config.intention.SourceIntention;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionQueryExact;
 import dev.praetor.model.intention.Intentions;
 import dev.praetor.state.table.StateReader;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,20 +70,36 @@ public final class FindIntentions {
     public static List<Intention> toDestination(StateReader state, String destination) {
         return Stream.of(destination, Intentions.ALL)
                 .distinct()
-                .map(name -> entry(state, name))
-                .flatMap(entry -> entry == null ? Stream.of() : Intentions.of(entry).stream())
+                .flatMap(name -> ofEntry(state, name).stream())
                 .sorted(Intentions.ORDER)
                 .toList();
     }
 
-    /** Those about connections that a service of this cluster begins, in the order in which they decide. */
-    static List<Intention> fromSource(StateReader state, String source) {
-        return entries(state)
-                .flatMap(entry -> Intentions.of(entry).stream())
-                .filter(intention ->
-                        intention.sourcePeer().isEmpty() && Intentions.names(intention.sourceName(), source))
-                .sorted(Intentions.ORDER)
-                .toList();
+    /** The intentions in the entry of one destination, in stored order. */
+    static List<Intention> ofEntry(StateReader state, String destination) {
+        ServiceIntentionsConfigEntry entry = entry(state, destination);
+        return entry == null ? List.of() : Intentions.of(entry);
+    }
+
+    /**
+     * The intentions of the given sources, by source name, in a new mutable map. As in Consul, a peer's source is included only if its destination also has a
+     * local source of that name.
+     */
+    static Map<String, List<Intention>> bySource(StateReader state, Set<String> sources) {
+        Map<String, List<Intention>> groups = new HashMap<>();
+        entries(state).forEach(entry -> {
+            Set<String> local = Objects.requireNonNullElse(entry.sources(), List.<SourceIntention>of()).stream()
+                    .filter(source -> source.peer().isEmpty() && sources.contains(source.name()))
+                    .map(SourceIntention::name)
+                    .collect(Collectors.toSet());
+            if (!local.isEmpty()) {
+                Intentions.of(entry).stream()
+                        .filter(intention -> local.contains(intention.sourceName()))
+                        .forEach(intention -> groups.computeIfAbsent(intention.sourceName(), _ -> new ArrayList<>())
+                                .add(intention));
+            }
+        });
+        return groups;
     }
 
     private static Stream<ServiceIntentionsConfigEntry> entries(StateReader state) {

@@ -4,7 +4,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryHash;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
 import dev.praetor.server.auth.Rights;
@@ -13,16 +12,14 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
-import dev.praetor.state.command.MessageType;
-import dev.praetor.state.config.GetConfigEntry;
 
 /** Writes a configuration entry. Answers whether it did, and {@code true} too when the entry is there already just so. */
 public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest, Boolean> {
 
-    private final Proposals proposals;
+    private final CheckedWrites writes;
 
     public ConfigEntryApply(Proposals proposals) {
-        this.proposals = proposals;
+        this.writes = new CheckedWrites(proposals);
     }
 
     @Override
@@ -32,18 +29,8 @@ public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest,
         }
         ConfigEntry entry = EntryHash.hashed(checked(request.entry()));
         EntryRights.requireWrite(rights, entry);
-        if (isThere(entry)) {
-            return Reply.of(Answers.own(true));
-        }
-        String operation = request.op().equals(ConfigEntryRequest.UPSERT_CAS)
-                ? ConfigEntryRequest.UPSERT_CAS
-                : ConfigEntryRequest.UPSERT;
-        return proposals
-                .propose(
-                        MessageType.CONFIG_ENTRY,
-                        new ConfigEntryRequest(request.datacenter(), operation, entry, Answers.NO_TOKEN),
-                        "")
-                .map(applied -> Answers.own(Boolean.TRUE.equals(applied.result())));
+        boolean cas = request.op().equals(ConfigEntryRequest.UPSERT_CAS);
+        return writes.upsert(request.datacenter(), entry, cas, rights).map(Answers::own);
     }
 
     private static ConfigEntry checked(ConfigEntry entry) {
@@ -52,17 +39,5 @@ public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest,
         } catch (EntryException wrong) {
             throw new RpcException(wrong.text());
         }
-    }
-
-    /** A write that changes nothing is none: it wakes nobody. */
-    private boolean isThere(ConfigEntry entry) {
-        ConfigEntry present = new GetConfigEntry(entry.kind(), entry.name())
-                .run(proposals.state())
-                .value();
-        if (present == null) {
-            return false;
-        }
-        ConfigEntry same = entry instanceof ControlledEntry controlled ? controlled.withStatusOf(present) : entry;
-        return same.stored(present.hash(), present.raftIndex()).equals(present);
     }
 }

@@ -10,16 +10,14 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
-import dev.praetor.state.command.MessageType;
-import dev.praetor.state.config.GetConfigEntry;
 
 /** Deletes a configuration entry. One that does not exist counts as deleted. */
 public final class ConfigEntryDelete implements ServiceMethod<ConfigEntryRequest, ConfigEntryDeleteResponse> {
 
-    private final Proposals proposals;
+    private final CheckedWrites writes;
 
     public ConfigEntryDelete(Proposals proposals) {
-        this.proposals = proposals;
+        this.writes = new CheckedWrites(proposals);
     }
 
     @Override
@@ -29,18 +27,8 @@ public final class ConfigEntryDelete implements ServiceMethod<ConfigEntryRequest
             throw new RpcException("config entry is nil");
         }
         EntryRights.requireWrite(rights, entry);
-        GetConfigEntry present = new GetConfigEntry(entry.kind(), entry.name());
-        if (present.run(proposals.state()).value() == null) {
-            return Reply.of(Answers.own(new ConfigEntryDeleteResponse(true)));
-        }
-        String operation = request.op().equals(ConfigEntryRequest.DELETE_CAS)
-                ? ConfigEntryRequest.DELETE_CAS
-                : ConfigEntryRequest.DELETE;
-        return proposals
-                .propose(
-                        MessageType.CONFIG_ENTRY,
-                        new ConfigEntryRequest(request.datacenter(), operation, entry, Answers.NO_TOKEN),
-                        "")
-                .map(applied -> Answers.own(new ConfigEntryDeleteResponse(!Boolean.FALSE.equals(applied.result()))));
+        boolean cas = request.op().equals(ConfigEntryRequest.DELETE_CAS);
+        return writes.delete(request.datacenter(), entry, cas, rights)
+                .map(deleted -> Answers.own(new ConfigEntryDeleteResponse(deleted)));
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.config;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.ConfigEntryResponse;
+import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.ServiceMethod;
@@ -23,8 +24,15 @@ public final class ConfigEntryGet implements ServiceMethod<ConfigEntryQuery, Con
     public Reply<Answer<ConfigEntryResponse>> call(ConfigEntryQuery request, Rights rights) {
         EntryRights.requireRead(rights, Kinds.require(request.kind()), request.name());
         return watches.read(
-                Read.row(new GetConfigEntry(request.kind(), request.name()), ConfigEntryResponse::new)
-                        .allowedBy(rights),
-                request.options());
+                        Read.row(new GetConfigEntry(request.kind(), request.name()), ConfigEntryResponse::new)
+                                .allowedBy(rights),
+                        request.options())
+                .map(answer -> {
+                    ConfigEntry stored = answer.value().entry();
+                    if (stored != null) {
+                        EntryRights.requireReadStored(rights, stored, request.name());
+                    }
+                    return answer;
+                });
     }
 }

@@ -10,6 +10,7 @@ import dev.praetor.server.auth.Hiding;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.state.StateSnapshot;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,19 @@ final class EntryRights {
         }
     }
 
+    /**
+     * Checks the stored name of an entry that was found under the requested name. The error gives the requested name, which the caller already knows.
+     *
+     * @throws RpcException if the token may not read the entry
+     */
+    static void requireReadStored(Rights rights, ConfigEntry stored, String requested) {
+        EntryKind kind = EntryKind.of(stored);
+        Resource resource = reading(kind);
+        if (resource != null && !mayRead(rights.authorizer(), kind, stored.name())) {
+            throw rights.refusal(resource, Access.READ, requested);
+        }
+    }
+
     /** What reading needs; null when everyone may. */
     private static @Nullable Resource reading(EntryKind kind) {
         return switch (kind) {
@@ -61,15 +75,43 @@ final class EntryRights {
 
     /** @throws RpcException when an entry may not be written or deleted */
     static void requireWrite(Rights rights, ConfigEntry entry) {
-        switch (EntryKind.of(entry)) {
-            case SERVICE_DEFAULTS -> rights.require(Resource.SERVICE, Access.WRITE, entry.name());
-            case SERVICE_ROUTER, SERVICE_SPLITTER, SERVICE_RESOLVER -> {
-                rights.require(Resource.SERVICE, Access.WRITE, entry.name());
-                ServiceLinks.of(entry).forEach(service -> rights.require(Resource.SERVICE, Access.READ, service));
-            }
-            case SERVICE_INTENTIONS -> rights.require(Resource.INTENTION, Access.WRITE, entry.name());
-            case BOUND_API_GATEWAY -> throw new RpcException("Permission denied: only writeable by controller");
-            default -> rights.require(Resource.MESH, Access.WRITE);
+        EntryKind kind = EntryKind.of(entry);
+        if (kind == EntryKind.BOUND_API_GATEWAY) {
+            throw new RpcException("Permission denied: only writeable by controller");
         }
+        Resource resource = writing(kind);
+        rights.require(resource, Access.WRITE, resource == Resource.MESH ? "" : entry.name());
+        if (kind == EntryKind.SERVICE_ROUTER
+                || kind == EntryKind.SERVICE_SPLITTER
+                || kind == EntryKind.SERVICE_RESOLVER) {
+            ServiceLinks.of(entry).forEach(service -> rights.require(Resource.SERVICE, Access.READ, service));
+        }
+    }
+
+    /**
+     * Checks the name that a write reaches; see {@link StoredNames}.
+     *
+     * @param stored the entry that the write replaces or deletes; {@code null} if there is none
+     * @throws RpcException if the token lacks permission on that name
+     */
+    static void requireWriteStored(
+            Rights rights, ConfigEntry entry, @Nullable ConfigEntry stored, StateSnapshot state) {
+        Resource resource = writing(EntryKind.of(entry));
+        if (!StoredNames.mayWrite(rights, resource, entry.name(), stored, state)) {
+            throw rights.refusal(resource, Access.WRITE, entry.name());
+        }
+    }
+
+    /** Whether the token may write entries of this kind under every name, so that the stored name does not matter. */
+    static boolean mayWriteAll(Rights rights, ConfigEntry entry) {
+        return rights.authorizer().allowsAll(writing(EntryKind.of(entry)), Access.WRITE);
+    }
+
+    private static Resource writing(EntryKind kind) {
+        return switch (kind) {
+            case SERVICE_DEFAULTS, SERVICE_ROUTER, SERVICE_SPLITTER, SERVICE_RESOLVER -> Resource.SERVICE;
+            case SERVICE_INTENTIONS -> Resource.INTENTION;
+            default -> Resource.MESH;
+        };
     }
 }

@@ -51,6 +51,7 @@ final class ById {
         return writes.change(
                         intention.destinationName(),
                         true,
+                        rights,
                         present -> ChangedEntry.adding(
                                 onlyWithIds(present), intention.destinationName(), source(intention, now, now)))
                 .map(_ -> intention.id());
@@ -70,6 +71,7 @@ final class ById {
         return writes.change(
                 before.destinationName(),
                 true,
+                rights,
                 present -> ChangedEntry.replacing(
                         holding(present, given.id(), missing),
                         before.destinationName(),
@@ -84,6 +86,7 @@ final class ById {
         return writes.change(
                 before.destinationName(),
                 true,
+                rights,
                 present -> ChangedEntry.without(
                         holding(present, id, missing), each -> each.legacyId().equalsIgnoreCase(id)));
     }

@@ -39,7 +39,7 @@ final class ByNames {
                 .description(intention.description())
                 .samenessGroup(intention.sourceSamenessGroup())
                 .build();
-        return writes.change(destination, false, present -> {
+        return writes.change(destination, false, rights, present -> {
             requireSameMeta(present, Filters.orEmpty(intention.meta()));
             return ChangedEntry.replacing(present, destination, isOf(intention.sourceName()), source);
         });
@@ -67,6 +67,7 @@ final class ByNames {
         return writes.change(
                 names.destinationName(),
                 false,
+                rights,
                 present -> present == null || !holds(present, names.sourceName())
                         ? null
                         : ChangedEntry.without(present, isOf(names.sourceName())));

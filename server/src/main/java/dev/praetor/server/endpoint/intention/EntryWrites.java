@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.intention;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryHash;
 import dev.praetor.model.config.entry.ConfigEntry;
@@ -9,9 +10,12 @@ import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.config.StoredNames;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.config.FindIntentions;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +51,15 @@ final class EntryWrites {
      * Changes the entry of a service.
      *
      * @param withIds whether its intentions keep their IDs; all of them lose them with a change by somebody who knows none
+     * @param rights checked against the stored name on every attempt
      * @return answers nothing; fails with {@link RpcException} when the change is refused
      */
-    Reply<Void> change(String destination, boolean withIds, Change change) {
-        ServiceIntentionsConfigEntry present = FindIntentions.entry(proposals.state(), destination);
+    Reply<Void> change(String destination, boolean withIds, Rights rights, Change change) {
+        StateSnapshot state = proposals.state();
+        ServiceIntentionsConfigEntry present = FindIntentions.entry(state, destination);
+        if (!StoredNames.mayWrite(rights, Resource.INTENTION, destination, present, state)) {
+            throw new RpcException(IntentionRights.DENIED);
+        }
         ServiceIntentionsConfigEntry next = change.of(present);
         if (next == null) {
             return Reply.done();
@@ -72,8 +81,9 @@ final class EntryWrites {
                                 written.stored(written.hash(), new RaftIndex(0, index)),
                                 Answers.NO_TOKEN),
                         "")
-                .then(applied ->
-                        Boolean.TRUE.equals(applied.result()) ? Reply.done() : change(destination, withIds, change));
+                .then(applied -> Boolean.TRUE.equals(applied.result())
+                        ? Reply.done()
+                        : change(destination, withIds, rights, change));
     }
 
     private static ServiceIntentionsConfigEntry checked(ServiceIntentionsConfigEntry entry, boolean withIds) {

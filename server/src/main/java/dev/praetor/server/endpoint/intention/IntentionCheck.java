@@ -16,6 +16,7 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.config.FindIntentions;
+import java.util.List;
 
 /** Tells whether a service may connect to another. It takes only the right to read that one, as the answer says nothing of the intentions behind it. */
 public final class IntentionCheck implements ServiceMethod<IntentionQueryRequest, IntentionQueryCheckResponse> {
@@ -40,13 +41,14 @@ public final class IntentionCheck implements ServiceMethod<IntentionQueryRequest
         if (!check.sourceType().equals(Intention.CONSUL)) {
             throw new RpcException("unsupported SourceType: " + GoQuote.quote(check.sourceType()));
         }
-        if (!check.destinationName().isEmpty()) {
-            rights.require(Resource.SERVICE, Access.READ, check.destinationName());
-        }
+        rights.require(Resource.SERVICE, Access.READ, check.destinationName());
         Reply<Void> confirmed = request.options().requireConsistent() ? consensus.readIndex() : Reply.done();
-        return confirmed.map(_ -> Answers.own(new IntentionQueryCheckResponse(Intentions.allow(
-                FindIntentions.toDestination(consensus.snapshot(), check.destinationName()),
-                check.sourceName(),
-                byDefault))));
+        return confirmed.map(_ -> Answers.own(new IntentionQueryCheckResponse(allows(check, rights))));
+    }
+
+    private boolean allows(IntentionQueryCheck check, Rights rights) {
+        List<Intention> intentions = FindIntentions.toDestination(consensus.snapshot(), check.destinationName());
+        IntentionRights.requireStoredDestination(rights, Resource.SERVICE, check.destinationName(), intentions);
+        return Intentions.allow(intentions, check.sourceName(), byDefault);
     }
 }

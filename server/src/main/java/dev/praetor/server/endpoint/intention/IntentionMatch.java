@@ -8,6 +8,7 @@ import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionMatchEntry;
 import dev.praetor.model.intention.IntentionQueryMatch;
 import dev.praetor.model.intention.IntentionQueryRequest;
+import dev.praetor.model.intention.MatchLimits;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
@@ -40,15 +41,37 @@ public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest
         }
         List<String> names =
                 match.entries().stream().map(IntentionMatchEntry::name).toList();
-        names.stream()
-                .filter(name -> !name.isEmpty())
-                .forEach(name -> rights.require(Resource.INTENTION, Access.READ, name));
+        String violation = MatchLimits.violation(names);
+        if (!violation.isEmpty()) {
+            throw new RpcException(violation);
+        }
+        // An empty name matches the wildcard intentions, so it needs permission too.
+        names.forEach(name -> rights.require(Resource.INTENTION, Access.READ, name));
+        boolean bySource = isBySource(match.type());
         return watches.read(
-                Read.listing(
-                                new MatchIntentions(isBySource(match.type()), names),
-                                (matches, meta) -> new IndexedIntentionMatches(orNone(matches), meta))
-                        .allowedBy(rights),
-                request.options());
+                        Read.listing(
+                                        new MatchIntentions(bySource, names),
+                                        (matches, meta) -> new IndexedIntentionMatches(
+                                                matches.tooLarge() ? null : orNone(matches.lists()), meta))
+                                .allowedBy(rights),
+                        request.options())
+                .map(answer -> checked(answer, bySource, names, rights));
+    }
+
+    /** Runs on the result, since a blocking query may find an entry that did not exist when it began. */
+    private static Answer<IndexedIntentionMatches> checked(
+            Answer<IndexedIntentionMatches> answer, boolean bySource, List<String> names, Rights rights) {
+        List<@Nullable List<Intention>> matches = answer.value().matches();
+        if (matches == null) {
+            throw new RpcException(MatchLimits.RESULT_TOO_LARGE);
+        }
+        if (!bySource) {
+            for (int place = 0; place < names.size(); place++) {
+                IntentionRights.requireStoredDestination(
+                        rights, Resource.INTENTION, names.get(place), matches.get(place));
+            }
+        }
+        return answer;
     }
 
     private static boolean isBySource(String type) {

@@ -4,11 +4,13 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.intention.Intention;
+import dev.praetor.model.intention.Intentions;
 import dev.praetor.server.auth.Hiding;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.route.RpcException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Who may see and write which intentions. */
 final class IntentionRights {
@@ -31,6 +33,23 @@ final class IntentionRights {
 
     private static boolean mayRead(Authorizer rights, String service) {
         return !service.isEmpty() && rights.allows(Resource.INTENTION, Access.READ, service);
+    }
+
+    /**
+     * Checks read permission on the stored name of a destination, which may differ from the requested name in letter case.
+     *
+     * @param found the destination's intentions in order of precedence, which puts its own before those for all services
+     * @throws RpcException if the token lacks it
+     */
+    static void requireStoredDestination(
+            Rights rights, Resource resource, String requested, @Nullable List<Intention> found) {
+        if (found == null || found.isEmpty()) {
+            return;
+        }
+        String stored = found.getFirst().destinationName();
+        if (!stored.equals(Intentions.ALL) && !rights.allows(resource, Access.READ, stored)) {
+            throw rights.refusal(resource, Access.READ, requested);
+        }
     }
 
     /** @throws RpcException when connections to a service may not be changed; nobody may without its name */

@@ -8,6 +8,7 @@ import dev.praetor.model.config.intention.SourceIntention;
 import dev.praetor.model.config.intention.SourceIntentionBuilder;
 import dev.praetor.model.intention.ChangedEntry;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.config.FindIntentions;
 import java.util.ArrayDeque;
@@ -42,10 +43,11 @@ class EntryWritesTest {
     void losesNoChangeThatSomebodyElseMadeMeanwhile() {
         Deque<String> others = new ArrayDeque<>(List.of("b", "c"));
         List<Outcome<Void>> outcomes = new ArrayList<>();
-        writes.change("db", false, present -> {
+        writes.change("db", false, Rights.UNLIMITED, present -> {
                     String other = others.poll();
                     if (other != null) {
-                        writes.change("db", false, now -> with(now, other)).whenDone(outcomes::add);
+                        writes.change("db", false, Rights.UNLIMITED, now -> with(now, other))
+                                .whenDone(outcomes::add);
                     }
                     return with(present, "a");
                 })

@@ -16,6 +16,7 @@ import dev.praetor.model.intention.IntentionCodec;
 import dev.praetor.model.intention.IntentionMatchEntry;
 import dev.praetor.model.intention.IntentionQueryMatch;
 import dev.praetor.model.intention.IntentionQueryRequest;
+import dev.praetor.model.intention.MatchLimits;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
@@ -48,6 +49,10 @@ final class MatchRead implements Handler {
         List<String> names = request.parameters().all("name");
         if (names.isEmpty()) {
             throw new HttpError(500, "required query parameter 'name' not set");
+        }
+        String violation = MatchLimits.violation(names);
+        if (!violation.isEmpty()) {
+            throw new HttpError(400, violation);
         }
         IntentionQueryMatch match = new IntentionQueryMatch(
                 type, names.stream().map(MatchRead::service).toList(), false);

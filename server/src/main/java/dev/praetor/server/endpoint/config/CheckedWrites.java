@@ -1,0 +1,91 @@
+package dev.praetor.server.endpoint.config;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.entry.ControlledEntry;
+import dev.praetor.model.request.RaftIndex;
+import dev.praetor.model.wire.Unsigned;
+import dev.praetor.server.auth.Rights;
+import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.MessageType;
+import dev.praetor.state.config.GetConfigEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes and deletes config entries after checking permissions on the stored entry. If the token is limited to some names, the command is a check-and-set
+ * against the entry that was checked, and is repeated on a conflict: a concurrent write cannot put a protected entry in its way. Thread-safe.
+ */
+final class CheckedWrites {
+
+    private final Proposals proposals;
+
+    CheckedWrites(Proposals proposals) {
+        this.proposals = proposals;
+    }
+
+    /**
+     * Writes an entry.
+     *
+     * @param cas whether the caller asked for a check-and-set against the entry's modify index
+     * @return false if that check failed
+     */
+    Reply<Boolean> upsert(String datacenter, ConfigEntry entry, boolean cas, Rights rights) {
+        StateSnapshot state = proposals.state();
+        ConfigEntry stored = stored(entry, state);
+        EntryRights.requireWriteStored(rights, entry, stored, state);
+        if (stored != null && isSame(entry, stored)) {
+            return Reply.of(true);
+        }
+        if (EntryRights.mayWriteAll(rights, entry)) {
+            return propose(datacenter, cas ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.UPSERT, entry);
+        }
+        return proposeAgainst(stored, datacenter, ConfigEntryRequest.UPSERT_CAS, entry, cas)
+                .then(done -> done || cas ? Reply.of(done) : upsert(datacenter, entry, false, rights));
+    }
+
+    /** Deletes an entry, like {@link #upsert}. An entry that does not exist counts as deleted. */
+    Reply<Boolean> delete(String datacenter, ConfigEntry entry, boolean cas, Rights rights) {
+        StateSnapshot state = proposals.state();
+        ConfigEntry stored = stored(entry, state);
+        if (stored == null) {
+            return Reply.of(true);
+        }
+        EntryRights.requireWriteStored(rights, entry, stored, state);
+        if (EntryRights.mayWriteAll(rights, entry)) {
+            return propose(datacenter, cas ? ConfigEntryRequest.DELETE_CAS : ConfigEntryRequest.DELETE, entry);
+        }
+        return proposeAgainst(stored, datacenter, ConfigEntryRequest.DELETE_CAS, entry, cas)
+                .then(done -> done || cas ? Reply.of(done) : delete(datacenter, entry, false, rights));
+    }
+
+    private static @Nullable ConfigEntry stored(ConfigEntry entry, StateSnapshot state) {
+        return new GetConfigEntry(entry.kind(), entry.name()).run(state).value();
+    }
+
+    /** A write that changes nothing is skipped, so that it wakes no blocking query. */
+    private static boolean isSame(ConfigEntry entry, ConfigEntry stored) {
+        ConfigEntry same = entry instanceof ControlledEntry controlled ? controlled.withStatusOf(stored) : entry;
+        return same.stored(stored.hash(), stored.raftIndex()).equals(stored);
+    }
+
+    private Reply<Boolean> proposeAgainst(
+            @Nullable ConfigEntry checked, String datacenter, String operation, ConfigEntry entry, boolean cas) {
+        @Unsigned long index = checked == null ? 0 : checked.raftIndex().modifyIndex();
+        if (cas && entry.raftIndex().modifyIndex() != index) {
+            return Reply.of(false);
+        }
+        return propose(datacenter, operation, entry.stored(entry.hash(), new RaftIndex(0, index)));
+    }
+
+    private Reply<Boolean> propose(String datacenter, String operation, ConfigEntry entry) {
+        return proposals
+                .propose(
+                        MessageType.CONFIG_ENTRY,
+                        new ConfigEntryRequest(datacenter, operation, entry, Answers.NO_TOKEN),
+                        "")
+                .map(applied -> !Boolean.FALSE.equals(applied.result()));
+    }
+}
