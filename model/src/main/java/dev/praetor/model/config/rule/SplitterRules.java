@@ -24,8 +24,11 @@ final class SplitterRules {
         int sum = 0;
         for (ServiceSplit split : splits) {
             String service = split.service().isEmpty() ? entry.name() : split.service();
+            // Splits that modify headers differ even when they share a destination.
+            boolean modifiesHeaders = split.requestHeaders() != null || split.responseHeaders() != null;
             Given.require(
-                    seen.add(List.of(service, split.serviceSubset(), split.namespace(), split.partition())),
+                    modifiesHeaders
+                            || seen.add(List.of(service, split.serviceSubset(), split.namespace(), split.partition())),
                     "split destination occurs more than once: service=" + GoQuote.quote(service) + ", subset="
                             + GoQuote.quote(split.serviceSubset()) + ", namespace=" + GoQuote.quote(split.namespace())
                             + ", partition=" + GoQuote.quote(split.partition()));
