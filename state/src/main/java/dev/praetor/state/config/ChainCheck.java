@@ -109,7 +109,7 @@ final class ChainCheck {
         List<Runnable> ways = new ArrayList<>();
         if (router != null) {
             divides = true;
-            speak(service);
+            speak(service, "");
             if (router.routes() != null) {
                 for (ServiceRoute route : router.routes()) {
                     ServiceRouteDestination to = route.destination();
@@ -134,7 +134,7 @@ final class ChainCheck {
                 ? entries.get(ServiceSplitterConfigEntry.class, ServiceSplitterConfigEntry.KIND, to)
                 : null;
         if (splitter == null || splitter.splits() == null) {
-            resolve(new Target(to, subset, "", ""));
+            resolve(new Target(to, subset, "", ""), "");
             return;
         }
         divides = true;
@@ -149,7 +149,7 @@ final class ChainCheck {
         for (ServiceSplit each : splitter.splits()) {
             ways.add(
                     each.service().isEmpty() || each.service().equals(to)
-                            ? () -> resolve(new Target(to, each.serviceSubset(), "", ""))
+                            ? () -> resolve(new Target(to, each.serviceSubset(), "", ""), "")
                             : () -> split(each.service(), each.serviceSubset()));
         }
         ways.add(() -> {
@@ -159,13 +159,15 @@ final class ChainCheck {
         follow(ways);
     }
 
-    private void resolve(Target asked) {
+    /** @param from the service whose resolver leads to the target; empty if none does */
+    private void resolve(Target asked, String from) {
+        String link = from;
         Set<Target> redirected = new LinkedHashSet<>();
         Target target = asked;
         while (!resolved.contains(target)) {
             ServiceResolverConfigEntry resolver = null;
             if (target.peer().isEmpty()) {
-                speak(target.service());
+                speak(target.service(), link);
                 resolver = entries.get(
                         ServiceResolverConfigEntry.class, ServiceResolverConfigEntry.KIND, target.service());
             }
@@ -180,6 +182,7 @@ final class ChainCheck {
                 resolved.add(target);
                 failOver(target, resolver);
             }
+            link = target.service();
             target = next;
         }
         resolved.addAll(redirected);
@@ -233,25 +236,35 @@ final class ChainCheck {
             return;
         }
         if (to.targets() == null || to.targets().isEmpty()) {
-            steps.push(() -> resolve(target.changed(to.service(), to.serviceSubset(), "", "")));
+            steps.push(() -> resolve(target.changed(to.service(), to.serviceSubset(), "", ""), target.service()));
             return;
         }
         List<Runnable> ways = new ArrayList<>();
         for (ServiceResolverFailoverTarget each : to.targets()) {
-            ways.add(() ->
-                    resolve(target.changed(each.service(), each.serviceSubset(), each.datacenter(), each.peer())));
+            ways.add(() -> resolve(
+                    target.changed(each.service(), each.serviceSubset(), each.datacenter(), each.peer()),
+                    target.service()));
         }
         follow(ways);
     }
 
     /** All services of a chain speak the same. */
-    private void speak(String to) {
+    private void speak(String to, String link) {
         String spoken = entries.protocol(to);
         if (protocol.isEmpty()) {
             protocol = spoken;
         } else if (!protocol.equals(spoken)) {
             throw new Refusal("discovery chain " + GoQuote.quote(service) + " uses inconsistent protocols; service "
-                    + GoQuote.quote(to) + " has " + GoQuote.quote(spoken) + " which is not " + GoQuote.quote(protocol));
+                    + GoQuote.quote(to) + " has " + GoQuote.quote(spoken) + " which is not " + GoQuote.quote(protocol)
+                    + advice(link));
         }
+    }
+
+    /** Services that a resolver links cannot change their protocol one at a time. */
+    private String advice(String link) {
+        return link.isEmpty() || !entries.changesDefaults()
+                ? ""
+                : "; service-resolver " + GoQuote.quote(link)
+                        + " links these services: delete it, change the protocol of each service, then write it again";
     }
 }

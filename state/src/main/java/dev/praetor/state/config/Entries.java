@@ -50,6 +50,11 @@ final class Entries {
         return all;
     }
 
+    /** Whether the changed entry is one that sets protocols. */
+    boolean changesDefaults() {
+        return changed instanceof ServiceConfigEntry || changed instanceof ProxyConfigEntry;
+    }
+
     private boolean isChanged(String kind, String name) {
         return changed.kind().equals(kind) && changed.name().equalsIgnoreCase(name);
     }
