@@ -1,28 +1,65 @@
 package dev.praetor.agent.config;
 
-import dev.praetor.model.config.EntryReader;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.text.RepeatedKey;
+import dev.praetor.model.config.EntryDocument;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
 import dev.praetor.model.wire.JsonException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Reads and checks the entries in {@code config_entries.bootstrap} (config.md 10.1). Pure. */
 final class BootstrapEntryRules {
 
+    private static final String KEY = "config_entries.bootstrap";
+
     private BootstrapEntryRules() {}
 
-    static List<ConfigEntry> read(List<Map<String, Object>> given) throws ConfigException {
+    /** @param warnings receives a line for each entry that has the kind and name of an earlier one */
+    static List<ConfigEntry> read(List<Map<String, Object>> given, List<String> warnings) throws ConfigException {
         List<ConfigEntry> entries = new ArrayList<>();
-        for (Map<String, Object> entry : given) {
+        Map<List<String>, Integer> places = new HashMap<>();
+        for (int place = 0; place < given.size(); place++) {
+            ConfigEntry entry;
             try {
-                entries.add(EntryRules.checked(EntryReader.read(entry)));
+                entry = EntryRules.checked(EntryDocument.read(given.get(place), List.of()));
             } catch (JsonException | EntryException wrong) {
-                throw new ConfigException("config_entries.bootstrap[" + entries.size() + "]: " + wrong.getMessage());
+                throw new ConfigException(KEY + "[" + place + "]: " + wrong.getMessage());
+            }
+            Integer first =
+                    places.putIfAbsent(List.of(entry.kind(), entry.name().toLowerCase(Locale.ROOT)), place);
+            if (first == null) {
+                entries.add(entry);
+            } else {
+                warnings.add(KEY + "[" + place + "] is ignored: " + KEY + "[" + first + "] already defines "
+                        + entry.kind() + " " + GoQuote.quote(entry.name()));
             }
         }
         return List.copyOf(entries);
+    }
+
+    /** Whether a repeated key of a configuration file is inside an entry. */
+    static boolean isInEntry(RepeatedKey key) {
+        return key.path().size() > 2
+                && String.join(".", key.path().subList(0, 2)).equalsIgnoreCase(KEY);
+    }
+
+    /**
+     * Checks a key that is repeated inside an entry.
+     *
+     * @throws ConfigException if the entry would not be stored as written
+     */
+    static void requireNoLoss(String source, RepeatedKey key) throws ConfigException {
+        try {
+            EntryDocument.requireNoLoss(
+                    List.of(new RepeatedKey(key.path().subList(2, key.path().size()), key.line(), key.sameValue())));
+        } catch (JsonException lossy) {
+            throw new ConfigException("failed to parse " + source + ": " + KEY + ": " + lossy.getMessage());
+        }
     }
 }

@@ -53,6 +53,7 @@ final class ConfigBuilder {
         OldNames.warnOfUi(settings, warnings);
         NodeConfig node = node(network);
         TlsConfig tls = new TlsBuilder(settings, collected).build();
+        TlsBuilder.checkGrpcPort(settings, tls);
         RuntimeConfig config = new RuntimeConfig(
                 node,
                 network,
@@ -102,7 +103,7 @@ final class ConfigBuilder {
                     "performance.raft_multiplier cannot be " + multiplier + ". Must be between 1 and 10");
         }
         MeshRules.checkEarly(settings);
-        firstEntries = BootstrapEntryRules.read(settings.objects("config_entries.bootstrap"));
+        firstEntries = BootstrapEntryRules.read(settings.objects("config_entries.bootstrap"), warnings);
         allowedNetworks("serf_lan_allowed_cidrs");
         allowedNetworks("serf_wan_allowed_cidrs");
         TlsBuilder.checkPlaces(settings);

@@ -198,7 +198,11 @@ public final class DebugConfig {
         Settings.mapOf(settings.find("connect.ca_config"))
                 .forEach((key, value) -> authority.put(CA_KEYS.getOrDefault(key, key), value));
         put("ConnectCAConfig", authority);
-        put("ConfigEntryBootstrap", settings.objects("config_entries.bootstrap"));
+        put(
+                "ConfigEntryBootstrap",
+                settings.objects("config_entries.bootstrap").stream()
+                        .map(FreeValues::map)
+                        .toList());
     }
 
     private void autoConfig() {

@@ -25,6 +25,8 @@ enum Kind {
 
     /** A list of anything. */
     ANYTHINGS,
+    /** A list of config entries, kept as parsed. */
+    ENTRIES,
 
     /** An object with keys of its own. */
     OBJECT,

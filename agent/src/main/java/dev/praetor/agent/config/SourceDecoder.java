@@ -1,11 +1,13 @@
 package dev.praetor.agent.config;
 
 import dev.praetor.base.hcl.HclBlocks;
+import dev.praetor.model.config.EntryKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,11 @@ final class SourceDecoder {
         }
         SourceDecoder decoder = new SourceDecoder(table);
         Map<String, Object> decoded = decoder.object(fields, "root", "");
+        String entry = entryAdvice(source, fields);
+        if (entry != null) {
+            decoder.advice.clear();
+            decoder.advice.add(entry);
+        }
         if (!decoder.wrongTypes.isEmpty()) {
             StringBuilder text = new StringBuilder(
                     "failed to parse " + source + ": " + decoder.wrongTypes.size() + " error(s) decoding:\n\n");
@@ -57,6 +64,15 @@ final class SourceDecoder {
                     String.join("\n", decoder.advice));
         }
         return decoded;
+    }
+
+    /** The advice for a config entry given as agent configuration; {@code null} for any other source. */
+    private static @Nullable String entryAdvice(String source, Map<?, ?> fields) {
+        Object kind = fields.containsKey("Kind") ? fields.get("Kind") : fields.get("kind");
+        return kind instanceof String name && EntryKind.of(name) != null
+                ? source + " is a " + name
+                        + " config entry, not agent configuration: apply it with \"praetor config write\""
+                : null;
     }
 
     private static String jsonKind(Object value) {
@@ -115,7 +131,7 @@ final class SourceDecoder {
 
     private @Nullable Object value(KeyTable.Key key, Object raw, String path) {
         return switch (key.kind()) {
-            case ANY -> free(raw, path);
+            case ANY -> free(raw, path, FreeValues::map);
             case BOOL -> scalar(raw) instanceof Boolean flag ? flag : wrong(path, "bool", scalar(raw));
             case STRING, DURATION -> string(single(raw), path);
             case INT -> integer(scalar(raw), path);
@@ -124,7 +140,8 @@ final class SourceDecoder {
             case STRINGS -> strings(raw, path);
             case MAP -> texts(raw, path);
             case LISTS -> lists(raw, path);
-            case ANYTHINGS -> freeList(raw, path);
+            case ANYTHINGS -> freeList(raw, path, FreeValues::map);
+            case ENTRIES -> freeList(raw, path, fields -> fields);
             case OBJECT -> nested(key, raw, path);
             case OBJECTS -> objects(key, raw, path);
             case OBJECT_MAP -> objectMap(key, raw, path);
@@ -221,18 +238,18 @@ final class SourceDecoder {
     }
 
     /** An object with any keys. */
-    private @Nullable Object free(Object raw, String path) {
-        return single(raw) instanceof Map<?, ?> fields ? FreeValues.map(fields) : notMap(path, single(raw));
+    private @Nullable Object free(Object raw, String path, UnaryOperator<Map<?, ?>> form) {
+        return single(raw) instanceof Map<?, ?> fields ? form.apply(fields) : notMap(path, single(raw));
     }
 
-    private @Nullable Object freeList(Object raw, String path) {
+    private @Nullable Object freeList(Object raw, String path, UnaryOperator<Map<?, ?>> form) {
         if (!(raw instanceof List<?> items)) {
             return notList(path, raw);
         }
         List<Object> out = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
             Object item = items.get(i);
-            Object decoded = item == null ? null : free(item, path + "[" + i + "]");
+            Object decoded = item == null ? null : free(item, path + "[" + i + "]", form);
             if (decoded != null) {
                 out.add(decoded);
             }

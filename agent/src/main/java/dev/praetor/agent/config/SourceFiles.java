@@ -5,6 +5,7 @@ import dev.praetor.base.hcl.Hcl;
 import dev.praetor.base.hcl.HclException;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.base.text.RepeatedKey;
 import dev.praetor.base.text.SavedText;
 import dev.praetor.base.text.TextException;
 import java.io.IOException;
@@ -99,14 +100,23 @@ final class SourceFiles {
 
     /** A source from its text. */
     Map<String, Object> parse(String name, byte[] text, boolean json) throws ConfigException {
+        List<RepeatedKey> repeated = new ArrayList<>();
         Object tree;
         try {
-            tree = json ? text.length == 0 ? null : JsonTree.parse(text) : Hcl.parse(text);
+            tree = json ? text.length == 0 ? null : JsonTree.parse(text, repeated) : Hcl.parseData(text, repeated);
         } catch (JsonSyntaxException e) {
             throw new ConfigException("failed to parse " + name + ": " + e.located());
         } catch (HclException e) {
             throw new ConfigException("failed to parse " + name + ": " + e.text());
         }
-        return Merge.withSingles(SourceDecoder.decode(table, name, tree));
+        Map<String, Object> decoded = SourceDecoder.decode(table, name, tree);
+        for (RepeatedKey key : repeated) {
+            if (BootstrapEntryRules.isInEntry(key)) {
+                BootstrapEntryRules.requireNoLoss(name, key);
+            } else if (!key.sameValue()) {
+                warnings.add(name + ": " + key.describe() + "; only the last value is used");
+            }
+        }
+        return Merge.withSingles(decoded);
     }
 }

@@ -58,6 +58,18 @@ final class TlsBuilder {
         }
     }
 
+    /** Before Consul 1.14, {@code ports.grpc} used TLS when it had a certificate. Such a configuration must not silently open a plaintext port. */
+    static void checkGrpcPort(Settings settings, TlsConfig tls) throws ConfigException {
+        if (settings.number("ports.grpc", -1) > 0
+                && !settings.has("ports.grpc_tls")
+                && !tls.grpc().certificateFile().isEmpty()) {
+            throw new ConfigException(
+                    "the `ports.grpc` listener no longer supports TLS. Use `ports.grpc_tls` instead. This message is"
+                            + " appearing because GRPC is configured to use TLS, but `ports.grpc_tls` is not defined",
+                    "To keep a plaintext gRPC port, set ports.grpc_tls too: to another port, or to -1 to disable it.");
+        }
+    }
+
     private TlsConfig.Listener listener(String name) {
         boolean rpc = name.equals("internal_rpc");
         boolean grpc = name.equals("grpc");

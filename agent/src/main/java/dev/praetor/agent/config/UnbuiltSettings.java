@@ -1,5 +1,6 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.base.go.GoQuote;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +32,15 @@ final class UnbuiltSettings {
             if (Settings.mapOf(service.get("connect")).containsKey("sidecar_service")) {
                 lines.add("connect.sidecar_service of service " + service.get("name")
                         + " has no effect: there is no service mesh yet");
+            }
+        }
+        for (String key : List.of("retry_join", "retry_join_wan")) {
+            for (String address : settings.texts(key)) {
+                if (address.startsWith("provider=")) {
+                    // The rest of the address may hold credentials.
+                    lines.add(key + " entry " + GoQuote.quote(address.split("\\s", 2)[0])
+                            + " has no effect: cloud auto-join is not supported; list addresses or DNS names instead");
+                }
             }
         }
         return lines;

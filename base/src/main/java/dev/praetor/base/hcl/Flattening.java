@@ -9,11 +9,13 @@ import java.util.List;
  * Makes blocks of JSON's nested objects: an object of nothing but objects stands for blocks with labels, a list of nothing but objects for
  * repeated blocks. Outer objects come first. Pure.
  */
-final class Flattening {
+enum Flattening {
+    /** As HCL does it. */
+    WITH_LABELS,
+    /** Objects stay whole. */
+    LISTS_ONLY;
 
-    private Flattening() {}
-
-    static List<Node.Item> of(List<Node.Item> items) {
+    List<Node.Item> of(List<Node.Item> items) {
         List<Node.Item> flat = new ArrayList<>();
         Deque<Node.Item> waiting = new ArrayDeque<>(items);
         while (!waiting.isEmpty()) {
@@ -29,9 +31,9 @@ final class Flattening {
     }
 
     /** The items that an item stands for, none when it stands for itself. */
-    private static List<Node.Item> parts(Node.Item item) {
+    private List<Node.Item> parts(Node.Item item) {
         List<Node.Item> parts = new ArrayList<>();
-        if (item.value() instanceof Node.Braces braces) {
+        if (this == WITH_LABELS && item.value() instanceof Node.Braces braces) {
             for (Node.Item inner : braces.items()) {
                 if (!(inner.value() instanceof Node.Braces)) {
                     return List.of();
@@ -51,13 +53,13 @@ final class Flattening {
         return parts;
     }
 
-    private static Node inside(Node node) {
+    private Node inside(Node node) {
         return switch (node) {
             case Node.Braces braces -> new Node.Braces(braces.position(), of(braces.items()));
             case Node.Listed list ->
                 new Node.Listed(
                         list.position(),
-                        list.elements().stream().map(Flattening::inside).toList());
+                        list.elements().stream().map(this::inside).toList());
             default -> node;
         };
     }

@@ -1,5 +1,6 @@
 package dev.praetor.base.hcl;
 
+import dev.praetor.base.text.RepeatedKey;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +25,29 @@ public final class Hcl {
      * @throws HclException when it is not HCL
      */
     public static Map<String, Object> parse(byte[] text) throws HclException {
+        return TreeBuilder.map("root", items(text, Flattening.WITH_LABELS));
+    }
+
+    /**
+     * Like {@link #parse}, for a text that holds data. A JSON object stays one object, where HCL would split an object that has only objects as members into one
+     * block per member.
+     *
+     * @param repeated receives the keys that are assigned more than once, up to {@link RepeatedKey#MAX_REPORTED}
+     * @throws HclException when it is not HCL
+     */
+    public static Map<String, Object> parseData(byte[] text, List<RepeatedKey> repeated) throws HclException {
+        List<Node.Item> items = items(text, Flattening.LISTS_ONLY);
+        Map<String, Object> values = TreeBuilder.map("root", items);
+        RepeatedKeys.find(items, repeated);
+        return values;
+    }
+
+    private static List<Node.Item> items(byte[] text, Flattening flattening) throws HclException {
         if (text.length > MAX_LENGTH) {
             throw new HclException("longer than " + MAX_LENGTH + " bytes");
         }
         byte[] lines = withoutCarriageReturns(text);
-        List<Node.Item> items = isJson(lines) ? new JsonParser(lines).parse() : parseHcl(lines);
-        return TreeBuilder.map("root", items);
+        return isJson(lines) ? flattening.of(new JsonParser(lines).parse()) : parseHcl(lines);
     }
 
     private static List<Node.Item> parseHcl(byte[] text) throws HclException {

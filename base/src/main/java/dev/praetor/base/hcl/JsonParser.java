@@ -41,7 +41,7 @@ final class JsonParser {
         if (misplaced != null || items == null) {
             throw misplaced == null ? new HclException("nothing read") : misplaced;
         }
-        return Flattening.of(items);
+        return items;
     }
 
     /** Surplus braces and commas behind the object lose nothing; anything else would be lost. */

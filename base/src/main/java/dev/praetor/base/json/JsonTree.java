@@ -1,11 +1,13 @@
 package dev.praetor.base.json;
 
 import dev.praetor.base.text.Place;
+import dev.praetor.base.text.RepeatedKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,11 +19,14 @@ public final class JsonTree {
     private static final int MAX_DEPTH = 1_000;
 
     private final byte[] text;
+    private final @Nullable List<RepeatedKey> repeated;
+    private final List<String> path = new ArrayList<>();
     private int at;
     private int depth;
 
-    private JsonTree(byte[] text) {
+    private JsonTree(byte[] text, @Nullable List<RepeatedKey> repeated) {
         this.text = text;
+        this.repeated = repeated;
     }
 
     /**
@@ -30,7 +35,17 @@ public final class JsonTree {
      * @throws JsonSyntaxException with Go's message
      */
     public static @Nullable Object parse(byte[] text) {
-        JsonTree parser = new JsonTree(text);
+        return parse(text, null);
+    }
+
+    /**
+     * Parses a whole text and reports the keys that it repeats.
+     *
+     * @param repeated receives them, up to {@link RepeatedKey#MAX_REPORTED}; {@code null} to ignore them
+     * @throws JsonSyntaxException with Go's message
+     */
+    public static @Nullable Object parse(byte[] text, @Nullable List<RepeatedKey> repeated) {
+        JsonTree parser = new JsonTree(text, repeated);
         Object value = parser.value("looking for beginning of value");
         parser.blanks();
         if (parser.at < text.length) {
@@ -97,6 +112,17 @@ public final class JsonTree {
         return result;
     }
 
+    private void member(Map<String, @Nullable Object> fields, String key) {
+        int start = at;
+        path.add(key);
+        Object value = value("looking for beginning of value");
+        if (repeated != null && repeated.size() < RepeatedKey.MAX_REPORTED && fields.containsKey(key)) {
+            repeated.add(new RepeatedKey(path, Place.of(text, start).line(), Objects.equals(fields.get(key), value)));
+        }
+        path.removeLast();
+        fields.put(key, value);
+    }
+
     private Map<String, @Nullable Object> object() {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         blanks();
@@ -115,7 +141,7 @@ public final class JsonTree {
                 throw unexpected("after object key");
             }
             at++;
-            fields.put(key, value("looking for beginning of value"));
+            member(fields, key);
             blanks();
             if (at < text.length && text[at] == '}') {
                 at++;

@@ -66,6 +66,7 @@ public final class ValidateCommand implements Command {
         }
         if (!quiet.get()) {
             config.warnings().forEach(terminal.error()::println);
+            config.unbuilt().forEach(terminal.error()::println);
             terminal.out().println("Configuration is valid!");
         }
         return 0;

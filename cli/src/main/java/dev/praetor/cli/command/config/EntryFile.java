@@ -2,13 +2,18 @@ package dev.praetor.cli.command.config;
 
 import dev.praetor.base.hcl.Hcl;
 import dev.praetor.base.hcl.HclException;
+import dev.praetor.base.json.JsonSyntaxException;
+import dev.praetor.base.json.JsonTree;
+import dev.praetor.base.text.RepeatedKey;
 import dev.praetor.base.text.SavedText;
 import dev.praetor.cli.command.DataArgument;
-import dev.praetor.model.config.EntryReader;
+import dev.praetor.model.config.EntryDocument;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.wire.JsonException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 
 /** An entry that a user wrote, in HCL or JSON. */
 final class EntryFile {
@@ -29,9 +34,25 @@ final class EntryFile {
             throw new IOException("Failed to load data: " + unreadable.getMessage(), unreadable);
         }
         try {
-            return EntryReader.read(Hcl.parse(text));
+            return decode(text);
         } catch (HclException | JsonException malformed) {
             throw new IOException("Failed to decode config entry input: " + malformed.getMessage(), malformed);
         }
+    }
+
+    /** Valid JSON is read as JSON. Anything else goes to the HCL parser, which also accepts JSON with trailing commas. */
+    private static ConfigEntry decode(byte[] text) throws HclException {
+        List<RepeatedKey> repeated = new ArrayList<>();
+        Object tree;
+        try {
+            tree = JsonTree.parse(text, repeated);
+        } catch (JsonSyntaxException notJson) {
+            repeated.clear();
+            tree = Hcl.parseData(text, repeated);
+        }
+        if (tree instanceof List<?>) {
+            throw new JsonException("the input is a JSON array: write one config entry per file, as an object");
+        }
+        return EntryDocument.read(tree, repeated);
     }
 }
