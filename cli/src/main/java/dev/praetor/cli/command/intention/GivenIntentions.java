@@ -1,7 +1,11 @@
 package dev.praetor.cli.command.intention;
 
+import dev.praetor.base.json.JsonSyntaxException;
+import dev.praetor.base.json.JsonTree;
+import dev.praetor.base.text.RepeatedKey;
 import dev.praetor.base.text.SavedText;
 import dev.praetor.cli.command.DataArgument;
+import dev.praetor.model.config.EntryDocument;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionCodec;
@@ -14,9 +18,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Intentions as a user gives them: by the names of two services, or in files. */
 final class GivenIntentions {
+
+    private static final Pattern ANOTHER_OBJECT = Pattern.compile("invalid character '[{,]' after top-level value");
 
     private GivenIntentions() {}
 
@@ -78,9 +85,25 @@ final class GivenIntentions {
 
     private static Intention read(byte[] text) throws IOException {
         try {
-            return JsonReader.decode(text, IntentionCodec.INSTANCE, JsonMode.LENIENT, IntentionCodec.ZERO);
+            Intention intention =
+                    JsonReader.decode(text, IntentionCodec.INSTANCE, JsonMode.LENIENT, IntentionCodec.ZERO);
+            requireNoLoss(text);
+            return intention;
         } catch (JsonException malformed) {
             throw new IOException(malformed.getMessage(), malformed);
         }
+    }
+
+    /** The decoder keeps the last of repeated keys and ignores what follows the first value. That is harmless unless another intention follows. */
+    private static void requireNoLoss(byte[] text) throws IOException {
+        List<RepeatedKey> repeated = new ArrayList<>();
+        try {
+            JsonTree.parse(text, repeated);
+        } catch (JsonSyntaxException trailing) {
+            if (ANOTHER_OBJECT.matcher(trailing.located()).lookingAt()) {
+                throw new IOException("a file must hold exactly one intention: " + trailing.located(), trailing);
+            }
+        }
+        EntryDocument.requireNoLoss(repeated);
     }
 }

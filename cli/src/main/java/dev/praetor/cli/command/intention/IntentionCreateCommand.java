@@ -18,6 +18,9 @@ import java.util.Map;
 /** {@code intention create}: says whether a service may connect to another. */
 public final class IntentionCreateCommand implements Command {
 
+    /** In the error for a destination whose intentions were written by name or as a config entry. */
+    private static final String NO_IDS = "cannot use legacy intention API";
+
     private final FlagSet own = new FlagSet();
     private final Setting<Boolean> allow = own.bool("allow", "Allow the connection; so it is without -deny too.");
     private final Setting<Boolean> deny = own.bool("deny", "Deny the connection.");
@@ -60,8 +63,12 @@ public final class IntentionCreateCommand implements Command {
 
     private boolean create(ConsulClient client, Intention intention, Terminal terminal) {
         try {
-            client.send("POST", requests.target(NamedIntention.ALL, terminal), body(intention))
-                    .requireSuccess();
+            HttpAnswer answer = client.send("POST", requests.target(NamedIntention.ALL, terminal), body(intention));
+            if (answer.status() != 200 && answer.text().contains(NO_IDS)) {
+                createByName(client, intention, terminal);
+            } else {
+                answer.requireSuccess();
+            }
         } catch (ClientException refused) {
             terminal.error()
                     .println("Error creating intention \"" + IntentionText.of(intention) + "\": "
@@ -72,9 +79,23 @@ public final class IntentionCreateCommand implements Command {
         return true;
     }
 
+    /** Adds a source to a destination whose intentions have no IDs. That endpoint would replace an existing intention, so this checks first. */
+    private void createByName(ConsulClient client, Intention intention, Terminal terminal) throws ClientException {
+        NamedIntention named = named(intention);
+        HttpAnswer present = client.get(named.target(requests, terminal));
+        if (present.status() != 404) {
+            present.requireSuccess();
+            throw new ClientException("an intention with " + named + " already exists; use -replace to replace it");
+        }
+        client.put(named.target(requests, terminal), body(intention)).requireSuccess();
+    }
+
+    private static NamedIntention named(Intention intention) {
+        return new NamedIntention(List.of(IntentionText.source(intention), IntentionText.destination(intention)));
+    }
+
     private boolean replace(ConsulClient client, Intention intention, Terminal terminal) {
-        NamedIntention named =
-                new NamedIntention(List.of(IntentionText.source(intention), IntentionText.destination(intention)));
+        NamedIntention named = named(intention);
         Intention present;
         try {
             HttpAnswer answer = client.get(named.target(requests, terminal));
