@@ -3,6 +3,7 @@ package dev.praetor.cli;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,7 +15,10 @@ public final class Main {
 
     public static void main(String[] arguments) {
         Terminal terminal = new Terminal(
-                System.in, stream(FileDescriptor.out, 8192), stream(FileDescriptor.err, 1024), System.getenv());
+                System.in,
+                stream(FileDescriptor.out, 8192, Screen.showsOutput()),
+                stream(FileDescriptor.err, 1024, Screen.showsErrors()),
+                System.getenv());
         int code = CommandLine.run(List.of(arguments), terminal);
         terminal.out().flush();
         terminal.error().flush();
@@ -26,8 +30,8 @@ public final class Main {
         Runtime.getRuntime().halt(code);
     }
 
-    private static PrintStream stream(FileDescriptor descriptor, int buffer) {
-        return new PrintStream(
-                new BufferedOutputStream(new FileOutputStream(descriptor), buffer), false, StandardCharsets.UTF_8);
+    private static PrintStream stream(FileDescriptor descriptor, int buffer, boolean screen) {
+        OutputStream out = new BufferedOutputStream(new FileOutputStream(descriptor), buffer);
+        return screen ? new ScreenStream(out) : new PrintStream(out, false, StandardCharsets.UTF_8);
     }
 }

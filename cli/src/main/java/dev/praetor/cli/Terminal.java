@@ -1,5 +1,6 @@
 package dev.praetor.cli;
 
+import dev.praetor.base.go.GoQuote;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.Map;
@@ -14,6 +15,18 @@ public record Terminal(InputStream in, PrintStream out, PrintStream error, Map<S
     @SuppressWarnings("ReferenceEquality") // the very stream
     public boolean isProcess() {
         return in == System.in;
+    }
+
+    /** Standard output for stored values and the output of other programs, which reach a terminal unchanged. {@link #out} escapes control characters there. */
+    public PrintStream rawOut() {
+        return out instanceof ScreenStream screen ? screen.raw() : out;
+    }
+
+    /** A name for a list. On a terminal, a name with control characters is quoted, so that a newline or tab in it cannot pass for another row or column. */
+    public String listed(String name) {
+        return out instanceof ScreenStream && name.chars().anyMatch(ScreenStream::isControl)
+                ? GoQuote.quote(name)
+                : name;
     }
 
     /** Whether the error stream ends on a screen; otherwise a program or a file takes it, byte by byte as Consul writes it. */

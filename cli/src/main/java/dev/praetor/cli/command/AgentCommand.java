@@ -33,7 +33,7 @@ public final class AgentCommand implements Command {
         }
         ConfigSources sources = flags.sources(HostName.ofThisMachine());
         try {
-            return new AgentProcess(sources, terminal.out(), terminal.out(), terminal.error()).run();
+            return new AgentProcess(sources, terminal.rawOut(), terminal.rawOut(), terminal.error()).run();
         } catch (StartException e) {
             int code = refuse(terminal, e.text());
             String advice = e.text().equals(NO_DIRECTORY) ? "give -data-dir, or -dev" : e.advice();

@@ -2,6 +2,7 @@ package dev.praetor.cli.format;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Rows of columns, left-aligned, two blanks between them, the last column not padded. Used by one thread. */
 public final class Table {
@@ -11,6 +12,13 @@ public final class Table {
     public Table row(String... cells) {
         rows.add(List.of(cells));
         return this;
+    }
+
+    /** A copy with each cell changed. */
+    public Table withCells(UnaryOperator<String> change) {
+        Table changed = new Table();
+        rows.forEach(row -> changed.rows.add(row.stream().map(change).toList()));
+        return changed;
     }
 
     /** All rows, each with its newline. */

@@ -57,7 +57,8 @@ public final class CatalogNodesCommand implements Command {
             terminal.error().println("No nodes match the given query - try expanding your search.");
             return 0;
         }
-        terminal.out().print(detailed.get() ? details(nodes, ofService ? "NodeMeta" : "Meta") : table(nodes));
+        Table table = detailed.get() ? details(nodes, ofService ? "NodeMeta" : "Meta") : table(nodes);
+        terminal.out().print(table.withCells(terminal::listed));
         return 0;
     }
 

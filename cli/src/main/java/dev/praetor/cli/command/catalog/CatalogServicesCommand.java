@@ -51,12 +51,14 @@ public final class CatalogServicesCommand implements Command {
             return 0;
         }
         if (!tags.get()) {
-            services.keySet().forEach(terminal.out()::println);
+            services.keySet().forEach(name -> terminal.out().println(terminal.listed(name)));
             return 0;
         }
         StringBuilder rows = new StringBuilder();
-        services.forEach((name, all) ->
-                rows.append(name).append('\t').append(String.join(",", all)).append('\n'));
+        services.forEach((name, all) -> rows.append(terminal.listed(name))
+                .append('\t')
+                .append(terminal.listed(String.join(",", all)))
+                .append('\n'));
         byte[] table = TabbedText.show(rows.toString().getBytes(StandardCharsets.UTF_8));
         terminal.out().println(new String(table, StandardCharsets.UTF_8).strip());
         return 0;

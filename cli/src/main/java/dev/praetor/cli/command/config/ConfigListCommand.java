@@ -44,7 +44,10 @@ public final class ConfigListCommand implements Command {
             for (Map<String, @Nullable Object> entry :
                     Fields.objects(client.get(target).json())) {
                 terminal.out()
-                        .println(kind.get().equals(MeshConfigEntry.KIND) ? kind.get() : Fields.text(entry, "Name"));
+                        .println(
+                                kind.get().equals(MeshConfigEntry.KIND)
+                                        ? kind.get()
+                                        : terminal.listed(Fields.text(entry, "Name")));
             }
             return 0;
         } catch (ClientException refused) {

@@ -49,7 +49,7 @@ public final class IntentionListCommand implements Command {
                     Fields.text(intention, "DestinationName"),
                     Fields.number(intention, "Precedence"));
         }
-        terminal.out().print(table);
+        terminal.out().print(table.withCells(terminal::listed));
         return 0;
     }
 

@@ -12,7 +12,6 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.TabbedText;
 import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +85,7 @@ public final class KvGetCommand implements Command {
         }
         if (answer.json() instanceof List<?> names) {
             for (Object name : names) {
-                terminal.out().println(name);
+                terminal.out().println(terminal.listed(String.valueOf(name)));
             }
         }
         return 0;
@@ -96,15 +95,15 @@ public final class KvGetCommand implements Command {
         boolean first = true;
         for (Map<String, @Nullable Object> entry : KvRequests.entries(client, target.with("recurse", ""))) {
             if (!detailed.get()) {
-                terminal.out().print(Fields.text(entry, "Key") + ":");
-                terminal.out().writeBytes(value(entry));
+                terminal.out().print(terminal.listed(Fields.text(entry, "Key")) + ":");
+                terminal.rawOut().writeBytes(value(entry));
                 terminal.out().println();
                 continue;
             }
             if (!first) {
                 terminal.out().println();
             }
-            details(terminal.out(), entry);
+            details(terminal, entry);
             first = false;
         }
         return 0;
@@ -117,20 +116,20 @@ public final class KvGetCommand implements Command {
             return 1;
         }
         if (detailed.get()) {
-            details(terminal.out(), entries.getFirst());
+            details(terminal, entries.getFirst());
             return 0;
         }
-        terminal.out().writeBytes(value(entries.getFirst()));
+        terminal.rawOut().writeBytes(value(entries.getFirst()));
         terminal.out().println();
         return 0;
     }
 
-    private void details(PrintStream out, Map<String, @Nullable Object> entry) throws ClientException {
+    private void details(Terminal terminal, Map<String, @Nullable Object> entry) throws ClientException {
         String session = Fields.text(entry, "Session");
         ByteArrayOutputStream rows = new ByteArrayOutputStream();
         rows.writeBytes(("CreateIndex\t" + Fields.number(entry, "CreateIndex")
                         + "\nFlags\t" + Fields.number(entry, "Flags")
-                        + "\nKey\t" + Fields.text(entry, "Key")
+                        + "\nKey\t" + terminal.listed(Fields.text(entry, "Key"))
                         + "\nLockIndex\t" + Fields.number(entry, "LockIndex")
                         + "\nModifyIndex\t" + Fields.number(entry, "ModifyIndex")
                         + "\nSession\t" + (session.isEmpty() ? "-" : session)
@@ -141,8 +140,8 @@ public final class KvGetCommand implements Command {
             rows.write('\t');
             rows.writeBytes(value);
         }
-        out.writeBytes(TabbedText.show(rows.toByteArray()));
-        out.println();
+        terminal.rawOut().writeBytes(TabbedText.show(rows.toByteArray()));
+        terminal.out().println();
     }
 
     private byte[] value(Map<String, @Nullable Object> entry) throws ClientException {
