@@ -16,7 +16,12 @@ final class HttpSettingsFactory {
     private HttpSettingsFactory() {}
 
     static HttpSettings from(RuntimeConfig config) {
-        HttpConfig http = config.http();
+        return from(config, config);
+    }
+
+    /** The settings after a reload. The ACL policy and the listeners only change at a restart, so they come from the startup configuration. */
+    static HttpSettings from(RuntimeConfig config, RuntimeConfig reloaded) {
+        HttpConfig http = reloaded.http();
         return new HttpSettings(
                 http.responseHeaders().entrySet().stream()
                         .map(each -> new Response.Header(each.getKey(), each.getValue()))

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Moves values of deprecated keys to their new places, with a warning each; the new key wins (config.md 4.1). Pure. */
@@ -75,6 +76,12 @@ final class OldNames {
             warnings.add("The 'tls_prefer_server_cipher_suites' field is deprecated and will be ignored.");
         }
         return out;
+    }
+
+    /** Whether a key is deprecated and its value is copied to a current key. */
+    static boolean isReplaced(String key) {
+        return Stream.concat(Stream.of(NAMES), Stream.of(UI_NAMES))
+                .anyMatch(name -> key.equals(name[0]) || key.startsWith(name[0] + "."));
     }
 
     /** Keys without a new place; told before all others. */
