@@ -25,9 +25,12 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.DatagramSocket;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,6 +63,7 @@ final class DnsListener implements AutoCloseable {
     private final EventLoopGroup group;
     private final Map<EventLoop, Responder> responders = new HashMap<>();
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final List<Ipv6Sockets> ipv6Sockets = new ArrayList<>();
     private final AtomicInteger connections = new AtomicInteger();
 
     DnsListener() {
@@ -114,20 +118,33 @@ final class DnsListener implements AutoCloseable {
      */
     InetSocketAddress bindUdp(InetSocketAddress address) throws IOException {
         if (!transport.epoll()) {
-            return bindUdp(address, false);
+            return bindUdp(address, false, null);
         }
         InetSocketAddress bound = address;
         // Sockets that share a port would also share it with another program's.
         try (DatagramSocket probe = new DatagramSocket(address)) {
             bound = new InetSocketAddress(address.getAddress(), probe.getLocalPort());
         }
+        Ipv6Sockets ipv6 = address.getAddress().isAnyLocalAddress()
+                ? new Ipv6Sockets(bound.getPort(), Ipv6Sockets::ofHost, this::openOnEachLoop)
+                : null;
+        boolean servesIpv6 = false;
         for (EventLoop ignored : responders.keySet()) {
-            bindUdp(bound, true);
+            servesIpv6 = bindUdp(bound, true, ipv6).getAddress() instanceof Inet6Address;
+        }
+        if (ipv6 != null && servesIpv6) {
+            ipv6Sockets.add(ipv6);
+            ipv6.scan();
         }
         return bound;
     }
 
-    private InetSocketAddress bindUdp(InetSocketAddress address, boolean shared) throws IOException {
+    private List<ChannelFuture> openOnEachLoop(InetSocketAddress address) {
+        return responders.keySet().stream().map(loop -> open(loop, address)).toList();
+    }
+
+    private InetSocketAddress bindUdp(InetSocketAddress address, boolean shared, @Nullable Ipv6Sockets ipv6)
+            throws IOException {
         // Only epoll tells which address a datagram went to.
         boolean everywhere = shared && address.getAddress().isAnyLocalAddress();
         Bootstrap bootstrap = datagrams(shared).group(group).handler(new ChannelInitializer<>() {
@@ -136,7 +153,7 @@ final class DnsListener implements AutoCloseable {
                 AskedAddresses asked = everywhere
                         ? new AskedAddresses(channel.eventLoop(), own -> open(channel.eventLoop(), own))
                         : null;
-                answer(channel, asked);
+                answer(channel, asked, ipv6);
             }
         });
         if (everywhere) {
@@ -161,7 +178,7 @@ final class DnsListener implements AutoCloseable {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        answer(channel, null);
+                        answer(channel, null, null);
                     }
                 })
                 .bind(address);
@@ -169,10 +186,10 @@ final class DnsListener implements AutoCloseable {
         return bound;
     }
 
-    private void answer(Channel channel, @Nullable AskedAddresses asked) {
+    private void answer(Channel channel, @Nullable AskedAddresses asked, @Nullable Ipv6Sockets ipv6) {
         Responder responder = responders.get(channel.eventLoop());
         if (responder != null) {
-            channel.pipeline().addLast(new UdpQueries(responder, asked));
+            channel.pipeline().addLast(new UdpQueries(responder, asked, ipv6));
         }
     }
 
@@ -244,6 +261,7 @@ final class DnsListener implements AutoCloseable {
     /** Closes all sockets; what waits is given up. */
     @Override
     public void close() {
+        ipv6Sockets.forEach(Ipv6Sockets::stop);
         channels.close().awaitUninterruptibly();
         // Without a quiet period a loop that has just run tasks ends before it has closed its connections. In a quiet
         // period the loop sleeps for 100 ms; one of a nanosecond is over before that.

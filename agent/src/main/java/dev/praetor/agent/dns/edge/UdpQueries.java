@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DatagramPacket;
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,13 +18,16 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
 
     private final Responder responder;
     private final @Nullable AskedAddresses asked;
+    private final @Nullable Ipv6Sockets ipv6;
     private final byte[] packet = new byte[DnsListener.LONGEST_DATAGRAM];
     private boolean reading;
 
     /**
      * @param asked the sockets that answer for single addresses, when this socket listens on all of them
+     * @param ipv6 the same for IPv6 addresses
      */
-    UdpQueries(Responder responder, @Nullable AskedAddresses asked) {
+    UdpQueries(Responder responder, @Nullable AskedAddresses asked, @Nullable Ipv6Sockets ipv6) {
+        this.ipv6 = ipv6;
         this.responder = responder;
         this.asked = asked;
     }
@@ -39,6 +43,9 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
             content.getBytes(content.readerIndex(), packet, 0, length);
             InetSocketAddress sender = datagram.sender();
             InetSocketAddress recipient = datagram.recipient();
+            if (ipv6 != null && sender.getAddress() instanceof Inet6Address) {
+                ipv6.rescanSoon();
+            }
             reading = true;
             responder.respond(
                     packet, length, false, sender.getAddress(), answer -> send(context, sender, recipient, answer));
@@ -56,7 +63,9 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
             return;
         }
         DatagramPacket packet = new DatagramPacket(answer, sender);
-        if (asked != null && !recipient.getAddress().isAnyLocalAddress()) {
+        if (asked != null
+                && !(sender.getAddress() instanceof Inet6Address)
+                && !recipient.getAddress().isAnyLocalAddress()) {
             asked.answering(recipient, context.channel(), socket -> socket.writeAndFlush(packet, socket.voidPromise()));
             return;
         }
