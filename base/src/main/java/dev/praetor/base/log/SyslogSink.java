@@ -1,6 +1,5 @@
 package dev.praetor.base.log;
 
-import dev.praetor.base.socket.DatagramSocketFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
@@ -38,7 +37,7 @@ public final class SyslogSink implements LogSink, AutoCloseable {
     /**
      * Begins to send.
      *
-     * @param sockets files of Unix datagram sockets, such as {@link #SOCKETS}
+     * @param sockets files of Unix datagram or stream sockets, such as {@link #SOCKETS}
      */
     public SyslogSink(List<String> sockets, SyslogHeader header) {
         this.sockets = List.copyOf(sockets);
@@ -61,7 +60,7 @@ public final class SyslogSink implements LogSink, AutoCloseable {
     }
 
     private void run() {
-        DatagramSocketFile socket = null;
+        SyslogConnection socket = null;
         try {
             while (!closed) {
                 byte[] message = waiting.take();
@@ -88,8 +87,8 @@ public final class SyslogSink implements LogSink, AutoCloseable {
     }
 
     /** Sends a message, however long that takes, and gives the socket that took it. A daemon that was started anew has a new socket. */
-    private DatagramSocketFile deliver(byte[] message, @Nullable DatagramSocketFile last) throws InterruptedException {
-        DatagramSocketFile socket = last;
+    private SyslogConnection deliver(byte[] message, @Nullable SyslogConnection last) throws InterruptedException {
+        SyslogConnection socket = last;
         while (true) {
             if (socket != null) {
                 try {
@@ -108,10 +107,10 @@ public final class SyslogSink implements LogSink, AutoCloseable {
         }
     }
 
-    private @Nullable DatagramSocketFile connect() throws InterruptedException {
+    private @Nullable SyslogConnection connect() throws InterruptedException {
         for (String path : sockets) {
             try {
-                return DatagramSocketFile.connect(path);
+                return SyslogConnection.open(path);
             } catch (IOException notThere) {
                 // The next one may be.
             }

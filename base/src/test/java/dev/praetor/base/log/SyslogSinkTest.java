@@ -14,7 +14,12 @@ import io.netty.channel.epoll.EpollDomainDatagramChannel;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.unix.DomainDatagramPacket;
 import io.netty.channel.unix.DomainSocketAddress;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.event.Level;
 
@@ -105,6 +111,31 @@ final class SyslogSinkTest {
             sink.write(Level.INFO, bytes("second\n"));
             assertThat(next()).startsWith("<133>").endsWith(": second\n");
         }
+    }
+
+    @Test
+    @Timeout(60)
+    void sendsLinesToAStreamSocketAndReconnects() throws IOException {
+        Path socket = directory.resolve("log");
+        try (ServerSocketChannel daemon =
+                        ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
+                SyslogSink sink = new SyslogSink(List.of(socket.toString()), HEADER)) {
+            sink.write(Level.WARN, bytes("x".repeat(1 << 20) + "\n"));
+            sink.write(Level.WARN, bytes("first\n"));
+            try (BufferedReader lines = accept(daemon)) {
+                assertThat(lines.readLine()).startsWith("<132>").endsWith("xxx");
+                assertThat(lines.readLine()).startsWith("<132>").endsWith(" consul[42]: first");
+            }
+
+            sink.write(Level.INFO, bytes("second\n"));
+            try (BufferedReader lines = accept(daemon)) {
+                assertThat(lines.readLine()).endsWith(": second");
+            }
+        }
+    }
+
+    private static BufferedReader accept(ServerSocketChannel daemon) throws IOException {
+        return new BufferedReader(Channels.newReader(daemon.accept(), StandardCharsets.UTF_8));
     }
 
     @Test
