@@ -21,9 +21,17 @@ final class ModuleLogger extends LegacyAbstractLogger implements LoggingEventAwa
     private final boolean own;
 
     ModuleLogger(String name, LogSystem system) {
-        this.name = name;
-        this.system = system;
         this.own = ownModule(name);
+        this.name = own ? name : moduleOfLibrary(name);
+        this.system = system;
+    }
+
+    /** Libraries name their loggers after Java classes, which mean nothing to an operator. */
+    private static String moduleOfLibrary(String name) {
+        if (name.startsWith("com.alipay.sofa.jraft.")) {
+            return "agent.server.raft";
+        }
+        return name.startsWith("io.netty.") ? "agent.network" : "agent";
     }
 
     private static boolean ownModule(String name) {
@@ -115,6 +123,7 @@ final class ModuleLogger extends LegacyAbstractLogger implements LoggingEventAwa
                 all.add(new KeyValuePair("stack", text.toString()));
             }
         }
-        system.outputs().write(new LogLine(Instant.now(), level, getName(), message, all));
+        Level shown = !own && level == Level.WARN ? Level.DEBUG : level;
+        system.outputs().write(new LogLine(Instant.now(), shown, getName(), message, all));
     }
 }

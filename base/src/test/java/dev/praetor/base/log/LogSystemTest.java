@@ -51,7 +51,7 @@ class LogSystemTest {
         Logger library = system.getLogger("io.netty.channel.Something");
         library.warn("no");
         library.error("yes");
-        assertThat(lines).containsExactly("[ERROR] io.netty.channel.Something: yes\n");
+        assertThat(lines).containsExactly("[ERROR] agent.network: yes\n");
     }
 
     @Test
@@ -60,8 +60,18 @@ class LogSystemTest {
         Logger library = system.getLogger("io.netty.channel.Something");
         library.info("no");
         library.warn("yes");
-        assertThat(lines).containsExactly("[WARN]  io.netty.channel.Something: yes\n");
+        assertThat(lines).containsExactly("[DEBUG] agent.network: yes\n");
         assertThat(library.isInfoEnabled()).isFalse();
+    }
+
+    @Test
+    void keepsLibraryWarningsOutOfTheMainLogWhileAMonitorListens() {
+        system.attach(Level.INFO, LogFormat.TEXT, this::take);
+        system.attach(Level.DEBUG, LogFormat.TEXT, line -> {});
+        Logger library = system.getLogger("com.alipay.sofa.jraft.core.NodeImpl");
+        library.warn("no");
+        library.error("yes");
+        assertThat(lines).containsExactly("[ERROR] agent.server.raft: yes\n");
     }
 
     @Test
