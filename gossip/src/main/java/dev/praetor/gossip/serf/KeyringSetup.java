@@ -40,13 +40,28 @@ public final class KeyringSetup {
             keys.create(key);
             return keyring;
         }
-        Keyring keyring = keys.load();
+        Keyring keyring = load(keys);
         if (!encrypt.isEmpty() && !keyring.keys().contains(decode(encrypt))) {
             log.atWarn()
                     .addKeyValue("keyring", pool)
+                    .addKeyValue("file", file)
+                    .addKeyValue(
+                            "fix",
+                            "expected after a key rotation; if the stored key is wrong, stop the agent and delete"
+                                    + " this file to use the configured key")
                     .log(" keyring doesn't include key provided with -encrypt, using keyring");
         }
         return keyring;
+    }
+
+    /** A damaged file is not rebuilt from the configured key, which may have been rotated out long ago. */
+    private static Keyring load(KeyringFile keys) throws IOException, KeyringException {
+        try {
+            return keys.load();
+        } catch (KeyringException damaged) {
+            throw new KeyringException(damaged.getMessage() + "; copy the file from another agent, or delete it and set"
+                    + " encrypt to the current gossip key");
+        }
     }
 
     /** The bytes of a key. */
