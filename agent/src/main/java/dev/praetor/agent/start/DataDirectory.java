@@ -5,7 +5,6 @@ import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.json.JsonNumber;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
-import dev.praetor.base.text.SavedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -13,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
 
 /** The data directory's own files: {@code node-id} and {@code server_metadata.json} (config.md 8.3). Used by the thread that starts the agent. */
@@ -52,19 +50,8 @@ public final class DataDirectory {
 
     /** The node's ID: the configured one, which is kept, else the kept one, else the new one, which is kept from now on. */
     public String nodeId(String configured, String made) throws StartException {
-        Path file = directory.resolve("node-id");
-        try {
-            if (configured.isEmpty() && Files.exists(file)) {
-                return NodeId.checked(new String(SavedText.read(file), StandardCharsets.UTF_8)
-                        .strip()
-                        .toLowerCase(Locale.ROOT));
-            }
-            String id = configured.isEmpty() ? made : configured;
-            write(file, id);
-            return id;
-        } catch (IOException e) {
-            throw new StartException("failed to setup node ID: open " + file + ": " + FileErrors.reason(e));
-        }
+        return new NodeIdFile(directory.resolve("node-id"), Files.isDirectory(directory.resolve("consensus")))
+                .resolve(configured, made);
     }
 
     /**
@@ -75,16 +62,29 @@ public final class DataDirectory {
     public void checkLastSeen(long nowSeconds, Duration maximum, String limit) throws StartException {
         Path file = directory.resolve("server_metadata.json");
         try {
-            if (Files.exists(file)
-                    && JsonTree.parse(Files.readAllBytes(file)) instanceof Map<?, ?> fields
-                    && fields.get("last_seen_unix") instanceof JsonNumber seen
-                    && nowSeconds - (long) seen.doubleValue() > maximum.toSeconds()) {
+            if (Files.exists(file) && nowSeconds - lastSeen(file) > maximum.toSeconds()) {
                 throw new StartException("refusing to rejoin cluster because server has been offline for more than the"
-                        + " configured server_rejoin_age_max (" + limit + ") - consider wiping your data dir");
+                        + " configured server_rejoin_age_max (" + limit + ") - if this is the only server, or all"
+                        + " servers were offline, delete " + file + " and start again to keep the data; if the cluster"
+                        + " kept running without this server, move its data directory aside and let it join as a new"
+                        + " server");
             }
             noteLastSeen(nowSeconds);
-        } catch (IOException | JsonSyntaxException e) {
-            throw new StartException("error reading server metadata: " + e.getMessage());
+        } catch (IOException e) {
+            throw new StartException("error reading server metadata: " + file + ": " + FileErrors.reason(e));
+        }
+    }
+
+    /** The time in the file. If the file is damaged its modification time is as good, since that is what it records. */
+    private static long lastSeen(Path file) throws IOException {
+        try {
+            if (JsonTree.parse(Files.readAllBytes(file)) instanceof Map<?, ?> fields
+                    && fields.get("last_seen_unix") instanceof JsonNumber seen) {
+                return (long) seen.doubleValue();
+            }
+            return Long.MAX_VALUE;
+        } catch (JsonSyntaxException damaged) {
+            return Files.getLastModifiedTime(file).toInstant().getEpochSecond();
         }
     }
 

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +46,52 @@ class DataDirectoryTest {
     }
 
     @Test
+    void recoversANodeIdThatIsEmptyOrRepeated() throws StartException, IOException {
+        Path file = parent.resolve("node-id");
+        for (String empty : List.of("", "\n", "\0".repeat(36))) {
+            Files.writeString(file, empty);
+            assertThat(DataDirectory.open(parent).nodeId("", MADE)).isEqualTo(MADE);
+            assertThat(file).hasContent(MADE);
+        }
+        for (String repeated : List.of(ID + ID, ID + "\n" + ID + "\n")) {
+            Files.writeString(file, repeated);
+            assertThat(DataDirectory.open(parent).nodeId("", MADE)).isEqualTo(ID);
+        }
+    }
+
+    @Test
+    void namesANodeIdFileThatCannotBeRecovered() throws IOException {
+        Path file = parent.resolve("node-id");
+        for (String damaged : List.of(ID.substring(0, 20), ID + "\n" + MADE)) {
+            Files.writeString(file, damaged);
+            assertThatThrownBy(() -> DataDirectory.open(parent).nodeId("", MADE))
+                    .hasMessageContaining(file + "; write the node's ID into the file, or delete the file");
+        }
+
+        Files.writeString(file, "");
+        Files.createDirectory(parent.resolve("consensus"));
+        assertThatThrownBy(() -> DataDirectory.open(parent).nodeId("", MADE))
+                .hasMessageContaining(file + "; write this server's ID into the file");
+        assertThat(file).isEmptyFile();
+    }
+
+    @Test
+    void usesTheModificationTimeOfDamagedServerMetadata() throws StartException, IOException {
+        DataDirectory directory = DataDirectory.open(parent);
+        Path file = parent.resolve("server_metadata.json");
+        long weekLater = 1_000_000 + WEEK.toSeconds();
+        for (String damaged : List.of("", "{\"last_se", "{\"last_seen_unix\":1000000}".repeat(2))) {
+            Files.writeString(file, damaged);
+            Files.setLastModifiedTime(file, FileTime.from(Instant.ofEpochSecond(1_000_000)));
+            assertThatThrownBy(() -> directory.checkLastSeen(weekLater + 1, WEEK, "168h0m0s"))
+                    .hasMessageContaining("server_rejoin_age_max");
+
+            directory.checkLastSeen(weekLater, WEEK, "168h0m0s");
+            assertThat(file).hasContent("{\"last_seen_unix\":" + weekLater + "}");
+        }
+    }
+
+    @Test
     void refusesWhatIsNoUuid() {
         assertThatThrownBy(() -> NodeId.checked("12"))
                 .hasMessage("failed to setup node ID: specified NodeID is invalid: uuid string is wrong length");
@@ -67,8 +116,10 @@ class DataDirectoryTest {
         assertThat(Files.readString(parent.resolve("server_metadata.json"))).isEqualTo("{\"last_seen_unix\":1000000}");
         long weekLater = 1_000_000 + WEEK.toSeconds();
         assertThatThrownBy(() -> directory.checkLastSeen(weekLater + 1, WEEK, "168h0m0s"))
-                .hasMessage("refusing to rejoin cluster because server has been offline for more than the configured"
-                        + " server_rejoin_age_max (168h0m0s) - consider wiping your data dir");
+                .hasMessageStartingWith("refusing to rejoin cluster because server has been offline for more than the"
+                        + " configured server_rejoin_age_max (168h0m0s) - if this is the only server")
+                .hasMessageContaining("delete " + parent.resolve("server_metadata.json"))
+                .hasMessageNotContaining("wiping");
         assertThatCode(() -> directory.checkLastSeen(weekLater, WEEK, "168h0m0s"))
                 .doesNotThrowAnyException();
     }

@@ -1,14 +1,20 @@
 package dev.praetor.consensus.jraft;
 
+import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.FatalErrorHandler;
+import dev.praetor.consensus.Member;
 import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
 import dev.praetor.consensus.jraft.storage.IdentityFile;
 import dev.praetor.consensus.jraft.storage.RocksLog;
 import dev.praetor.consensus.jraft.storage.SnapshotDirectory;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds out which cluster a member belongs to when it starts. */
 final class Identities {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
     private Identities() {}
 
@@ -23,11 +29,35 @@ final class Identities {
         if (isEmpty && !settings.initialMembers().isEmpty()) {
             identity.begin(settings.initialMembers());
         }
-        if (!isEmpty && identity.name().isEmpty()) {
-            // Its log is from a time when a durable server was always alone.
+        return identity;
+    }
+
+    /**
+     * Checks a member's identity against the configuration in its log, once that is read.
+     *
+     * @throws ConsensusStartException if the member has data and peers but the file with its cluster ID is missing
+     */
+    static void verify(
+            JRaftSettings settings,
+            RocksLog log,
+            ClusterIdentity identity,
+            List<Member> members,
+            FatalErrorHandler fatal) {
+        String self = settings.self().id();
+        List<String> ids = members.stream().map(Member::id).toList();
+        if (identity.name().isEmpty() && !isNew(settings, log)) {
+            if (ids.size() > 1) {
+                throw new IdentityFile(settings.directory(), fatal).missing();
+            }
             identity.begin(List.of(settings.self()));
         }
-        return identity;
+        if (!ids.isEmpty() && !ids.contains(self)) {
+            LOG.atWarn()
+                    .addKeyValue("id", self)
+                    .addKeyValue("configuration", ids)
+                    .log("this server is not in its own Raft configuration and waits for a leader to add it; if its"
+                            + " node-id file was lost, stop it and write its old ID into that file");
+        }
     }
 
     /** Whether a member has neither a log nor a snapshot. */

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.CommandCodec;
 import dev.praetor.consensus.CommitListener;
@@ -122,11 +123,11 @@ public final class JRaftConsensus implements Consensus {
         Path directory = settings.directory();
         makeDirectory(directory);
         MetaFile meta = new MetaFile(directory, fatal);
-        log = openLog(settings, state, form, fatal);
+        log = openLog(settings, state, form, meta, fatal);
         beginners = Identities.isNew(settings, log)
                 ? settings.initialMembers().stream().map(Member::id).toList()
                 : List.of();
-        cluster = Identities.open(settings, log, fatal);
+        cluster = openIdentity(fatal);
         MeasuredLog measured = new MeasuredLog(log, () -> feed.newest().leading(), observer);
         TransportOptions options = EngineOptions.of(settings, transport, new Storages(measured, meta), machine);
         NodeManager.getInstance().addAddress(self.getEndpoint());
@@ -156,6 +157,12 @@ public final class JRaftConsensus implements Consensus {
             close();
             throw new ConsensusStartException(
                     cause == null ? "cannot start Raft in " + directory + ", its log says why" : cause, null);
+        }
+        try {
+            Identities.verify(settings, log, cluster, members(), fatal);
+        } catch (ConsensusStartException refused) {
+            close();
+            throw refused;
         }
         PrivateFiles.restrictTree(directory);
         nextSnapshot = scheduleSnapshot();
@@ -188,16 +195,28 @@ public final class JRaftConsensus implements Consensus {
         }
     }
 
-    private RocksLog openLog(JRaftSettings given, StateMachine state, StateFile form, FatalErrorHandler fatal) {
+    private RocksLog openLog(
+            JRaftSettings given, StateMachine state, StateFile form, MetaFile meta, FatalErrorHandler fatal) {
         RocksLog opened = new RocksLog(given.directory().resolve("log"), fatal);
         try {
             Recovery.run(given, opened, state, form);
+            LostTerm.restore(given, opened, meta);
         } catch (ConsensusStartException refused) {
             opened.shutdown();
             events.shutdown();
             throw refused;
         }
         return opened;
+    }
+
+    private ClusterIdentity openIdentity(FatalErrorHandler fatal) {
+        try {
+            return Identities.open(settings, log, fatal);
+        } catch (ConsensusStartException refused) {
+            log.shutdown();
+            events.shutdown();
+            throw refused;
+        }
     }
 
     private record SnapshotRule(Duration interval, long threshold) {}
@@ -223,7 +242,7 @@ public final class JRaftConsensus implements Consensus {
         // RocksDB makes new files as it goes along, with modes of its own.
         Thread.startVirtualThread(() -> PrivateFiles.restrictTree(settings.directory()));
         if (machine.isRestoreInLog() || machine.appliedIndex() - machine.snapshotIndex() >= snapshotRule.threshold()) {
-            makeSnapshot();
+            Tasks.run("raft_snapshot", this::makeSnapshot);
         }
         nextSnapshot = scheduleSnapshot();
     }

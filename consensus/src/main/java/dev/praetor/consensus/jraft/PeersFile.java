@@ -59,9 +59,10 @@ final class PeersFile {
     /**
      * The members that the file tells; empty when there is none.
      *
+     * @param self this server's node ID, which the file must list
      * @throws ConsensusStartException when there is one that cannot be obeyed
      */
-    List<Member> read() {
+    List<Member> read(String self) {
         try {
             Path info = directory.resolve("peers.info");
             if (!Files.exists(info)) {
@@ -69,14 +70,25 @@ final class PeersFile {
                 Files.writeString(info, INFO);
                 PrivateFiles.restrictFile(info);
                 if (Files.deleteIfExists(file)) {
-                    LOG.info("deleted peers.json file (see peers.info for details)");
+                    LOG.atWarn()
+                            .addKeyValue("file", file)
+                            .log("deleted peers.json file (see peers.info for details) without applying it, because"
+                                    + " peers.info was missing; to recover, stop the server and write it again");
                 }
             }
             if (!Files.exists(file)) {
                 return List.of();
             }
             LOG.info("found peers.json file, recovering Raft configuration...");
-            return members(SavedText.read(file));
+            List<Member> members = members(SavedText.read(file));
+            if (members.stream().noneMatch(member -> member.id().equals(self))) {
+                throw new ConsensusStartException(
+                        "recovery failed: " + file + " does not list this server's ID " + self + " (it lists "
+                                + members.stream().map(Member::id).toList() + "); each \"id\" must be the content of"
+                                + " a server's node-id file, not its name. Nothing was changed",
+                        null);
+            }
+            return members;
         } catch (IOException cause) {
             throw new ConsensusStartException("recovery failed to read " + file + ": " + cause.getMessage(), cause);
         }

@@ -51,7 +51,7 @@ final class Recovery {
      */
     static void run(JRaftSettings settings, RocksLog log, StateMachine machine, StateFile form) {
         PeersFile file = new PeersFile(settings.peersDirectory());
-        List<Member> members = file.read();
+        List<Member> members = file.read(settings.self().id());
         if (members.isEmpty()) {
             return;
         }

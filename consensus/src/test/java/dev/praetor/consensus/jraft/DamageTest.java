@@ -16,12 +16,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a start does with files that a crash or a bad disk left (ARCHITECTURE.md section 8): it recovers or refuses with the file's name. */
 class DamageTest {
@@ -184,6 +187,52 @@ class DamageTest {
                 .isInstanceOf(ConsensusStartException.class)
                 .hasMessageContaining(raft().resolve("raft_meta").toString())
                 .hasMessageContaining("damaged");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft_meta", "cluster"})
+    void namesASmallFileThatIsCutShortAndRecoversOnceItIsDeleted(String name) throws IOException {
+        write(0, 5);
+        write(5, 10);
+        Path file = raft().resolve(name);
+        byte[] whole = Files.readAllBytes(file);
+        for (int length : new int[] {0, whole.length / 2}) {
+            Files.write(file, Arrays.copyOf(whole, length));
+            assertThatThrownBy(this::keys)
+                    .isInstanceOf(ConsensusStartException.class)
+                    .hasMessageContaining(file.toString())
+                    .hasMessageContaining("if this is the only server, delete the file");
+        }
+
+        Files.delete(file);
+        write(10, 15);
+        assertThat(keys()).isEqualTo(15);
+    }
+
+    @Test
+    void neverGoesBackInTermWhenTheTermFileIsMissing() throws IOException {
+        write(0, 5);
+        long term;
+        try (DurableNode node = new DurableNode(raft())) {
+            term = node.leading().leadership().term();
+            Commands.await(node.leading().takeSnapshot());
+        }
+        Files.delete(raft().resolve("raft_meta"));
+        try (DurableNode node = new DurableNode(raft())) {
+            assertThat(node.leading().leadership().term()).isGreaterThan(term);
+        }
+    }
+
+    @Test
+    void acceptsAClusterIdThatWasWrittenTwiceButNotATermFile() throws IOException {
+        write(0, 5);
+        Path cluster = raft().resolve("cluster");
+        Files.writeString(cluster, Files.readString(cluster).repeat(2));
+        assertThat(keys()).isEqualTo(5);
+
+        Path meta = raft().resolve("raft_meta");
+        Files.writeString(meta, Files.readString(meta).repeat(2));
+        assertThatThrownBy(this::keys).hasMessageContaining(meta.toString());
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -213,6 +214,37 @@ class RecoveryTest {
                 .isInstanceOf(ConsensusStartException.class)
                 .hasMessage("recovery " + text);
         assertThat(peers("a")).exists();
+    }
+
+    @Test
+    void rejectsAListWithoutTheServersOwnIdAndChangesNothing() throws IOException {
+        JRaftConsensus alone = start("a", "a");
+        set(leader(List.of(alone)), "kept");
+        alone.close();
+
+        recover("a", "[{\"id\":\"node-name\",\"address\":\"a:8300\"}]");
+        assertThatThrownBy(() -> start("a"))
+                .isInstanceOf(ConsensusStartException.class)
+                .hasMessageContaining(peers("a") + " does not list this server's ID a (it lists [node-name])");
+
+        Files.delete(peers("a"));
+        assertThat(has(leader(List.of(start("a"))), "kept")).isTrue();
+    }
+
+    @Test
+    void doesNotLeaveItsClusterWhenTheFileWithTheClusterIdIsMissing() throws IOException {
+        threeWithData();
+        Path file;
+        try (Stream<Path> files = Files.walk(peers("a").getParent().getParent())) {
+            file = files.filter(path -> path.endsWith("cluster")).findFirst().orElseThrow();
+        }
+        Files.delete(file);
+
+        assertThatThrownBy(() -> start("a"))
+                .isInstanceOf(ConsensusStartException.class)
+                .hasMessageContaining(file + ": the file is missing")
+                .hasMessageContaining("copy it from another server");
+        assertThat(file).doesNotExist();
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
  */
 public final class MetaFile implements RaftMetaStorage {
 
-    private static final String NAME = "raft_meta";
+    public static final String NAME = "raft_meta";
 
     private final Path file;
     private final FatalErrorHandler fatal;
@@ -41,7 +41,8 @@ public final class MetaFile implements RaftMetaStorage {
         } catch (IOException | RuntimeException cause) {
             throw new ConsensusStartException(
                     "cannot read the Raft term and vote from " + file + ": " + cause.getMessage()
-                            + "; restore the file or remove this server from the cluster and let it join anew",
+                            + "; restore the file or remove this server from the cluster and let it join anew;"
+                            + " if this is the only server, delete the file",
                     cause);
         }
     }
