@@ -30,7 +30,15 @@ final class AliveRule {
 
     /** A message that came from elsewhere. */
     void apply(Alive alive) {
-        apply(alive, false, null);
+        apply(alive, false, null, null);
+    }
+
+    /**
+     * A node's state in the response to a join. If the node that was dialed has the name of a dead node, it may take
+     * that name at once: this agent was told to join that address, and the node speaks for itself.
+     */
+    void applyFromJoin(Alive alive, InetSocketAddress dialed) {
+        apply(alive, false, dialed, null);
     }
 
     /**
@@ -39,10 +47,10 @@ final class AliveRule {
      * @param told run when all know, as far as is to be known
      */
     void announce(Alive alive, @Nullable Runnable told) {
-        apply(alive, true, told);
+        apply(alive, true, null, told);
     }
 
-    private void apply(Alive alive, boolean own, @Nullable Runnable told) {
+    private void apply(Alive alive, boolean own, @Nullable InetSocketAddress dialed, @Nullable Runnable told) {
         if (context.isLeaving() && context.isSelf(alive.node())) {
             return;
         }
@@ -69,7 +77,7 @@ final class AliveRule {
             ignore(alive, refusal);
             return;
         }
-        merge(alive, offered, meta, versions, own, told);
+        merge(alive, offered, meta, versions, own, offered.address().equals(dialed), told);
     }
 
     private void ignore(Alive alive, String reason) {
@@ -102,7 +110,14 @@ final class AliveRule {
         return (host == null ? "?" : GoAddress.text(host)) + ":" + alive.port();
     }
 
-    private void merge(Alive alive, Node offered, Bytes meta, Bytes versions, boolean own, @Nullable Runnable told) {
+    private void merge(
+            Alive alive,
+            Node offered,
+            Bytes meta,
+            Bytes versions,
+            boolean own,
+            boolean dialed,
+            @Nullable Runnable told) {
         boolean self = context.isSelf(alive.node());
         NodeRecord known = context.nodes.get(alive.node());
         boolean moved = false;
@@ -129,7 +144,7 @@ final class AliveRule {
                 return;
             }
             boolean newer = sameAgent && alive.incarnation() > known.incarnation();
-            if (!isFree(known) && !(newer && known.state() == Node.State.DEAD)) {
+            if (!isFree(known) && !((newer || dialed) && known.state() == Node.State.DEAD)) {
                 if (newer) {
                     known.elsewhere(alive, context.thread.nanoTime());
                 }

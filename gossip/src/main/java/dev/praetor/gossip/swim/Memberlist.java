@@ -76,7 +76,10 @@ public final class Memberlist implements Carrier {
                 new StreamWriter(sealing, settings.compression()),
                 new StreamReader(keyring, verified));
         exchanges = new StateExchange(
-                context, streams, new StateMerge(context, new StateMerge.Rules(alive, suspect, dead)));
+                context,
+                streams,
+                new StateMerge(context, new StateMerge.Rules(alive, suspect, dead)),
+                peer -> sender.send(peer, refutation.current()));
         PingRule ping = new PingRule(context, sender, awaited);
         receiver = new Receiving(
                 new PacketReceiver(

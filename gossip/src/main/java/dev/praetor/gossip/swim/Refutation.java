@@ -17,13 +17,18 @@ final class Refutation {
         NodeRecord self = context.self();
         self.incarnation(context.nextIncarnation(accused));
         context.awareness.change(1);
-        Alive alive = new Alive(
+        context.news.add(GoAddress.text(self.address().getAddress()), Messages.encode(current()), null);
+    }
+
+    /** The message that says this node is alive at its current incarnation. */
+    Alive current() {
+        NodeRecord self = context.self();
+        return new Alive(
                 self.incarnation(),
                 self.name,
                 Addresses.bytes(self.address()),
                 self.address().getPort(),
                 self.meta(),
                 self.versions());
-        context.news.add(GoAddress.text(self.address().getAddress()), Messages.encode(alive), null);
     }
 }

@@ -17,12 +17,14 @@ final class StateExchange {
     private final PoolContext context;
     private final Streams streams;
     private final StateMerge merge;
+    private final Consumer<InetSocketAddress> sendAlive;
     private int pending;
 
-    StateExchange(PoolContext context, Streams streams, StateMerge merge) {
+    StateExchange(PoolContext context, Streams streams, StateMerge merge, Consumer<InetSocketAddress> sendAlive) {
         this.context = context;
         this.streams = streams;
         this.merge = merge;
+        this.sendAlive = sendAlive;
     }
 
     /** How long until the next exchange with a random node. */
@@ -58,7 +60,7 @@ final class StateExchange {
         PushPull local = merge.local(join);
         streams.ask(address, local, context.settings.pace().streamTimeout(), answer -> {
             if (answer.message() instanceof PushPull remote) {
-                done.accept(merge.merge(remote));
+                done.accept(take(remote, address, join));
                 return;
             }
             done.accept(
@@ -67,6 +69,20 @@ final class StateExchange {
                             : "received invalid msgType (" + answer.message().type() + "), expected pushPullMsg (6) "
                                     + PoolLog.from(address));
         });
+    }
+
+    /**
+     * Merges a peer's response. A restarted node learns here that it is considered dead, and the state that it sent was
+     * too old to change that. The peer gets the refutation at once instead of by gossip: until it arrives the node is
+     * usable but unmonitored, and if it crashed it would never be marked as failed.
+     */
+    private @Nullable String take(PushPull remote, InetSocketAddress peer, boolean join) {
+        long incarnation = context.self().incarnation();
+        String failure = merge.merge(remote, join ? peer : null);
+        if (context.self().incarnation() != incarnation) {
+            sendAlive.accept(peer);
+        }
+        return failure;
     }
 
     /** Answers an exchange that another node began, then takes what it said. */
@@ -79,7 +95,7 @@ final class StateExchange {
         pending++;
         PushPull local = merge.local(remote.join());
         stream.answer(() -> streams.write(local), () -> context.thread.execute(() -> pending--));
-        String failure = merge.merge(remote);
+        String failure = merge.merge(remote, null);
         if (failure != null) {
             context.log.error("Failed push/pull merge: " + failure + " " + PoolLog.from(stream.from()));
         }

@@ -44,9 +44,13 @@ final class StateMerge {
         return new PushPull(join, states, Bytes.wrap(context.delegate.localState(join)));
     }
 
-    /** Takes what another node knows; answers why not, {@code null} when it was taken. */
+    /**
+     * Takes what another node knows; answers why not, {@code null} when it was taken.
+     *
+     * @param dialed the other node's address if this node is joining it, otherwise {@code null}
+     */
     @Nullable
-    String merge(PushPull remote) {
+    String merge(PushPull remote, @Nullable InetSocketAddress dialed) {
         String refusal = versions.refusal(remote.nodes());
         if (refusal == null && remote.join()) {
             refusal = unmergeable(remote.nodes());
@@ -54,7 +58,7 @@ final class StateMerge {
         if (refusal != null) {
             return refusal;
         }
-        remote.nodes().forEach(this::merge);
+        remote.nodes().forEach(node -> merge(node, dialed));
         if (!remote.userState().isEmpty()) {
             context.delegate.remoteState(remote.userState().array().clone(), remote.join());
         }
@@ -93,12 +97,17 @@ final class StateMerge {
         return versions == null || versions.length() < BYTES ? Bytes.wrap(new byte[BYTES]) : versions;
     }
 
-    private void merge(NodeState node) {
+    private void merge(NodeState node, @Nullable InetSocketAddress dialed) {
         switch (node.state()) {
-            case 0 ->
-                rules.alive()
-                        .apply(new Alive(
-                                node.incarnation(), node.name(), node.addr(), node.port(), node.meta(), node.vsn()));
+            case 0 -> {
+                Alive alive =
+                        new Alive(node.incarnation(), node.name(), node.addr(), node.port(), node.meta(), node.vsn());
+                if (dialed == null) {
+                    rules.alive().apply(alive);
+                } else {
+                    rules.alive().applyFromJoin(alive, dialed);
+                }
+            }
             case 3 -> rules.dead().apply(new Dead(node.incarnation(), node.name(), node.name()));
             // What another thinks dead is only suspected here, so that it gets a chance to refute.
             case 1, 2 -> rules.suspect().apply(new Suspect(node.incarnation(), node.name(), context.settings.name()));

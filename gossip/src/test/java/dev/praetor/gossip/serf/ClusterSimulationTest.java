@@ -175,6 +175,46 @@ class ClusterSimulationTest {
     }
 
     @Test
+    void aMemberThatRejoinsAfterAForcedLeaveAndCrashesAtOnceIsFailed() {
+        cluster(2);
+        SimulatedMember observer = members.get("n0");
+        members.get("n1").host.crash();
+        for (int round = 0; round < 5; round++) {
+            until(Duration.ofMinutes(1), () -> observer.statuses().get("n1") == MemberStatus.FAILED);
+            observer.pool.forceLeave("n1", false);
+            until(Duration.ofSeconds(5), () -> observer.statuses().get("n1") == MemberStatus.LEFT);
+
+            SimulatedMember again = start(1);
+            List<Outcome<Integer>> joined = new ArrayList<>();
+            again.join(observer, joined);
+            while (joined.isEmpty()) {
+                advance(Duration.ofMillis(1));
+            }
+            again.host.crash();
+        }
+        until(Duration.ofMinutes(1), () -> observer.statuses().get("n1") == MemberStatus.FAILED);
+    }
+
+    @Test
+    void joiningAReplacementTakesItForTheFailedMemberOfThatName() {
+        cluster(2);
+        SimulatedMember client = members.get("n0");
+        members.get("n1").host.crash();
+        until(Duration.ofMinutes(1), () -> client.statuses().get("n1") == MemberStatus.FAILED);
+
+        InetSocketAddress elsewhere = new InetSocketAddress("10.0.9.9", 8301);
+        join(client, new SimulatedMember(network, "n1", elsewhere, keyring, settings -> settings, seed));
+
+        assertThat(client.pool.members())
+                .filteredOn(member -> member.name().equals("n1"))
+                .singleElement()
+                .satisfies(member -> {
+                    assertThat(member.address()).isEqualTo(elsewhere);
+                    assertThat(member.status()).isEqualTo(MemberStatus.ALIVE);
+                });
+    }
+
+    @Test
     void aCrashedMemberComesBackByReconnectionOrJoin() {
         cluster(5);
         members.get("n4").host.crash();

@@ -376,7 +376,7 @@ final class MemberlistTest {
         Bytes versions = Bytes.wrap(new byte[] {1, 5, 2, 2, 5, 9});
         NodeState odd = new NodeState("odd", Bytes.wrap(new byte[] {10, 0, 0, 9}), 8301, null, 1, 0, versions);
         StateMerge merge = new StateMerge(first.memberlist.context(), null);
-        assertThat(merge.merge(new PushPull(true, List.of(odd), Bytes.EMPTY)))
+        assertThat(merge.merge(new PushPull(true, List.of(odd), Bytes.EMPTY), null))
                 .isEqualTo("Node 'odd' delegate protocol version (9) is incompatible: [2, 5]");
     }
 

@@ -159,6 +159,9 @@ final class RemovalTest {
             awaitSynchronisation(client, "later");
             assertThat(isInCatalog()).isFalse();
             assertThat(client.get("/v1/agent/services").body()).doesNotContain("web-1", "other");
+            // RPC can overtake gossip, and only a member that is known to be alive can fail.
+            await().until(() ->
+                    server.get("/v1/agent/members?filter=Status+==+1").body().contains("\"client\""));
             client.kill();
             awaitFailure();
             remove("{\"Node\": \"client\"}", "force-leave");
