@@ -41,13 +41,16 @@ public final class GossipPools implements AutoCloseable {
     private final RetryJoin lanJoin;
     private final @Nullable WideJoining wide;
     private final Consumer<String> clusterTag;
+    private final @Nullable ServerRediscovery rediscovery;
 
     private GossipPools(
             Pools pools,
             LanServers servers,
             RetryJoin lanJoin,
             @Nullable WideJoining wide,
-            Consumer<String> clusterTag) {
+            Consumer<String> clusterTag,
+            @Nullable ServerRediscovery rediscovery) {
+        this.rediscovery = rediscovery;
         this.clusterTag = clusterTag;
         this.pools = pools;
         this.servers = servers;
@@ -121,7 +124,8 @@ public final class GossipPools implements AutoCloseable {
                 servers,
                 joining("LAN", lan, gossip.lan(), attempted, timers, fatal),
                 wide,
-                advertisement::cluster);
+                advertisement::cluster,
+                null);
     }
 
     /**
@@ -139,7 +143,7 @@ public final class GossipPools implements AutoCloseable {
                 timers,
                 () -> {},
                 reason -> {});
-        return new GossipPools(pools, servers, nobody, null, _ -> {});
+        return new GossipPools(pools, servers, nobody, null, _ -> {}, null);
     }
 
     /** How the wide pool gets members, once it is known who is in the local one. */
@@ -181,7 +185,12 @@ public final class GossipPools implements AutoCloseable {
         servers.look();
         events.add(SplitClusterAlarm.of(lan::members, timers, metrics));
         RetryJoin join = joining("LAN", lan, config.gossip().lan(), () -> {}, timers, fatal);
-        return new GossipPools(new Pools(lan, events, null, new PoolHub()), servers, join, null, _ -> {});
+        ServerRediscovery rediscovery = new ServerRediscovery(
+                plan("LAN", config.gossip().lan()),
+                () -> servers.alive().isEmpty(),
+                new LoggedJoin("LAN", lan)::join,
+                timers);
+        return new GossipPools(new Pools(lan, events, null, new PoolHub()), servers, join, null, _ -> {}, rediscovery);
     }
 
     private static RetryJoin joining(
@@ -192,11 +201,15 @@ public final class GossipPools implements AutoCloseable {
             Timers timers,
             FatalErrorHandler fatal) {
         return new RetryJoin(
-                new RetryJoin.Plan(cluster, config.join(), config.joinInterval(), config.joinAttempts()),
+                plan(cluster, config),
                 new LoggedJoin(cluster, pool)::join,
                 timers,
                 attempted,
                 reason -> fatal.fatal(reason, new JoinExhaustedException(reason)));
+    }
+
+    private static RetryJoin.Plan plan(String cluster, GossipConfig.Pool config) {
+        return new RetryJoin.Plan(cluster, config.join(), config.joinInterval(), config.joinAttempts());
     }
 
     private static PoolOpening lan(RuntimeConfig config) {
@@ -262,13 +275,21 @@ public final class GossipPools implements AutoCloseable {
      * @param joined run once somebody of the datacenter is reached; at once when nobody is to be
      */
     public void join(Runnable joined) {
-        lanJoin.start(joined);
+        lanJoin.start(() -> {
+            joined.run();
+            if (rediscovery != null) {
+                rediscovery.start();
+            }
+        });
     }
 
     /** Stops without leaving. Blocks until the ports are closed. Idempotent. */
     @Override
     public void close() {
         lanJoin.stop();
+        if (rediscovery != null) {
+            rediscovery.stop();
+        }
         if (wide != null) {
             wide.stop();
         }

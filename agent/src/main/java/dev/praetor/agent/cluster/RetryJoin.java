@@ -3,6 +3,7 @@ package dev.praetor.agent.cluster;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,15 @@ public final class RetryJoin {
      * @param interval between two attempts ({@code retry_interval})
      * @param maxAttempts after how many failures it is given up ({@code retry_max}); 0 for never
      */
-    public record Plan(String cluster, List<String> addresses, Duration interval, int maxAttempts) {}
+    public record Plan(String cluster, List<String> addresses, Duration interval, int maxAttempts) {
+
+        /** The addresses that can be dialed, without cloud auto-join entries. */
+        List<String> hosts() {
+            return addresses.stream()
+                    .filter(address -> !address.startsWith(PROVIDER))
+                    .toList();
+        }
+    }
 
     private final Plan plan;
     private final Function<List<String>, Reply<Integer>> join;
@@ -137,7 +146,15 @@ public final class RetryJoin {
                 .addKeyValue("retry_interval", GoDuration.format(plan.interval()))
                 .addKeyValue("error", reason)
                 .log("Join cluster failed, will retry");
-        timers.schedule(plan.interval(), () -> attempt(joined));
+        retryLater(joined);
+    }
+
+    private void retryLater(Runnable joined) {
+        timers.schedule(plan.interval(), () -> {
+            if (!Tasks.run("retry_join", () -> attempt(joined))) {
+                retryLater(joined);
+            }
+        });
     }
 
     private synchronized boolean isFirst() {
