@@ -8,8 +8,10 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.Weights;
+import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.RegisterRequest;
 import dev.praetor.model.request.RegisterRequestBuilder;
+import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.session.SessionRules;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.state.StateSnapshot;
@@ -111,6 +113,19 @@ record MemberEntry(
 
     private @Nullable HealthCheck serfHealth(StateSnapshot state) {
         return CatalogReads.check(state, node, SessionRules.SERF_HEALTH);
+    }
+
+    /** Whether the member is a client whose node still has the service that a leader registered when it was a server. */
+    boolean isFormerServerIn(StateSnapshot state) {
+        ServiceInstance registered = service == null ? CatalogReads.service(state, node, CONSUL) : null;
+        Map<String, String> meta =
+                registered == null ? null : registered.service().meta();
+        return meta != null && meta.containsKey("raft_version");
+    }
+
+    /** Removes the service {@code consul} from the node. */
+    DeregisterRequest notAServer() {
+        return new DeregisterRequest(datacenter, node, CONSUL, "", "", Answers.NO_TOKEN);
     }
 
     /** Whether the catalog has the node. */

@@ -1,6 +1,7 @@
 package dev.praetor.server.leader;
 
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
@@ -172,7 +173,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
                         lookAgainIn(RETRY);
                         return;
                     }
-                    reconcileAll();
+                    Tasks.run("reconcile", this::reconcileAll);
                     lookAgainIn(interval);
                 }));
     }
@@ -210,20 +211,22 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
         busy.put(key, false);
         long began = clock.nanoTime();
         long inTerm = term;
-        step(
-                name,
-                done -> executor.execute(() -> {
-                    if (!leading || term != inTerm) {
-                        return;
-                    }
-                    observer.took(Work.RECONCILE_MEMBER, clock.nanoTime() - began);
-                    boolean again = Boolean.TRUE.equals(busy.remove(key));
-                    if (again) {
-                        consider(name);
-                    } else if (!done) {
-                        timers.schedule(RETRY, () -> executor.execute(() -> retry(name, inTerm)));
-                    }
-                }));
+        Consumer<Boolean> finished = done -> executor.execute(() -> {
+            if (!leading || term != inTerm) {
+                return;
+            }
+            observer.took(Work.RECONCILE_MEMBER, clock.nanoTime() - began);
+            boolean again = Boolean.TRUE.equals(busy.remove(key));
+            if (again) {
+                consider(name);
+            } else if (!done) {
+                timers.schedule(RETRY, () -> executor.execute(() -> retry(name, inTerm)));
+            }
+        });
+        if (!Tasks.run("reconcile_member", () -> step(name, finished))) {
+            // Retried with the next event or periodic reconciliation.
+            busy.remove(key);
+        }
     }
 
     private void retry(String name, long inTerm) {
@@ -268,13 +271,24 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
 
     private void alive(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
         if (server == null) {
-            register(member, null, done);
+            dropServerService(member, () -> register(member, null, done));
             return;
         }
         peers.joined(
                 server,
                 added -> executor.execute(
                         () -> register(member, server, registered -> done.accept(added && registered))));
+    }
+
+    /** A server that comes back as a client agent must not stay an instance of the service {@code consul}. */
+    private void dropServerService(Member client, Runnable then) {
+        MemberEntry entry = MemberEntry.of(client, null);
+        if (!entry.isFormerServerIn(consensus.snapshot())) {
+            then.run();
+            return;
+        }
+        log("member is no longer a server, deregistering its consul service", client.name());
+        writes.write(term, MessageType.DEREGISTER, entry.notAServer(), LOG, FAILURE, applied -> executor.execute(then));
     }
 
     private void register(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {

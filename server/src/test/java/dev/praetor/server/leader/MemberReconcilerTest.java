@@ -71,6 +71,20 @@ class MemberReconcilerTest {
     }
 
     @Test
+    void aServerThatComesBackAsAClientLosesTheConsulService() {
+        TestServer server = leader();
+        gossip.alive(FakeGossip.server("former", ID, 8400, Map.of()));
+        assertThat(CatalogReads.service(server.node.consensus().snapshot(), "former", "consul"))
+                .isNotNull();
+
+        gossip.alive(FakeGossip.client("former", ID));
+
+        assertThat(CatalogReads.service(server.node.consensus().snapshot(), "former", "consul"))
+                .isNull();
+        assertThat(serfHealth(server, "former").status()).isEqualTo("passing");
+    }
+
+    @Test
     void aMemberThatFailsIsCriticalAndLosesItsSessionsUntilItIsBack() {
         TestServer server = leader();
         gossip.alive(FakeGossip.client("web-1", ID));
