@@ -1,5 +1,6 @@
 package dev.praetor.gossip;
 
+import dev.praetor.base.task.Tasks;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -17,11 +18,11 @@ public final class PoolHub implements PoolListener {
 
     @Override
     public void member(MemberEvent event) {
-        listeners.forEach(listener -> listener.member(event));
+        listeners.forEach(listener -> Tasks.run("gossip_listener", () -> listener.member(event)));
     }
 
     @Override
     public void event(UserEvent event) {
-        listeners.forEach(listener -> listener.event(event));
+        listeners.forEach(listener -> Tasks.run("gossip_listener", () -> listener.event(event)));
     }
 }

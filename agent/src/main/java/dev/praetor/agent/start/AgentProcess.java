@@ -12,6 +12,7 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.local.Done;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.log.LogSystem;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.consensus.FatalErrorHandler;
 import java.io.IOException;
@@ -72,6 +73,7 @@ public final class AgentProcess {
             out.flush();
         }
         logs.start();
+        Thread.setDefaultUncaughtExceptionHandler((_, failure) -> Tasks.failed("uncaught", failure));
         CompilerPriority.lower();
         config.warnings().forEach(log::warn);
         config.unbuilt().forEach(log::warn);

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.CommandCodec;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.FatalErrorHandler;
@@ -216,6 +217,10 @@ final class ApplyMachine extends StateMachineAdapter {
                     : new Status(RaftError.EIO, "cannot add to the snapshot in %s", directory);
         } catch (IOException cause) {
             return new Status(RaftError.EIO, "cannot write the snapshot in %s: %s", directory, cause.getMessage());
+        } catch (RuntimeException cause) {
+            // The engine takes no further snapshot until it has the status of this one.
+            Tasks.failed("raft_snapshot", cause);
+            return new Status(RaftError.EINTERNAL, "cannot write the snapshot in %s: %s", directory, cause);
         }
     }
 

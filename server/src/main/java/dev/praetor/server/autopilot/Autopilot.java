@@ -3,6 +3,7 @@ package dev.praetor.server.autopilot;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
@@ -246,7 +247,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
                 survey.silent());
         Overview seen = assessment.after(overview, now());
         overview = seen;
-        listeners.forEach(listener -> listener.accept(seen));
+        listeners.forEach(listener -> Tasks.run("autopilot_listener", () -> listener.accept(seen)));
         survey.retain(overview.servers().keySet());
     }
 

@@ -1,6 +1,8 @@
 package dev.praetor.server.autopilot;
 
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.model.operator.RaftStats;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,16 +62,17 @@ final class Survey {
     private void begin() {
         List<Runnable> served = waiting;
         waiting = new ArrayList<>();
-        List<KnownServer> servers = round.begin();
+        List<KnownServer> servers = new ArrayList<>();
+        Tasks.run("autopilot", () -> servers.addAll(round.begin()));
         missing = servers.size();
         if (servers.isEmpty()) {
             end(served);
             return;
         }
         for (KnownServer server : servers) {
-            source.ask(server, PATIENCE)
+            statsOf(server)
                     .whenDone(outcome -> executor.execute(() -> {
-                        told(server, outcome);
+                        Tasks.run("autopilot", () -> told(server, outcome));
                         missing--;
                         if (missing == 0) {
                             end(served);
@@ -78,9 +81,18 @@ final class Survey {
         }
     }
 
+    private Reply<RaftStats> statsOf(KnownServer server) {
+        try {
+            return source.ask(server, PATIENCE);
+        } catch (RuntimeException failure) {
+            Tasks.failed("autopilot", failure);
+            return Reply.failed(failure);
+        }
+    }
+
     private void end(List<Runnable> served) {
-        round.end();
-        served.forEach(Runnable::run);
+        Tasks.run("autopilot", round::end);
+        served.forEach(seen -> Tasks.run("autopilot", seen));
         if (missing == 0 && !waiting.isEmpty()) {
             begin();
         }

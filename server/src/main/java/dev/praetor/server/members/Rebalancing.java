@@ -1,6 +1,7 @@
 package dev.praetor.server.members;
 
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.route.Methods;
@@ -67,7 +68,9 @@ public final class Rebalancing implements AutoCloseable {
     private void round() {
         if (!closed) {
             long round = rounds.incrementAndGet();
-            groups.get().forEach(servers -> tryAll(servers, round));
+            Tasks.run(
+                    "rebalance",
+                    () -> groups.get().forEach(servers -> Tasks.run("rebalance", () -> tryAll(servers, round))));
             begin();
         }
     }

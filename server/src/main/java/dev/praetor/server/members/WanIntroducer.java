@@ -2,6 +2,7 @@ package dev.praetor.server.members;
 
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
@@ -55,7 +56,7 @@ public final class WanIntroducer implements PoolListener, AutoCloseable {
     }
 
     private void lookAndGoOn() {
-        look();
+        Tasks.run("wan_join", this::look);
         synchronized (this) {
             if (!closed) {
                 next = timers.schedule(INTERVAL, this::lookAndGoOn);

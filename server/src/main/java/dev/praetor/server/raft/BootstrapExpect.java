@@ -2,6 +2,7 @@ package dev.praetor.server.raft;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.rpc.ServerAddress;
 import java.time.Duration;
@@ -117,8 +118,17 @@ final class BootstrapExpect {
             ask(found, next + 1, 0);
             return;
         }
-        query.peers(server.address())
-                .whenDone(outcome -> executor.execute(() -> answered(found, next, attempt, outcome)));
+        peersOf(server).whenDone(outcome -> executor.execute(() -> answered(found, next, attempt, outcome)));
+    }
+
+    /** An exception counts as a failed attempt, so that the server is asked again. */
+    private Reply<List<String>> peersOf(ExpectedServers.Candidate server) {
+        try {
+            return query.peers(server.address());
+        } catch (RuntimeException failure) {
+            Tasks.failed("bootstrap_expect", failure);
+            return Reply.failed(failure);
+        }
     }
 
     private void answered(List<ExpectedServers.Candidate> found, int next, int attempt, Outcome<List<String>> outcome) {

@@ -1,5 +1,6 @@
 package dev.praetor.server.raft;
 
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.MemberStatus;
@@ -59,12 +60,16 @@ public record MissingCluster(int expect, IntSupplier found, BooleanSupplier over
         if (over.getAsBoolean()) {
             return;
         }
+        Tasks.run("missing_cluster", this::report);
+        Duration next = pause.multipliedBy(2);
+        lookAfter(next.compareTo(LONGEST) < 0 ? next : LONGEST);
+    }
+
+    private void report() {
         int servers = found.getAsInt();
         log.accept(
                 servers < expect
                         ? "found " + servers + " of " + expect + " expected servers"
                         : "waiting to be added by a leader; a first server needs -bootstrap");
-        Duration next = pause.multipliedBy(2);
-        lookAfter(next.compareTo(LONGEST) < 0 ? next : LONGEST);
     }
 }
