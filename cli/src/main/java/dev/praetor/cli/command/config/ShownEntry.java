@@ -1,61 +1,102 @@
 package dev.praetor.cli.command.config;
 
-import dev.praetor.model.config.entry.ProxyConfigEntry;
-import dev.praetor.model.config.entry.ServiceConfigEntry;
-import java.util.ArrayList;
+import dev.praetor.base.json.JsonTree;
+import dev.praetor.cli.format.Fields;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** An entry as the command line shows it: without the hash, and defaults without fields that say nothing. */
+/** An entry as Consul's {@code config read} prints it: without the hash, and with the fields arranged as {@code entry-layouts.txt} describes. Immutable. */
 final class ShownEntry {
 
-    private static final Set<String> DEFAULTS = Set.of(ServiceConfigEntry.KIND, ProxyConfigEntry.KIND);
-    private static final String CONFIG = "Config";
+    private static final Pattern FIELD = Pattern.compile("(\\w+)(\\?)?(?:=(\\w+))?(?::([\\w-]+))?");
 
-    /** Consul's command line has the free-form part behind it. */
-    private static final String BEFORE_CONFIG = "TransparentProxy";
+    /**
+     * A field of a layout.
+     *
+     * @param absent the JSON value to print if the field is missing; {@code null} to omit it
+     * @param layout of the objects in it; {@code null} to keep them as they are
+     */
+    private record Field(
+            String name,
+            boolean optional,
+            @Nullable String absent,
+            @Nullable String layout) {}
 
-    private ShownEntry() {}
+    private final Map<String, List<Field>> layouts = new HashMap<>();
+
+    private ShownEntry() {
+        resource()
+                .replace("\n    ", " ")
+                .lines()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .forEach(line -> {
+                    List<String> words = List.of(line.split(" "));
+                    layouts.put(
+                            words.getFirst(),
+                            words.stream().skip(1).map(ShownEntry::field).toList());
+                });
+    }
 
     static Map<String, @Nullable Object> of(Map<String, @Nullable Object> entry) {
-        boolean defaults = DEFAULTS.contains(String.valueOf(entry.get("Kind")));
-        Map<String, @Nullable Object> shown = new LinkedHashMap<>();
-        entry.forEach((name, value) -> {
-            if (!name.equals("Hash") && !name.equals(CONFIG)) {
-                add(shown, name, value, defaults);
-            }
-            if (name.equals(BEFORE_CONFIG) && entry.get(CONFIG) != null) {
-                shown.put(CONFIG, entry.get(CONFIG));
-            }
-        });
+        Map<String, @Nullable Object> shown = new ShownEntry().object(entry, String.valueOf(entry.get("Kind")));
+        shown.remove("Hash");
         return shown;
     }
 
-    private static void add(
-            Map<String, @Nullable Object> shown, String name, @Nullable Object value, boolean defaults) {
-        if (!defaults) {
-            shown.put(name, value);
-        } else if (value != null && !value.equals("")) {
-            shown.put(name, withoutEmpty(value));
+    private Map<String, @Nullable Object> object(Map<String, @Nullable Object> given, String layout) {
+        Map<String, @Nullable Object> rest = new LinkedHashMap<>(given);
+        Map<String, @Nullable Object> shown = new LinkedHashMap<>();
+        for (Field field : layouts.getOrDefault(layout, List.of())) {
+            if (rest.containsKey(field.name())) {
+                Object value = rest.remove(field.name());
+                if (!field.optional() || !isEmpty(value)) {
+                    shown.put(field.name(), field.layout() == null ? value : nested(value, field.layout()));
+                }
+            } else if (field.absent() != null) {
+                shown.put(field.name(), JsonTree.parse(field.absent().getBytes(StandardCharsets.UTF_8)));
+            }
         }
+        shown.putAll(rest);
+        return shown;
     }
 
-    private static Object withoutEmpty(Object value) {
+    private static boolean isEmpty(@Nullable Object value) {
+        return value == null || value.equals("") || value.equals(List.of());
+    }
+
+    private @Nullable Object nested(@Nullable Object value, String layout) {
         return switch (value) {
-            case Map<?, ?> map -> {
-                Map<String, @Nullable Object> shown = new LinkedHashMap<>();
-                map.forEach((name, part) -> add(shown, String.valueOf(name), part, true));
-                yield shown;
-            }
-            case List<?> list -> {
-                List<Object> shown = new ArrayList<>();
-                list.forEach(part -> shown.add(withoutEmpty(part)));
-                yield shown;
-            }
-            default -> value;
+            case List<?> list -> list.stream().map(each -> nested(each, layout)).toList();
+            case Map<?, ?> map -> object(Fields.object(map), layout);
+            case null, default -> value;
         };
+    }
+
+    private static Field field(String word) {
+        Matcher parts = FIELD.matcher(word);
+        if (!parts.matches()) {
+            throw new IllegalStateException("invalid field in entry-layouts.txt: " + word);
+        }
+        return new Field(parts.group(1), parts.group(2) != null, parts.group(3), parts.group(4));
+    }
+
+    private static String resource() {
+        try (InputStream in = ShownEntry.class.getResourceAsStream("entry-layouts.txt")) {
+            if (in == null) {
+                throw new IllegalStateException("entry-layouts.txt is not packaged");
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
