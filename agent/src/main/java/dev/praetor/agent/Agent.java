@@ -5,7 +5,6 @@ import dev.praetor.agent.cache.AgentCache;
 import dev.praetor.agent.check.ScriptPermission;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.config.ConfigException;
-import dev.praetor.agent.config.DnsConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.UiConfig;
 import dev.praetor.agent.dns.DnsSettings;
@@ -267,7 +266,7 @@ public final class Agent implements AutoCloseable {
      */
     public static Agent start(RuntimeConfig config, String nodeId, AgentTls tls, Controls controls)
             throws StartException {
-        Agent agent = new Agent(config, nodeId, tls, dnsSettings(config, config.dns()), controls);
+        Agent agent = new Agent(config, nodeId, tls, dnsSettings(config, config), controls);
         try {
             agent.run(controls.ready());
             return agent;
@@ -331,7 +330,7 @@ public final class Agent implements AutoCloseable {
         }
         DnsSettings answers;
         try {
-            answers = dnsSettings(changed, config.dns());
+            answers = dnsSettings(changed, config);
         } catch (StartException e) {
             throw new StartException("Failed reloading dns config : " + e.text());
         }
@@ -354,7 +353,7 @@ public final class Agent implements AutoCloseable {
         watches.replace(configured);
         tls.become(certificates);
         terms.warn();
-        settings.replace(HttpSettingsFactory.from(changed));
+        settings.replace(HttpSettingsFactory.from(config, changed));
         dns.configure(answers);
         metrics.filter(changed.telemetry().prefixFilter(), changed.telemetry().filterDefault());
         Consensus log = consensus();
@@ -364,6 +363,11 @@ public final class Agent implements AutoCloseable {
             log.snapshotWhen(
                     changed.consensus().snapshotInterval(), changed.consensus().snapshotThreshold());
         }
+    }
+
+    /** The configuration that the agent started with; a reload does not change it. */
+    public RuntimeConfig startupConfig() {
+        return config;
     }
 
     /** The IDs of the services that are registered here. */
@@ -436,14 +440,14 @@ public final class Agent implements AutoCloseable {
     /**
      * How DNS answers. Blocks while host names of recursors are looked up.
      *
-     * @param domains where the domains come from, which a reload does not change
+     * @param startup gives the domains and the datacenter, which a reload does not change
      */
-    private static DnsSettings dnsSettings(RuntimeConfig changed, DnsConfig domains) throws StartException {
+    private static DnsSettings dnsSettings(RuntimeConfig changed, RuntimeConfig startup) throws StartException {
         try {
             return DnsSettingsFactory.config(
                     changed.dns(),
-                    domains,
-                    changed.node().datacenter(),
+                    startup.dns(),
+                    startup.node().datacenter(),
                     changed.http().translateWanAddresses());
         } catch (ConfigException e) {
             throw new StartException(e.text());

@@ -121,7 +121,7 @@ final class SelfDescription implements AgentDescription {
             sections.put("tls", terms);
         }
         SortedMap<String, String> consul = new TreeMap<>();
-        consul.put("acl", current.get().acl().enabled() ? "enabled" : "disabled");
+        consul.put("acl", config.acl().enabled() ? "enabled" : "disabled");
         sections.put("consul", consul);
         if (!server()) {
             consul.put("known_servers", Integer.toString(knownServers.getAsInt()));
