@@ -12,7 +12,7 @@ package dev.praetor.client;
  * }
  * }
  *
- * <p>Plain puts and deletes throw it only after they were sent twice.
+ * <p>Plain puts and deletes throw it only after they were sent twice, or when something other than an agent responds.
  */
 public final class UncertainException extends PraetorException {
 

@@ -2,7 +2,7 @@ package dev.praetor.client;
 
 /**
  * A stored value that does not fit the type of its key. The message names the key, the part that does not fit, and what
- * was found there.
+ * was found there. Also thrown for a response that does not come from an agent, such as the login page of a proxy.
  *
  * {@snippet lang = java :
  * client.keys().put("app/size", "many");

@@ -25,6 +25,7 @@ final class Health {
         try {
             Object answer = hurried.callFine(cluster.there(Request.get("/v1/status/leader")), Repeat.ALWAYS)
                     .json();
+            reachable = answer instanceof String;
             leader = answer instanceof String address ? address : "";
         } catch (PraetorException silent) {
             reachable = false;

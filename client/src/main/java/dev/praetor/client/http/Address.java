@@ -27,7 +27,7 @@ public record Address(String url) {
         if (full.startsWith("unix:///")) {
             return new Address(full);
         }
-        URI uri = uri(full);
+        URI uri = withoutUnderscores(full);
         boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
         if (!http
                 || uri.getHost() == null
@@ -39,9 +39,10 @@ public record Address(String url) {
         return new Address(full);
     }
 
-    private static URI uri(String text) {
+    /** RFC 3986 allows underscores in host names and Docker Compose uses them, but {@link URI} then finds no host. */
+    private static URI withoutUnderscores(String text) {
         try {
-            return URI.create(text);
+            return URI.create(text.replace('_', 'z'));
         } catch (IllegalArgumentException noUri) {
             throw wrong();
         }
@@ -60,6 +61,32 @@ public record Address(String url) {
 
     boolean isSocket() {
         return url.startsWith("unix:");
+    }
+
+    /** Whether the JDK's HTTP client can reach it: it supports neither Unix sockets nor underscores in host names. */
+    boolean suitsJdkClient() {
+        return !isSocket() && (url.indexOf('_') < 0 || host().indexOf('_') < 0);
+    }
+
+    /** The value of the {@code Host} header. */
+    String authority() {
+        return isSocket() ? "localhost" : URI.create(url).getRawAuthority();
+    }
+
+    /** The host of a TCP address. */
+    String host() {
+        return authority().substring(0, withoutUnderscores(url).getHost().length());
+    }
+
+    /** The port of a TCP address. */
+    int port() {
+        int port = withoutUnderscores(url).getPort();
+        return port >= 0 ? port : isSecure() ? 443 : 80;
+    }
+
+    /** The path in front of {@code /v1}; usually empty. */
+    String prefix() {
+        return isSocket() ? "" : URI.create(url).getRawPath();
     }
 
     /** The file of a Unix socket. */

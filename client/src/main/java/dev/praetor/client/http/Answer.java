@@ -1,9 +1,13 @@
 package dev.praetor.client.http;
 
 import dev.praetor.client.RefusedException;
+import dev.praetor.client.UncertainException;
+import dev.praetor.client.UnreadableException;
+import dev.praetor.client.json.JsonException;
 import dev.praetor.client.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param headers by their names in lower case
  */
 public record Answer(int status, Map<String, String> headers, byte[] body) {
+
+    private static final int EXCERPT_LENGTH = 1_000;
+    private static final String CHECK_ADDRESS =
+            " Check that the client's address leads to an agent and has no extra path.";
 
     /** The value of a header, empty if there is none. */
     public String header(String name) {
@@ -24,23 +32,50 @@ public record Answer(int status, Map<String, String> headers, byte[] body) {
         return new String(body, StandardCharsets.UTF_8).stripTrailing();
     }
 
-    /** The body as a tree of {@link JsonText}. */
-    public @Nullable Object json() {
-        return JsonText.read(text());
+    /** The start of the body, for messages. */
+    String excerpt() {
+        String text = text();
+        return text.length() <= EXCERPT_LENGTH ? text : text.substring(0, EXCERPT_LENGTH) + "…";
     }
 
-    /** Whether the request was done, or what it asks for is not there. */
-    public boolean isFine() {
-        return status == 200 || status == 404;
+    /** The body as a tree of {@link JsonText}; null if it is not JSON. */
+    public @Nullable Object json() {
+        try {
+            return JsonText.read(text());
+        } catch (JsonException notJson) {
+            return null;
+        }
     }
 
     /**
-     * This, if it is fine.
+     * The body of a successful read of a list.
      *
-     * @throws RefusedException with the agent's words, if it is not
+     * @throws UnreadableException if it is anything else, which must not pass for an empty list
+     */
+    public List<?> list() {
+        if (status == 200 && json() instanceof List<?> list) {
+            return list;
+        }
+        throw unreadable();
+    }
+
+    /** Whether it has the headers that an agent adds to a query's result. A proxy's own responses lack them. */
+    public boolean hasQueryHeaders() {
+        return headers.containsKey("x-consul-index") || headers.containsKey("x-consul-knownleader");
+    }
+
+    /** Whether an agent says that a key does not exist, as opposed to a 404 for a wrong path or from a proxy. */
+    public boolean isMiss() {
+        return status == 404 && hasQueryHeaders();
+    }
+
+    /**
+     * This, if the request succeeded or read something that does not exist.
+     *
+     * @throws RefusedException with the agent's message otherwise
      */
     public Answer orRefused(Request request) {
-        if (isFine()) {
+        if (status == 200 || request.isRead() && isMiss()) {
             return this;
         }
         throw refused(request);
@@ -48,8 +83,23 @@ public record Answer(int status, Map<String, String> headers, byte[] body) {
 
     /** The agent's words as an exception. */
     public RefusedException refused(Request request) {
-        String advice = status == 403 ? " Give the client a token that may do this." : "";
-        return new RefusedException(request + " was answered with " + status + ": " + text() + "." + advice);
+        String advice = switch (status) {
+            case 403 -> " Give the client a token that may do this.";
+            case 200, 404 -> CHECK_ADDRESS;
+            default -> "";
+        };
+        return new RefusedException(request + " was answered with " + status + ": " + excerpt() + "." + advice);
+    }
+
+    /** For a response to a read that no agent would send. */
+    public UnreadableException unreadable() {
+        return new UnreadableException("Unexpected response (" + status + "): " + excerpt() + "." + CHECK_ADDRESS);
+    }
+
+    /** For a response to a write that neither confirms nor rejects it. */
+    public UncertainException unconfirmed(Request request) {
+        return new UncertainException(
+                request + " was not confirmed; the response was " + status + ": " + excerpt() + "." + CHECK_ADDRESS);
     }
 
     /** Whether it says the same as another one, whatever the index. */

@@ -61,7 +61,7 @@ public final class Exchanges implements AutoCloseable {
         try {
             sent = transport.send(address, request, secret);
         } catch (RuntimeException refused) {
-            result.completeExceptionally(refused);
+            result.completeExceptionally(new NotSentException(refused));
             return;
         }
         Futures.whenDone(result, (answer, failure) -> sent.cancel(true));

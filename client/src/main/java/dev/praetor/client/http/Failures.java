@@ -3,7 +3,6 @@ package dev.praetor.client.http;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
-import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import javax.net.ssl.SSLHandshakeException;
@@ -25,12 +24,15 @@ public final class Failures {
                 || failure instanceof HttpConnectTimeoutException
                 || failure instanceof SSLHandshakeException
                 || failure instanceof UnresolvedAddressException
-                || failure instanceof NoSuchFileException;
+                || failure instanceof NotSentException;
     }
 
     /** A few words for a message. */
     public static String words(Throwable failure) {
         Throwable bare = unwrapped(failure);
+        if (bare instanceof UnresolvedAddressException) {
+            return "host unknown";
+        }
         if (bare instanceof ConnectException) {
             boolean unknown = bare.getCause() instanceof UnresolvedAddressException
                     || bare.getCause() != null && bare.getCause().getCause() instanceof UnresolvedAddressException;

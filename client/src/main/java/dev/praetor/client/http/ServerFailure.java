@@ -15,7 +15,7 @@ public final class ServerFailure extends IOException {
                 answer.status() == 429
                         ? "too many requests or connections; raise limits.http_max_conns_per_client of the agent, or"
                                 + " use fewer watches"
-                        : "status " + answer.status() + ", " + answer.text());
+                        : "status " + answer.status() + ", " + answer.excerpt());
         this.status = answer.status();
     }
 

@@ -1,81 +1,110 @@
 package dev.praetor.client.http;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP/1.1 over Unix sockets, which the JDK's client refuses. Each request has a connection and a thread of its own
- * while it runs.
+ * HTTP/1.1 for the addresses that the JDK's client rejects: Unix sockets, and hosts with an underscore in their name.
+ * Each request has a connection and a thread of its own while it runs.
  */
 final class SocketTransport implements Transport {
 
+    private final @Nullable SSLContext tls;
     private final Executor threads;
 
-    SocketTransport(Executor threads) {
+    /** @param tls null for the JVM's CAs and no client certificate */
+    SocketTransport(@Nullable SSLContext tls, Executor threads) {
+        this.tls = tls;
         this.threads = threads;
     }
 
     @Override
     public CompletableFuture<Answer> send(Address address, Request request, String token) {
+        byte[] head = head(address, request, token);
         Exchange exchange = new Exchange();
-        threads.execute(() -> exchange.run(address, head(request, token), request.body()));
+        threads.execute(() -> exchange.run(address, tls, head, request.body()));
         return exchange;
     }
 
-    private static byte[] head(Request request, String token) {
-        if (token.chars().anyMatch(each -> each < ' ')) {
-            throw new IllegalArgumentException("The token holds a line break or another control character.");
-        }
-        String head = request.method() + " " + request.target()
-                + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: " + request.body().length
+    private static byte[] head(Address address, Request request, String token) {
+        String head = request.method() + " " + address.prefix() + request.target() + " HTTP/1.1\r\nHost: "
+                + address.authority() + "\r\nConnection: close\r\nContent-Length: " + request.body().length
                 + "\r\n" + (token.isEmpty() ? "" : "X-Consul-Token: " + token + "\r\n") + "\r\n";
         return head.getBytes(StandardCharsets.UTF_8);
     }
+
+    private record Streams(InputStream in, OutputStream out) {}
 
     /** Its future is cancelled by closing the connection. */
     private static final class Exchange extends CompletableFuture<Answer> {
 
         private volatile @Nullable SocketChannel connection;
 
-        void run(Address address, byte[] head, byte[] body) {
-            try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-                connection = channel;
-                if (isDone()) {
-                    return;
-                }
-                channel.connect(UnixDomainSocketAddress.of(address.socket()));
-                ByteBuffer[] all = {ByteBuffer.wrap(head), ByteBuffer.wrap(body)};
-                while (all[0].hasRemaining() || all[1].hasRemaining()) {
-                    channel.write(all);
-                }
-                complete(AnswerReader.read(new BufferedInputStream(Channels.newInputStream(channel))));
+        void run(Address address, @Nullable SSLContext tls, byte[] head, byte[] body) {
+            try {
+                Streams streams = connect(address, tls);
+                OutputStream out = new BufferedOutputStream(streams.out());
+                out.write(head);
+                out.write(body);
+                out.flush();
+                complete(AnswerReader.read(new BufferedInputStream(streams.in())));
             } catch (IOException | RuntimeException failure) {
                 completeExceptionally(failure);
+            } finally {
+                disconnect();
+            }
+        }
+
+        private Streams connect(Address address, @Nullable SSLContext tls) throws NotSentException {
+            try {
+                SocketChannel channel =
+                        address.isSocket() ? SocketChannel.open(StandardProtocolFamily.UNIX) : SocketChannel.open();
+                connection = channel;
+                if (isDone()) {
+                    throw new ClosedChannelException();
+                }
+                if (address.isSocket()) {
+                    channel.connect(UnixDomainSocketAddress.of(address.socket()));
+                    return new Streams(Channels.newInputStream(channel), Channels.newOutputStream(channel));
+                }
+                channel.connect(new InetSocketAddress(address.host(), address.port()));
+                channel.socket().setTcpNoDelay(true);
+                Socket socket =
+                        address.isSecure() ? SocketTls.secure(channel.socket(), address.host(), tls) : channel.socket();
+                return new Streams(socket.getInputStream(), socket.getOutputStream());
+            } catch (IOException | RuntimeException failure) {
+                throw new NotSentException(failure);
             }
         }
 
         @Override
         public boolean cancel(boolean mayInterruptIfRunning) {
             boolean cancelled = super.cancel(mayInterruptIfRunning);
-            SocketChannel open = connection;
-            if (open != null) {
-                close(open);
-            }
+            disconnect();
             return cancelled;
         }
 
-        private static void close(SocketChannel channel) {
+        private void disconnect() {
+            SocketChannel open = connection;
             try {
-                channel.close();
+                if (open != null) {
+                    open.close();
+                }
             } catch (IOException alreadyBroken) {
                 // Then it is closed too.
             }

@@ -15,16 +15,20 @@ public final class Transports implements Transport {
      * Opens nothing yet.
      *
      * @param tls null for the JVM's authorities and no certificate
-     * @param threads runs one task for each request that is open on a Unix socket
+     * @param threads runs one task for each request that is open on an address that the JDK's client does not support
      */
     public Transports(@Nullable SSLContext tls, Executor threads) {
         this.tcp = new TcpTransport(tls);
-        this.sockets = new SocketTransport(threads);
+        this.sockets = new SocketTransport(tls, threads);
     }
 
     @Override
     public CompletableFuture<Answer> send(Address address, Request request, String token) {
-        return (address.isSocket() ? sockets : tcp).send(address, request, token);
+        // The JDK's own error would quote the token.
+        if (token.chars().anyMatch(each -> each < ' ' || each == 0x7f || each > 0xff)) {
+            throw new IllegalArgumentException("the token contains a line break or another invalid character");
+        }
+        return (address.suitsJdkClient() ? tcp : sockets).send(address, request, token);
     }
 
     @Override

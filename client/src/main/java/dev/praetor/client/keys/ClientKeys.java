@@ -2,6 +2,7 @@ package dev.praetor.client.keys;
 
 import dev.praetor.client.Key;
 import dev.praetor.client.Keys;
+import dev.praetor.client.RefusedException;
 import dev.praetor.client.Versioned;
 import dev.praetor.client.Watch;
 import dev.praetor.client.core.Cluster;
@@ -45,7 +46,22 @@ public record ClientKeys(Cluster cluster) implements Keys {
 
     @Override
     public <T> void put(Key<T> key, T value) {
-        cluster.call(Request.put(KeyPath.of(key.name()), key.encode(value)), Repeat.ONCE);
+        write(Request.put(KeyPath.of(key.name()), key.encode(value)));
+    }
+
+    private void write(Request request) {
+        if (!tryWrite(request, Repeat.ONCE)) {
+            throw new RefusedException(request + " was rejected: the agent responded with false.");
+        }
+    }
+
+    /** An agent responds with {@code true} or {@code false}; any other body comes from something else. */
+    private boolean tryWrite(Request request, Repeat repeat) {
+        Answer answer = cluster.call(request, repeat);
+        if (answer.json() instanceof Boolean written) {
+            return written;
+        }
+        throw answer.unconfirmed(request);
     }
 
     @Override
@@ -61,7 +77,7 @@ public record ClientKeys(Cluster cluster) implements Keys {
     /** Writes if the key's last write has this index; 0 means that there is no key. */
     private <T> boolean putIf(Key<T> key, T value, long index) {
         Request put = Request.put(KeyPath.of(key.name()), key.encode(value)).with("cas", Long.toUnsignedString(index));
-        return cluster.call(put, Repeat.NEVER).text().equals("true");
+        return tryWrite(put, Repeat.NEVER);
     }
 
     @Override
@@ -99,7 +115,7 @@ public record ClientKeys(Cluster cluster) implements Keys {
 
     @Override
     public void delete(String key) {
-        cluster.call(Request.delete(KeyPath.of(key)), Repeat.ONCE);
+        write(Request.delete(KeyPath.of(key)));
     }
 
     @Override
@@ -109,7 +125,7 @@ public record ClientKeys(Cluster cluster) implements Keys {
                     "deleteAll(\"\") would remove every key of the cluster. Name a prefix, or say it in full:"
                             + " keys.list(\"\").keySet().forEach(keys::delete).");
         }
-        cluster.call(Request.delete(KeyPath.of(prefix)).with("recurse", ""), Repeat.ONCE);
+        write(Request.delete(KeyPath.of(prefix)).with("recurse", ""));
     }
 
     @Override

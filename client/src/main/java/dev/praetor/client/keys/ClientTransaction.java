@@ -95,7 +95,17 @@ public final class ClientTransaction implements Transaction {
     public static Answer send(Cluster cluster, List<Operation> operations, Repeat repeat) {
         Request request = Request.put("/v1/txn", operations.toString());
         Answer answer = cluster.ask(request, repeat);
-        return answer.status() == 409 ? answer : answer.orRefused(request);
+        Map<?, ?> fields = answer.json() instanceof Map<?, ?> map ? map : Map.of();
+        if (answer.status() == 409 && fields.get("Errors") instanceof List) {
+            return answer;
+        }
+        if (answer.status() != 200) {
+            throw answer.refused(request);
+        }
+        if (!fields.containsKey("Results")) {
+            throw answer.unconfirmed(request);
+        }
+        return answer;
     }
 
     private String refusals(Answer answer) {

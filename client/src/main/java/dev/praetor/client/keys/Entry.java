@@ -1,6 +1,7 @@
 package dev.praetor.client.keys;
 
 import dev.praetor.client.Key;
+import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Versioned;
 import dev.praetor.client.http.Answer;
 import java.math.BigDecimal;
@@ -21,8 +22,8 @@ public record Entry(String key, byte[] value, String session, long index) {
     /** The keys of an answer; none if it says that there are none. */
     public static List<Entry> all(Answer answer) {
         List<Entry> entries = new ArrayList<>();
-        if (answer.status() == 200 && answer.json() instanceof List<?> all) {
-            all.forEach(each -> entries.add(of(each)));
+        if (answer.status() != 404) {
+            answer.list().forEach(each -> entries.add(of(each)));
         }
         return entries;
     }
@@ -38,7 +39,7 @@ public record Entry(String key, byte[] value, String session, long index) {
             String session = fields.get("Session") instanceof String holder ? holder : "";
             return new Entry(key, value, session, index.longValue());
         }
-        throw new IllegalStateException("no key: " + tree);
+        throw new UnreadableException("Unexpected response: an entry has no Key or ModifyIndex.");
     }
 
     /** Its value with its index. */

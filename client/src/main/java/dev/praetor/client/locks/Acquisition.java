@@ -63,8 +63,10 @@ final class Acquisition implements AutoCloseable {
         if (answer.status() == 409) {
             return Optional.empty();
         }
+        // Until the session is handed over, close() ends it if this fails.
+        long fence = fence(answer);
         session = null;
-        return Optional.of(new ClientLock(cluster, key, fence(answer), own));
+        return Optional.of(new ClientLock(cluster, key, fence, own));
     }
 
     /** The index of the write that took the lock. The key's lock index is none: a plain put sets it back. */
@@ -75,7 +77,7 @@ final class Acquisition implements AutoCloseable {
                 && results.get(0) instanceof Map<?, ?> result) {
             return Entry.of(result.get("KV")).index();
         }
-        throw new IllegalStateException("no result: " + answer.text());
+        throw answer.unreadable();
     }
 
     /** Waits until it makes sense to try again; false if the patience ended before. */

@@ -7,6 +7,7 @@ import dev.praetor.client.http.Repeat;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.time.ClientThread;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -44,7 +45,7 @@ final class Session {
         // One whose answer is lost ends by itself.
         Answer answer = cluster.call(Request.put("/v1/session/create", SETTINGS), Repeat.ALWAYS);
         if (!(answer.json() instanceof Map<?, ?> fields && fields.get("ID") instanceof String id)) {
-            throw new IllegalStateException("no session: " + answer.text());
+            throw answer.unreadable();
         }
         Session session = new Session(cluster, id, now);
         session.thread.execute(() -> {
@@ -82,7 +83,7 @@ final class Session {
         long now = thread.nanoTime();
         Request renewal = cluster.there(Request.put("/v1/session/renew/" + id, ""));
         Futures.whenDone(cluster.calls().begin(renewal, Repeat.ALWAYS), (answer, failure) -> {
-            if (answer != null && answer.status() == 200) {
+            if (answer != null && answer.status() == 200 && answer.json() instanceof List) {
                 renewedAt = now;
             } else if (answer != null && answer.status() == 404) {
                 dead.complete(true);

@@ -101,7 +101,7 @@ final class AtAgent implements Follower {
             registering = false;
             if (failure != null) {
                 tryAgain(Failures.unwrapped(failure), LONGEST_PAUSE);
-            } else if (answer.status() == 200) {
+            } else if (answer.status() == 200 && answer.text().isEmpty()) {
                 registered();
             } else {
                 RefusedException refused = answer.refused(put);

@@ -24,9 +24,7 @@ final class Found {
 
     static List<Instance> instances(Answer answer) {
         List<Instance> all = new ArrayList<>();
-        if (answer.json() instanceof List<?> entries) {
-            entries.forEach(entry -> all.add(instance(entry)));
-        }
+        answer.list().forEach(entry -> all.add(instance(entry)));
         all.sort(ORDER);
         return List.copyOf(all);
     }

@@ -60,19 +60,30 @@ final class PemKey {
      * … }} (RFC 5915).
      */
     private static byte[] curve(byte[] key) throws GeneralSecurityException {
-        int at = key[1] < 0 ? 2 + (key[1] & 0x7f) : 2;
-        at += 3;
-        at += 2 + key[at + 1];
-        if ((key[at] & 0xff) != CURVE) {
-            throw new GeneralSecurityException("the key does not name its curve");
+        try {
+            int at = key[1] < 0 ? 2 + (key[1] & 0x7f) : 2;
+            at += 3;
+            at += 2 + key[at + 1];
+            if ((key[at] & 0xff) != CURVE || key[at + 1] < 0) {
+                throw new GeneralSecurityException("the key does not name its curve");
+            }
+            return Arrays.copyOfRange(key, at + 2, at + 2 + key[at + 1]);
+        } catch (IndexOutOfBoundsException truncated) {
+            throw new GeneralSecurityException("the key is truncated or does not name its curve", truncated);
         }
-        return Arrays.copyOfRange(key, at + 2, at + 2 + key[at + 1]);
     }
 
-    private static byte[] element(int kind, byte[] content) {
-        byte[] length = content.length < 128
-                ? new byte[] {(byte) content.length}
-                : new byte[] {(byte) 0x82, (byte) (content.length >> 8), (byte) content.length};
+    static byte[] element(int kind, byte[] content) {
+        // DER requires the shortest encoding of a length (X.690, section 10.1), and Java 17 enforces it.
+        int size = content.length;
+        byte[] length;
+        if (size < 128) {
+            length = new byte[] {(byte) size};
+        } else if (size < 256) {
+            length = new byte[] {(byte) 0x81, (byte) size};
+        } else {
+            length = new byte[] {(byte) 0x82, (byte) (size >> 8), (byte) size};
+        }
         return join(new byte[] {(byte) kind}, length, content);
     }
 

@@ -124,14 +124,24 @@ public final class Loop {
                 failed(new IOException("refused"));
             } else if (answer.status() >= 500 || answer.status() == 429) {
                 failed(new ServerFailure(answer));
-            } else if (!answer.isFine()) {
+            } else if (answer.status() != 200 && answer.status() != 404) {
                 end(answer.refused(request));
+            } else if (isForeign(answer)) {
+                warn(answer.status() == 404 ? answer.refused(request) : answer.unreadable());
+                failed(new IOException("not an agent"));
             } else if (hasNoLeader(answer)) {
                 failed(new IOException("no cluster leader"));
             } else {
                 answered(answer);
             }
         });
+    }
+
+    /** A proxy's own page must neither empty a list nor replace the last known data. */
+    private boolean isForeign(Answer answer) {
+        return question.mark() == Question.Mark.INDEX
+                && !answer.hasQueryHeaders()
+                && (answer.status() == 404 || !(answer.json() instanceof List));
     }
 
     /** Nobody's list is emptied because a cluster has no leader. Answers from a stream never name one. */

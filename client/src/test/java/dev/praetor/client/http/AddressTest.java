@@ -16,10 +16,35 @@ final class AddressTest {
         "localhost:8500,http://localhost:8500",
         "http://[::1]:8500/,http://[::1]:8500",
         "https://consul.example.com/prefix/,https://consul.example.com/prefix",
+        "consul_server:8500,http://consul_server:8500",
         "unix:///run/a.sock,unix:///run/a.sock"
     })
     void readsWhatConsulHttpAddrMayHold(String text, String url) {
         assertThat(Address.parse(text)).hasToString(url);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "consul_server:8500, consul_server, 8500, ''",
+        "https://_a.b_c.example/d_e, _a.b_c.example, 443, /d_e",
+        "http://a_1, a_1, 80, ''"
+    })
+    void splitsHostsWithUnderscores(String text, String host, int port, String prefix) {
+        assertThat(Address.parse(text))
+                .extracting(Address::host, Address::port, Address::prefix, Address::suitsJdkClient)
+                .containsExactly(host, port, prefix, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "A_B, a_b, true",
+        "*.example.com, a_b.example.com, true",
+        "*.com, a_b.example.com, false",
+        "*, a_b, false",
+        "a_b, a_b.example.com, false"
+    })
+    void matchesCertificateNames(String pattern, String host, boolean matches) {
+        assertThat(SocketTls.matches(pattern, host)).isEqualTo(matches);
     }
 
     /** The JDK would take 8500 for the address 0.0.33.52. */
@@ -34,6 +59,8 @@ final class AddressTest {
                 "http://user:secret@host",
                 "unix://relative",
                 "a b",
+                "http://user:secret@a_b",
+                "a_b:port",
                 "http://"
             })
     void refusesTheRestWithoutRepeatingIt(String text) {

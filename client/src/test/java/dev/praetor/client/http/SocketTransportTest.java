@@ -30,7 +30,7 @@ final class SocketTransportTest {
     private Path directory;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final SocketTransport transport = new SocketTransport(threads);
+    private final SocketTransport transport = new SocketTransport(null, threads);
     private ServerSocketChannel server;
     private Address address;
 
@@ -114,9 +114,9 @@ final class SocketTransportTest {
     }
 
     @Test
-    void missingSocketIsAFailure() throws IOException {
+    void missingSocketIsAFailureBeforeSending() throws IOException {
         CompletableFuture<Answer> answer =
                 transport.send(Address.parse("unix://" + directory.resolve("none")), Request.get("/"), "");
-        assertThat(answer).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(IOException.class);
+        assertThat(answer).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(NotSentException.class);
     }
 }

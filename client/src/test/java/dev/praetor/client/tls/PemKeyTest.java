@@ -2,6 +2,7 @@ package dev.praetor.client.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,9 +11,12 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Private keys in the forms that tools write. */
 final class PemKeyTest {
@@ -45,6 +49,19 @@ final class PemKeyTest {
         assertThat(PemKey.read(file, "RSA").getEncoded()).isEqualTo(key);
         write("RSA PRIVATE KEY", Arrays.copyOfRange(key, RSA_BEGINS, key.length));
         assertThat(PemKey.read(file, "RSA").getEncoded()).isEqualTo(key);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127, 047f", "128, 048180", "255, 0481ff", "256, 04820100"})
+    void writesTheShortestLength(int length, String header) {
+        assertThat(HexFormat.of().formatHex(PemKey.element(4, new byte[length])))
+                .isEqualTo(header + "00".repeat(length));
+    }
+
+    @Test
+    void rejectsATruncatedEcKey() throws IOException {
+        write("EC PRIVATE KEY", HexFormat.of().parseHex("30770201010420"));
+        assertThatThrownBy(() -> PemKey.read(file, "EC")).isInstanceOf(GeneralSecurityException.class);
     }
 
     @Test

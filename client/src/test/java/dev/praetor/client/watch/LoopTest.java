@@ -153,7 +153,13 @@ final class LoopTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "X-Consul-Index: 0\r\n", "X-Consul-Index: none\r\n", "X-Consul-Index: -5\r\n"})
+    @ValueSource(
+            strings = {
+                "X-Consul-KnownLeader: true\r\n",
+                "X-Consul-Index: 0\r\n",
+                "X-Consul-Index: none\r\n",
+                "X-Consul-Index: -5\r\n"
+            })
     void indexThatIsNoneCountsAsOne(String header) throws InterruptedException {
         parked(7).answer(404, header, "");
         assertThat(heard()).isEqualTo("404 ");

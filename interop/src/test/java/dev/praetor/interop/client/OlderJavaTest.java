@@ -46,7 +46,7 @@ final class OlderJavaTest {
         assertThat(printed.lines()).containsExactly("blue", "1", "0", "blue");
     }
 
-    private static String jar(Class<?> of) {
+    static String jar(Class<?> of) {
         try {
             return Path.of(of.getProtectionDomain()
                             .getCodeSource()
@@ -58,7 +58,7 @@ final class OlderJavaTest {
         }
     }
 
-    private static List<Path> homesOfJava17() throws IOException {
+    static List<Path> homesOfJava17() throws IOException {
         if (!Files.isDirectory(INSTALLED)) {
             return List.of();
         }

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.client.PraetorClient;
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.OutsideProgram;
 import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +44,15 @@ final class OwnClientTransportsTest {
     @Test
     void httpsWithTheCertificatesThatTheProgramMakes() throws IOException, InterruptedException {
         praetor("tls", "ca", "create");
-        praetor("tls", "cert", "create", "-server", "-additional-ipaddress", "127.0.0.1");
+        praetor(
+                "tls",
+                "cert",
+                "create",
+                "-server",
+                "-additional-ipaddress",
+                "127.0.0.1",
+                "-additional-dnsname",
+                "consul_server");
         praetor("tls", "cert", "create", "-client");
         int port = Ports.free(1).get(0);
         String settings = """
@@ -60,7 +71,54 @@ final class OwnClientTransportsTest {
                             directory.resolve("dc1-client-consul-0.pem"),
                             directory.resolve("dc1-client-consul-0-key.pem")));
             assertThat(agent.get("/v1/kv/colour?raw").body()).isEqualTo("blue");
+            assertThat(writeFromAnotherJvm(
+                            "consul_server:" + agent.httpPort(),
+                            "https://consul_server:" + port,
+                            "https://other_server:" + port))
+                    .containsExactly("written", "written", "failed");
+            assertThat(agent.get("/v1/kv/address?raw").body()).isEqualTo("https://consul_server:" + port);
         }
+    }
+
+    /** That JVM resolves two names with underscores to 127.0.0.1. It is Java 17 if one is installed. */
+    private List<String> writeFromAnotherJvm(String... addresses) throws IOException {
+        Files.writeString(directory.resolve("hosts"), "127.0.0.1 consul_server other_server\n");
+        Files.writeString(directory.resolve("Write.java"), """
+            import dev.praetor.client.*;
+            import java.nio.file.Path;
+            import java.time.Duration;
+
+            public class Write {
+                public static void main(String[] addresses) {
+                    for (String address : addresses) {
+                        try (PraetorClient client = PraetorClient.builder()
+                                .addresses(address)
+                                .timeout(Duration.ofSeconds(address.contains("other") ? 2 : 60))
+                                .tls(Path.of("consul-agent-ca.pem"), Path.of("dc1-client-consul-0.pem"),
+                                        Path.of("dc1-client-consul-0-key.pem"))
+                                .build()) {
+                            client.keys().put("address", address);
+                            System.out.println("written");
+                        } catch (UnreachableException | UncertainException failed) {
+                            System.out.println("failed");
+                        }
+                    }
+                }
+            }
+            """);
+        Path home = OlderJavaTest.homesOfJava17().stream().findFirst().orElse(Path.of(System.getProperty("java.home")));
+        List<String> command = new ArrayList<>(List.of(
+                home.resolve("bin/java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-Djdk.net.hosts.file=hosts",
+                "-cp",
+                OlderJavaTest.jar(PraetorClient.class),
+                "Write.java"));
+        command.addAll(List.of(addresses));
+        return OutsideProgram.run(directory, Map.of(), command.toArray(String[]::new))
+                .lines()
+                .toList();
     }
 
     private void praetor(String... arguments) throws IOException, InterruptedException {
