@@ -14,6 +14,8 @@ import dev.praetor.rpc.ServerAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,6 +70,10 @@ public final class EmbeddedCluster implements AutoCloseable {
     private volatile String datacenter = "";
     private @Nullable Mark first;
     private @Nullable Mark mark;
+    private final Deque<SavedMark> savedMarks = new ArrayDeque<>();
+
+    /** A mark, with the services that each server had then. */
+    private record SavedMark(@Nullable Mark mark, List<Set<String>> services) {}
 
     /**
      * A cluster without any server running.
@@ -211,6 +217,24 @@ public final class EmbeddedCluster implements AutoCloseable {
         for (Place place : places) {
             EmbeddedServer running = place.server;
             place.marked = running == null ? Set.of() : running.services();
+        }
+    }
+
+    /** Saves the last {@link #mark}, so that {@link #popMark} can return to it after later ones. */
+    public void pushMark() {
+        savedMarks.push(
+                new SavedMark(mark, places.stream().map(place -> place.marked).toList()));
+    }
+
+    /** Makes the most recently saved mark the last one again. Changes no data. */
+    public void popMark() {
+        SavedMark saved = savedMarks.poll();
+        if (saved == null) {
+            throw new IllegalArgumentException("no mark was saved");
+        }
+        mark = saved.mark();
+        for (int number = 0; number < places.size(); number++) {
+            places.get(number).marked = saved.services().get(number);
         }
     }
 

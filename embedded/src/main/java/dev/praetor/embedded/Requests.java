@@ -25,6 +25,7 @@ import org.slf4j.event.Level;
  *   <tr><td>{@code stop NUMBER}, {@code isolate NUMBER}, {@code heal}</td><td></td></tr>
  *   <tr><td>{@code advance NANOSECONDS}, {@code settle}</td><td>answered when all that was due is done</td></tr>
  *   <tr><td>{@code mark}, {@code reset}</td><td>remembers data and registrations, and goes back to them</td></tr>
+ *   <tr><td>{@code push-mark}, {@code pop-mark}</td><td>saves the last mark, and makes it the last one again</td></tr>
  *   <tr><td>{@code reset-data}, {@code clear-data}</td><td>goes back to the data of the last or the first mark, with what is registered now</td></tr>
  *   <tr><td>{@code command ADDRESS TOKEN WORD…}</td><td>a command line run against an address; what it prints</td></tr>
  *   <tr><td>{@code instances}</td><td>see {@link Instances}</td></tr>
@@ -67,6 +68,8 @@ public final class Requests implements Function<List<String>, String> {
             case "advance" -> cluster().advance(Duration.ofNanos(Long.parseLong(rest.getFirst())));
             case "settle" -> cluster().settle();
             case "mark" -> cluster().mark();
+            case "push-mark" -> cluster().pushMark();
+            case "pop-mark" -> cluster().popMark();
             case "reset" -> cluster().reset();
             case "reset-data" -> cluster().resetData();
             case "clear-data" -> cluster().clearData();

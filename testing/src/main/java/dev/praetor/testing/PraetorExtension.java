@@ -1,162 +1,154 @@
 package dev.praetor.testing;
 
 import dev.praetor.client.PraetorClient;
+import java.lang.reflect.Constructor;
 import java.net.URI;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestInstancePostProcessor;
+import org.junit.platform.commons.support.AnnotationSupport;
 
-/** What JUnit does for {@link PraetorTest}. A server belongs to the context that began it, so that classes may run at the same time; a nested class shares that of its outer one. */
+/**
+ * The JUnit extension behind {@link PraetorTest}. Stateless: each class or test keeps its {@link ServerScope} in the
+ * store of its own context.
+ *
+ * <p>With {@code Lifecycle.PER_CLASS}, JUnit creates the test instance before it calls {@code beforeAll}, so a class's
+ * scope opens in whichever callback comes first.
+ */
 final class PraetorExtension
-        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
+        implements BeforeAllCallback,
+                BeforeEachCallback,
+                AfterEachCallback,
+                AfterAllCallback,
+                InvocationInterceptor,
+                TestInstancePostProcessor,
+                ParameterResolver {
 
     private static final ExtensionContext.Namespace NAMESPACE =
             ExtensionContext.Namespace.create(PraetorExtension.class);
 
-    /** A server that lasts until the JVM ends. JUnit would close the server itself, but not this. */
-    private record Lasting(PraetorServer server) {}
-
-    /** A server with the values that system properties had before it. */
-    private static final class Running {
-
-        private final PraetorServer server;
-        private final boolean lasting;
-        private final Map<String, @Nullable String> before = new HashMap<>();
-
-        Running(PraetorServer server, boolean lasting, PraetorTest settings) {
-            this.server = server;
-            this.lasting = lasting;
-            for (String property : settings.property()) {
-                int equal = property.indexOf('=');
-                String name = equal < 0 ? property : property.substring(0, equal);
-                String value = equal < 0 ? "{port}" : property.substring(equal + 1);
-                before.put(
-                        name,
-                        System.setProperty(name, value.replace("{port}", Integer.toString(server.getHttpPort()))));
-            }
-        }
-
-        void end() {
-            before.forEach((name, value) -> {
-                if (value == null) {
-                    System.clearProperty(name);
-                } else {
-                    System.setProperty(name, value);
-                }
-            });
-            if (!lasting) {
-                server.close();
-            }
-        }
+    /** Stores inherit from their parents, so this is the innermost open scope. */
+    private static @Nullable ServerScope scope(ExtensionContext context) {
+        return context.getStore(NAMESPACE).get(ServerScope.class, ServerScope.class);
     }
 
-    private static ExtensionContext.Store store(ExtensionContext context) {
-        return context.getStore(NAMESPACE);
-    }
-
-    private static @Nullable Running running(ExtensionContext context) {
-        return store(context).get(Running.class, Running.class);
-    }
-
+    /** The annotation of the context's class, or else of the closest class that it runs in. */
     private static PraetorTest settings(ExtensionContext context) {
-        List<Class<?>> classes = new ArrayList<>();
-        for (Class<?> type = context.getRequiredTestClass(); type != null; type = type.getEnclosingClass()) {
-            classes.add(type);
-        }
-        return classes.stream()
-                .map(type -> type.getAnnotation(PraetorTest.class))
-                .filter(found -> found != null)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("@PraetorTest belongs to a class of tests"));
+        return declaredSettings(context)
+                .or(() -> context.getParent().map(PraetorExtension::settings))
+                .orElseThrow(() -> new IllegalStateException("@PraetorTest must be on a test class"));
     }
 
-    private static PraetorServer create(PraetorTest settings) {
-        PraetorServer server = PraetorServer.create();
-        for (String command : settings.command()) {
-            server.withConsulCommand(command);
-        }
-        return server;
+    private static Optional<PraetorTest> declaredSettings(ExtensionContext context) {
+        return context.getTestClass().flatMap(type -> AnnotationSupport.findAnnotation(type, PraetorTest.class));
     }
 
-    /** The server that classes with these settings share. */
-    private static PraetorServer lasting(PraetorTest settings, ExtensionContext.Store all) {
-        List<List<String>> key = List.of(List.of(settings.property()), List.of(settings.command()));
-        Lasting known = all.get(key, Lasting.class);
-        if (known != null) {
-            known.server().servers.beginClass();
-            return known.server();
+    private static SharedServers sharedServers(ExtensionContext context) {
+        ExtensionContext root = context.getRoot();
+        // JUnit 5 and 6 have no compute-if-absent method in common that is not deprecated.
+        synchronized (root) {
+            SharedServers shared = root.getStore(NAMESPACE).get(SharedServers.class, SharedServers.class);
+            if (shared == null) {
+                shared = new SharedServers();
+                root.getStore(NAMESPACE).put(SharedServers.class, shared);
+            }
+            return shared;
         }
-        PraetorServer made = create(settings);
-        made.servers.keepApplications();
-        all.put(key, new Lasting(made));
-        return made;
+    }
+
+    /** Opens the scope of a class, once. */
+    private static void openClass(ExtensionContext context) {
+        ExtensionContext.Store store = context.getStore(NAMESPACE);
+        // A test, or an invocation of a parameterized class, finds the marker of the class that it belongs to.
+        Opened marker = new Opened(context.getRequiredTestClass());
+        if (store.get(marker) != null) {
+            return;
+        }
+        store.put(marker, true);
+        PraetorTest settings = settings(context);
+        if (!settings.perMethod()) {
+            store.put(ServerScope.class, ServerScope.ofClass(settings, scope(context), sharedServers(context)));
+        }
+    }
+
+    private record Opened(Class<?> testClass) {}
+
+    @Override
+    public <T> T interceptTestClassConstructor(
+            Invocation<T> invocation, ReflectiveInvocationContext<Constructor<T>> constructor, ExtensionContext context)
+            throws Throwable {
+        openClass(context);
+        return invocation.proceed();
+    }
+
+    /** Covers instances from a {@code TestInstanceFactory}, whose constructors are not intercepted. */
+    @Override
+    public void postProcessTestInstance(Object instance, ExtensionContext context) {
+        openClass(context);
     }
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        PraetorTest settings = settings(context);
-        if (settings.perMethod() || running(context) != null) {
-            return;
-        }
-        boolean lasting = settings.property().length > 0;
-        PraetorServer server = lasting ? lasting(settings, store(context.getRoot())) : create(settings);
-        store(context).put(Running.class, new Running(server, lasting, settings));
+        openClass(context);
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        Running shared = running(context);
-        if (shared == null) {
-            PraetorTest settings = settings(context);
-            store(context).put(Running.class, new Running(create(settings), false, settings));
+        PraetorTest settings = settings(context);
+        ServerScope outer = scope(context);
+        if (outer == null || settings.perMethod()) {
+            context.getStore(NAMESPACE)
+                    .put(ServerScope.class, ServerScope.ofTest(settings, outer, sharedServers(context)));
         } else {
-            shared.server.servers.beginTest();
+            outer.server().servers.beginTest();
         }
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
-        end(context);
+        closeOwnScope(context);
     }
 
     @Override
     public void afterAll(ExtensionContext context) {
-        end(context);
+        closeOwnScope(context);
     }
 
-    /** Ends the server that began in this very context, if there is one. */
-    private static void end(ExtensionContext context) {
-        Running own = store(context).remove(Running.class, Running.class);
+    private static void closeOwnScope(ExtensionContext context) {
+        ServerScope own = context.getStore(NAMESPACE).remove(ServerScope.class, ServerScope.class);
         if (own != null) {
-            own.end();
+            own.close();
         }
     }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
-        return type == PraetorServer.class || type == PraetorClient.class || type == URI.class;
+        return type == PraetorServer.class
+                || type == PraetorClient.class
+                || type == URI.class && !TemplateArguments.provides(parameter, context);
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        Running found = running(context);
-        if (found == null) {
+        openClass(context);
+        ServerScope scope = scope(context);
+        if (scope == null) {
             throw new IllegalStateException("with perMethod = true there is a server in tests and @BeforeEach only");
         }
         Class<?> type = parameter.getParameter().getType();
         if (type == PraetorServer.class) {
-            return found.server;
+            return scope.server();
         }
-        return type == URI.class ? found.server.uri() : found.server.client();
+        return type == URI.class ? scope.server().uri() : scope.server().client();
     }
 }

@@ -45,7 +45,7 @@ public @interface PraetorTest {
      * framework.
      *
      * <p>Frameworks keep an application for the next class of tests. So classes with the same properties and commands share a server, which lasts until the JVM ends, and what
-     * applications registered stays there.
+     * applications registered stays there. Classes that set the same property take turns when JUnit runs classes in parallel.
      *
      * @return none unless they are set
      */
@@ -53,6 +53,7 @@ public @interface PraetorTest {
 
     /**
      * Commands that run before the framework starts, such as {@code kv put config/orders/greeting hello}. What they change is there in each test.
+     * The commands of a nested class run after those of its outer class, and apply to the nested class only.
      *
      * @return none unless they are set
      */

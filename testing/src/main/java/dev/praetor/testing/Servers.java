@@ -10,7 +10,9 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +34,9 @@ final class Servers implements AutoCloseable {
     private final Set<String> registered = new HashSet<>();
 
     private final Set<String> registeredBefore = new HashSet<>();
+    /** For each nested class that is running, {@link #registeredBefore} of its outer class. */
+    private final Deque<Set<String>> outerClasses = new ArrayDeque<>();
+
     private boolean marked;
     private boolean keepsApplications;
 
@@ -83,6 +88,7 @@ final class Servers implements AutoCloseable {
                 run(made, opened[0], command);
             }
             made.ask("mark");
+            outerClasses.forEach(outer -> made.ask("push-mark"));
             ports = opened;
         } catch (RuntimeException failure) {
             made.close();
@@ -201,6 +207,27 @@ final class Servers implements AutoCloseable {
             host.ask("mark");
             registeredBefore.addAll(registered);
             registered.clear();
+        }
+    }
+
+    /** A nested class starts like a test of its outer class; what it adds before its first test stays until it ends. */
+    synchronized void beginNestedClass() {
+        beginTest();
+        if (host != null) {
+            host.ask("push-mark");
+        }
+        outerClasses.push(Set.copyOf(registeredBefore));
+        marked = false;
+    }
+
+    /** The next test starts with the outer class's data again. */
+    synchronized void endNestedClass() {
+        Set<String> outer = outerClasses.pop();
+        registeredBefore.stream().filter(id -> !outer.contains(id)).forEach(registered::add);
+        registeredBefore.retainAll(outer);
+        marked = true;
+        if (host != null) {
+            host.ask("pop-mark");
         }
     }
 

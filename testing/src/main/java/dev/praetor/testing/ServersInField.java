@@ -1,5 +1,6 @@
 package dev.praetor.testing;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -10,11 +11,23 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 abstract class ServersInField
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, AutoCloseable {
 
+    private enum Role {
+        OUTERMOST,
+        NESTED
+    }
+
     final Servers servers;
-    private boolean ofClass;
+
+    /** The outermost classes that use the servers now: more than one if subclasses run in parallel. */
+    private final AtomicInteger classes = new AtomicInteger();
 
     ServersInField(Servers servers) {
         this.servers = servers;
+    }
+
+    /** The namespace is not a constant: without JUnit, its platform classes are not on the class path. */
+    private static ExtensionContext.Store store(ExtensionContext context) {
+        return context.getStore(ExtensionContext.Namespace.create(ServersInField.class));
     }
 
     /** Ends all that runs. Idempotent. */
@@ -23,17 +36,24 @@ abstract class ServersInField
         servers.close();
     }
 
-    /** For JUnit, which calls it for static fields only. */
+    /** For JUnit, which calls it for static fields only: for their class, and for each nested class. */
     @Override
     public final void beforeAll(ExtensionContext context) {
-        ofClass = true;
-        servers.start();
+        ExtensionContext.Store store = store(context);
+        if (store.get(this) == null) {
+            classes.incrementAndGet();
+            store.put(this, Role.OUTERMOST);
+            servers.start();
+        } else {
+            servers.beginNestedClass();
+            store.put(this, Role.NESTED);
+        }
     }
 
     /** For JUnit. */
     @Override
     public final void beforeEach(ExtensionContext context) {
-        if (ofClass) {
+        if (classes.get() > 0) {
             servers.beginTest();
         } else {
             servers.start();
@@ -43,7 +63,7 @@ abstract class ServersInField
     /** For JUnit. */
     @Override
     public final void afterEach(ExtensionContext context) {
-        if (!ofClass) {
+        if (classes.get() == 0) {
             close();
         }
     }
@@ -51,6 +71,11 @@ abstract class ServersInField
     /** For JUnit. */
     @Override
     public final void afterAll(ExtensionContext context) {
-        close();
+        Role role = store(context).remove(this, Role.class);
+        if (role == Role.NESTED) {
+            servers.endNestedClass();
+        } else if (role == Role.OUTERMOST && classes.decrementAndGet() == 0) {
+            close();
+        }
     }
 }
