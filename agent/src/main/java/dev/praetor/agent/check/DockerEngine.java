@@ -7,6 +7,7 @@ import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.socket.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.StandardProtocolFamily;
@@ -15,6 +16,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +26,8 @@ record DockerEngine(DockerHost host, Deadline deadline) {
 
     /** The engine's answers about a command are some hundred bytes long. */
     private static final int MAX_DESCRIPTION = 64 * 1024;
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /** Prepares a command; its ID. */
     String create(String container, List<String> command) throws IOException {
@@ -71,8 +75,33 @@ record DockerEngine(DockerHost host, Deadline deadline) {
         };
     }
 
-    /** The exit code of a command that has ended. */
+    /** Waits for a command's exit code. The engine may close the output before it records the exit. */
     int exitCode(String container, String command) throws IOException {
+        HttpAnswer answer = inspect(container, command);
+        String what = "inspect exec response for container " + container;
+        while (Boolean.TRUE.equals(fields(answer, what).get("Running"))) {
+            pause();
+            // Fails once the deadline has passed.
+            answer = inspect(container, command);
+        }
+        String code = field(answer, "ExitCode", what);
+        try {
+            return Integer.parseInt(code);
+        } catch (NumberFormatException cause) {
+            throw new IOException(what + " cannot be parsed: ExitCode is " + code, cause);
+        }
+    }
+
+    private static void pause() throws InterruptedIOException {
+        try {
+            Thread.sleep(POLL_INTERVAL);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for the exit code");
+        }
+    }
+
+    private HttpAnswer inspect(String container, String command) throws IOException {
         HttpAnswer answer;
         try {
             answer = call("GET", "/exec/" + command + "/json", "", MAX_DESCRIPTION);
@@ -86,22 +115,21 @@ record DockerEngine(DockerHost host, Deadline deadline) {
             throw new IOException("inspect exec failed for container " + container + " with status " + answer.code()
                     + ": " + answer.body());
         }
-        String what = "inspect exec response for container " + container;
-        String code = field(answer, "ExitCode", what);
-        try {
-            return Integer.parseInt(code);
-        } catch (NumberFormatException cause) {
-            throw new IOException(what + " cannot be parsed: ExitCode is " + code, cause);
-        }
+        return answer;
     }
 
     private static String field(HttpAnswer answer, String name, String what) throws IOException {
+        Object value = fields(answer, what).get(name);
+        if (value == null) {
+            throw new IOException(what + " cannot be parsed: it has no " + name);
+        }
+        return String.valueOf(value);
+    }
+
+    private static Map<?, ?> fields(HttpAnswer answer, String what) throws IOException {
         try {
             Object parsed = JsonTree.parse(answer.body().getBytes(StandardCharsets.UTF_8));
-            if (parsed instanceof Map<?, ?> fields && fields.get(name) != null) {
-                return String.valueOf(fields.get(name));
-            }
-            throw new IOException(what + " cannot be parsed: it has no " + name);
+            return parsed instanceof Map<?, ?> fields ? fields : Map.of();
         } catch (JsonSyntaxException cause) {
             throw new IOException(what + " cannot be parsed: " + cause.getMessage(), cause);
         }

@@ -15,6 +15,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -39,8 +40,12 @@ class DockerProberTest {
     }
 
     private CheckResult probe(String host) {
-        String fields =
-                "\"Interval\":\"1s\",\"Timeout\":\"2s\",\"DockerContainerID\":\"web\",\"Args\":[\"test\",\"a\\\"b\"]";
+        return probe(host, "60s");
+    }
+
+    private CheckResult probe(String host, String timeout) {
+        String fields = "\"Interval\":\"1s\",\"Timeout\":\"" + timeout
+                + "\",\"DockerContainerID\":\"web\",\"Args\":[\"test\",\"a\\\"b\"]";
         return new DockerProber(
                         CheckTypes.definition(fields).probe(),
                         4096,
@@ -80,6 +85,10 @@ class DockerProberTest {
         return "HTTP/1.1 200 OK\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
     }
 
+    private static String running(String code) {
+        return "HTTP/1.1 200 OK\r\n\r\n{\"Running\":true,\"ExitCode\":" + code + "}";
+    }
+
     private static String printed(String output) {
         return "HTTP/1.1 200 OK\r\nContent-Type: application/vnd.docker.raw-stream\r\n\r\n" + output;
     }
@@ -106,6 +115,25 @@ class DockerProberTest {
             String host = "tcp://127.0.0.1:" + engine.socket().getLocalPort();
             assertThat(probe(host)).isEqualTo(CheckResult.warning("odd"));
             assertThat(probe(host)).isEqualTo(CheckResult.critical("bad"));
+        }
+    }
+
+    @Test
+    void waitsForTheExitCodeWhileTheCommandIsRunning() throws IOException {
+        try (ServerSocketChannel engine =
+                unixEngine(CREATED, printed("odd"), running("null"), running("0"), ended(1))) {
+            assertThat(probe("unix://" + engine.getLocalAddress())).isEqualTo(CheckResult.warning("odd"));
+        }
+    }
+
+    @Test
+    void timesOutIfTheCommandKeepsRunning() throws IOException {
+        String[] responses = new String[10_000];
+        Arrays.fill(responses, running("null"));
+        responses[0] = CREATED;
+        try (ServerSocketChannel engine = unixEngine(responses)) {
+            assertThat(probe("unix://" + engine.getLocalAddress(), "300ms").output())
+                    .startsWith("Timed out (300ms) running check");
         }
     }
 
