@@ -3,6 +3,7 @@ package dev.praetor.cli.client;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.ServerName;
 import dev.praetor.base.tls.ServerTrust;
+import dev.praetor.base.tls.SystemAuthorities;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TrustAll;
@@ -77,7 +78,12 @@ final class ClientTls {
 
     private synchronized X509ExtendedTrustManager trust() throws TlsException, ClientException {
         if (trust == null) {
-            trust = verify ? ServerTrust.of(trusted == null ? SystemAuthorities.load() : trusted) : new TrustAll();
+            trust = verify
+                    ? ServerTrust.of(
+                            trusted == null
+                                    ? SystemAuthorities.of(System.getenv()).load()
+                                    : trusted)
+                    : new TrustAll();
         }
         return trust;
     }

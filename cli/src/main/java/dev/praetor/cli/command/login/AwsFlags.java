@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.login;
 
+import dev.praetor.base.tls.SystemAuthorities;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
@@ -106,6 +107,9 @@ final class AwsFlags {
         AwsRegion place = AwsRegion.of(region.get(), endpoint.get(), terminal);
         AwsSigner signer = new AwsSigner(keys, Instant.now());
         AwsBearerToken token = new AwsBearerToken(signer, place, serverId.get());
-        return includesEntity.get() ? token.signWith(AwsEntity.of(AwsIdentity.arn(signer, place))) : token.sign();
+        return includesEntity.get()
+                ? token.signWith(
+                        AwsEntity.of(AwsIdentity.arn(signer, place, SystemAuthorities.of(terminal.environment()))))
+                : token.sign();
     }
 }

@@ -1,11 +1,17 @@
 package dev.praetor.cli.command.login;
 
 import dev.praetor.base.go.GoHosts;
+import dev.praetor.base.tls.ServerTrust;
+import dev.praetor.base.tls.SystemAuthorities;
+import dev.praetor.base.tls.TlsContexts;
+import dev.praetor.base.tls.TlsException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 
@@ -13,12 +19,13 @@ import java.util.Map;
 final class AwsIdentity {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024;
     private static final String BEFORE = "<Arn>";
 
     private AwsIdentity() {}
 
     /** The name that AWS gives to the owner of the keys, an ARN. */
-    static String arn(AwsSigner signer, AwsRegion region) throws LoginException {
+    static String arn(AwsSigner signer, AwsRegion region, SystemAuthorities authorities) throws LoginException {
         Map<String, String> headers =
                 signer.headers(region.endpoint(), "sts", region.name(), AwsBearerToken.ASKS_WHO, Map.of());
         HttpRequest.Builder request = HttpRequest.newBuilder(region.endpoint())
@@ -30,7 +37,8 @@ final class AwsIdentity {
                 request.header(name, value);
             }
         });
-        HttpResponse<String> response;
+        HttpResponse<InputStream> response;
+        String text;
         try {
             // The client looks the host up by itself.
             GoHosts.refuseNumber(region.endpoint().getHost());
@@ -40,15 +48,18 @@ final class AwsIdentity {
         try (HttpClient client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(LIMIT)
+                .sslContext(TlsContexts.with(null, ServerTrust.of(authorities.loadWithJdk())))
                 .build()) {
-            response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        } catch (IOException failed) {
+            response = client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+            try (InputStream body = response.body()) {
+                text = new String(body.readNBytes(MAX_RESPONSE_BYTES), StandardCharsets.UTF_8);
+            }
+        } catch (IOException | TlsException failed) {
             throw refused(region, failed.getClass().getSimpleName() + " " + failed.getMessage());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw refused(region, "interrupted");
         }
-        String text = response.body();
         int start = text.indexOf(BEFORE) + BEFORE.length();
         int end = text.indexOf("</Arn>", start);
         if (response.statusCode() != 200 || start < BEFORE.length() || end < 0) {

@@ -1,8 +1,8 @@
 package dev.praetor.cli.command.login;
 
 import dev.praetor.cli.Terminal;
-import dev.praetor.cli.command.DataArgument;
-import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Keys of an AWS user or role.
@@ -11,7 +11,7 @@ import java.io.IOException;
  */
 record AwsKeys(String id, String secret, String sessionToken) {
 
-    /** Those of the environment variables, or else of the file that AWS's own programs keep. */
+    /** Those of the environment variables, or else of the files that AWS's own programs keep. */
     static AwsKeys ofSurroundings(Terminal terminal) throws LoginException {
         AwsKeys keys = new AwsKeys(
                 terminal.variable("AWS_ACCESS_KEY_ID"),
@@ -20,9 +20,14 @@ record AwsKeys(String id, String secret, String sessionToken) {
         if (keys.isComplete()) {
             return keys;
         }
-        AwsKeys saved = ofFile(terminal);
-        if (saved.isComplete()) {
-            return saved;
+        for (Map<String, String> profile : List.of(AwsProfile.credentials(terminal), AwsProfile.config(terminal))) {
+            AwsKeys saved = new AwsKeys(
+                    profile.getOrDefault("aws_access_key_id", ""),
+                    profile.getOrDefault("aws_secret_access_key", ""),
+                    profile.getOrDefault("aws_session_token", ""));
+            if (saved.isComplete()) {
+                return saved;
+            }
         }
         throw new LoginException("Error with aws-iam auth method: no keys: set -aws-access-key-id and"
                 + " -aws-secret-access-key, the environment variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or"
@@ -31,43 +36,6 @@ record AwsKeys(String id, String secret, String sessionToken) {
 
     private boolean isComplete() {
         return !id.isEmpty() && !secret.isEmpty();
-    }
-
-    private static AwsKeys ofFile(Terminal terminal) {
-        String named = terminal.variable("AWS_SHARED_CREDENTIALS_FILE");
-        String profile = terminal.variable("AWS_PROFILE");
-        try {
-            return parse(
-                    DataArgument.textOfFile(named.isEmpty() ? terminal.variable("HOME") + "/.aws/credentials" : named),
-                    profile.isEmpty() ? "default" : profile);
-        } catch (IOException none) {
-            return new AwsKeys("", "", "");
-        }
-    }
-
-    /** The keys of a profile in such a file: {@code [name]} and below it lines {@code key = value}. */
-    static AwsKeys parse(String file, String profile) {
-        String id = "";
-        String secret = "";
-        String sessionToken = "";
-        boolean inProfile = false;
-        for (String line : file.lines().map(String::strip).toList()) {
-            if (line.startsWith("[")) {
-                inProfile = line.equals("[" + profile + "]");
-            }
-            int equals = line.indexOf('=');
-            if (!inProfile || equals < 0) {
-                continue;
-            }
-            String value = line.substring(equals + 1).strip();
-            switch (line.substring(0, equals).strip()) {
-                case "aws_access_key_id" -> id = value;
-                case "aws_secret_access_key" -> secret = value;
-                case "aws_session_token" -> sessionToken = value;
-                default -> {}
-            }
-        }
-        return new AwsKeys(id, secret, sessionToken);
     }
 
     /** Without the secrets. */

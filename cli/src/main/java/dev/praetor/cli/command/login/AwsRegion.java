@@ -13,7 +13,7 @@ import java.net.URISyntaxException;
 record AwsRegion(String name, URI endpoint) {
 
     /**
-     * The region that is given, or else that of the environment variables which AWS's own programs know.
+     * The region that is given, or else that of AWS's environment variables, or else that of the profile.
      *
      * @param endpoint of the user's own, empty for that of AWS
      */
@@ -22,10 +22,12 @@ record AwsRegion(String name, URI endpoint) {
         for (String variable : new String[] {"AWS_REGION", "AWS_DEFAULT_REGION"}) {
             region = region.isEmpty() ? terminal.variable(variable) : region;
         }
+        region = region.isEmpty() ? AwsProfile.credentials(terminal).getOrDefault("region", "") : region;
+        region = region.isEmpty() ? AwsProfile.config(terminal).getOrDefault("region", "") : region;
         if (region.isEmpty()) {
             throw new LoginException(
-                    "Error with aws-iam auth method: no region: set -aws-region or the environment variable"
-                            + " AWS_REGION");
+                    "Error with aws-iam auth method: no region: set -aws-region, the environment variable"
+                            + " AWS_REGION, or region in ~/.aws/config");
         }
         boolean isGlobal = region.equals("aws-global");
         String usual = "https://sts." + (isGlobal ? "" : region + ".") + "amazonaws.com"

@@ -49,7 +49,9 @@ record AwsSigner(AwsKeys keys, Instant now) {
     /** @param place the day, region and service that the signature is for */
     private String authorization(URI url, List<String> place, Map<String, String> headers, String body) {
         Map<String, String> signed = new TreeMap<>();
-        headers.forEach((name, value) -> signed.put(name.toLowerCase(Locale.ROOT), value.strip()));
+        // The canonical request has one space for each run of white space; the header is sent as it is.
+        headers.forEach((name, value) ->
+                signed.put(name.toLowerCase(Locale.ROOT), value.strip().replaceAll("\\s+", " ")));
         signed.put("host", url.getRawAuthority());
         String names = String.join(";", signed.keySet());
         StringBuilder request = new StringBuilder("POST\n");

@@ -9,6 +9,7 @@ import dev.praetor.cli.format.Fields;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,6 +111,51 @@ class AwsBearerTokenTest {
         assertThat(global.name()).isEqualTo("us-east-1");
         assertThatThrownBy(() -> AwsRegion.of("", "", terminal())).hasMessageContaining("no region");
         assertThatThrownBy(() -> AwsRegion.of("r", "here", terminal())).hasMessageContaining("here is no URL");
+    }
+
+    @Test
+    void signsHeadersWithRunsOfSpacesCollapsed() {
+        AwsSigner signer = new AwsSigner(new AwsKeys("AKIAX", "sec", ""), Instant.EPOCH);
+        URI url = URI.create("http://127.0.0.1:1/");
+
+        assertThat(signer.headers(url, "sts", "r", "", Map.of("X-Id", "a  \t b")))
+                .containsEntry("X-Id", "a  \t b")
+                .containsEntry(
+                        "Authorization",
+                        signer.headers(url, "sts", "r", "", Map.of("X-Id", "a b"))
+                                .get("Authorization"));
+    }
+
+    @Test
+    void readsRegionAndKeysFromTheSharedFiles() throws LoginException, IOException {
+        Path aws = Files.createDirectory(directory.resolve(".aws"));
+        Files.writeString(aws.resolve("credentials"), """
+            [default] # personal
+            AWS_ACCESS_KEY_ID = d ; rotated in May
+            aws_secret_access_key: d#s
+            # aws_session_token = old
+            """);
+        Path config = Files.writeString(aws.resolve("config"), """
+            [default]
+            region = eu-west-1
+            [ profile  work ] ; office
+            region = eu-north-1
+            s3 =
+              region = nested
+            aws_access_key_id = w
+            aws_secret_access_key = ws
+            [work]
+            region = not-a-profile
+            """);
+        String home = "HOME=" + directory;
+        Terminal work = terminal("AWS_CONFIG_FILE=" + config, "AWS_PROFILE=work");
+
+        assertThat(AwsKeys.ofSurroundings(terminal(home))).isEqualTo(new AwsKeys("d", "d#s", ""));
+        assertThat(AwsRegion.of("", "", terminal(home)).name()).isEqualTo("eu-west-1");
+        assertThat(AwsRegion.of("", "", terminal(home, "AWS_REGION=us-east-2")).name())
+                .isEqualTo("us-east-2");
+        assertThat(AwsKeys.ofSurroundings(work)).isEqualTo(new AwsKeys("w", "ws", ""));
+        assertThat(AwsRegion.of("", "", work).name()).isEqualTo("eu-north-1");
     }
 
     @Test
