@@ -111,11 +111,16 @@ final class PackageRulesTest {
                     .or(assignableTo(ObjectInputStream.class)))
             .because("Bolt and Hessian on a cluster port were a remote code execution elsewhere");
 
-    /** {@code client.grpc} cannot use ours, and looks up only what services were registered with. */
+    /**
+     * {@code client.grpc} cannot use ours, and looks up only what services were registered with. Neither can the
+     * client's {@code SocketTransport}, whose hosts {@code Address.parse} has checked.
+     */
     @ArchTest
     static final ArchRule numbersAreNoHosts = noClasses()
             .that()
             .resideOutsideOfPackages("dev.praetor.base.go..", "dev.praetor.bench..", "dev.praetor.client.grpc..")
+            .and()
+            .doNotHaveFullyQualifiedName("dev.praetor.client.http.SocketTransport$Exchange")
             .should()
             .callMethodWhere(new Reads("java.net.InetAddress", "getByName", "getAllByName", "ofLiteral"))
             .orShould()
