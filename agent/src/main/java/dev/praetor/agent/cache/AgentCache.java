@@ -5,6 +5,7 @@ import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.filter.FilterSize;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.server.route.Router;
@@ -99,7 +100,7 @@ public final class AgentCache implements AutoCloseable {
             this.permissions = kind == Question.Kind.PUBLIC || rights.equals(LocalRights.OFF)
                     ? null
                     : new PermissionCheck(rights, source.token(), clock, timers, entry::invalidate);
-            this.emptySize = ENTRY_BYTES + COPIES * requestBytes;
+            this.emptySize = ENTRY_BYTES + COPIES * requestBytes + FilterSize.of(source.filter());
             this.size = emptySize;
         }
 
@@ -133,17 +134,6 @@ public final class AgentCache implements AutoCloseable {
 
     /** Creates a cache for an agent without ACLs or metrics. */
     public AgentCache(Router router, Clock clock, Timers timers, RandomGenerator random, int maximumEntries) {
-        this(router, clock, timers, random, maximumEntries, CacheObserver.NONE);
-    }
-
-    /** Creates a cache for an agent without ACLs. */
-    public AgentCache(
-            Router router,
-            Clock clock,
-            Timers timers,
-            RandomGenerator random,
-            int maximumEntries,
-            CacheObserver observer) {
         this(
                 router,
                 LocalRights.OFF,
@@ -151,7 +141,7 @@ public final class AgentCache implements AutoCloseable {
                 timers,
                 random,
                 new Limits(maximumEntries, Limits.DEFAULT.bytes()),
-                observer);
+                CacheObserver.NONE);
     }
 
     /**

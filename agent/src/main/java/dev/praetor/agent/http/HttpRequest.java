@@ -1,6 +1,7 @@
 package dev.praetor.agent.http;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.filter.FilterSize;
 import dev.praetor.model.wire.DecodeBudget;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -31,9 +32,6 @@ record HttpRequest(
     /** The estimated size of a query parameter without its text, in bytes. */
     private static final int PARAMETER = 192;
 
-    /** The estimated size of a compiled filter expression, per character. */
-    private static final int FILTER_CHARACTER = 32;
-
     HttpRequest(
             RequestHead head,
             Route route,
@@ -52,12 +50,11 @@ record HttpRequest(
     /** The estimated size of the request line, headers and parameters, in bytes. */
     long headSize() {
         RequestTarget target = head.target();
-        byte[] filter = parameters.firstBytes("filter");
         return head.headers().size()
                 + (long) TARGET_COPIES
                         * (target.escapedPath().length() + target.query().length())
                 + (long) PARAMETER * parameters.count()
-                + (filter == null ? 0 : (long) FILTER_CHARACTER * filter.length);
+                + FilterSize.of(parameters.text("filter"));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.praetor.server.route;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.filter.FilterSize;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.rpc.call.MemoryBudget;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,9 +18,6 @@ final class CallMemory {
 
     /** Requests with an estimate below this many bytes count only if they block. */
     private static final int SMALL = 16 * 1024;
-
-    /** The estimated size of a compiled filter expression, per character. */
-    private static final int FILTER_CHARACTER = 32;
 
     private final long limit;
     private final MemoryBudget budget;
@@ -37,7 +35,7 @@ final class CallMemory {
      * @throws MemoryLimitException if the limit would be exceeded
      */
     <R> Reply<R> run(long decoded, @Nullable QueryOptions options, Supplier<Reply<R>> call) {
-        long bytes = decoded + (options == null ? 0 : (long) options.filter().length() * FILTER_CHARACTER);
+        long bytes = decoded + (options == null ? 0 : FilterSize.of(options.filter()));
         if (bytes < SMALL && (options == null || options.minQueryIndex() == 0)) {
             return call.get();
         }
