@@ -11,6 +11,7 @@ import dev.praetor.server.auth.Rights;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.state.StateSnapshot;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -81,11 +82,14 @@ final class EntryRights {
         }
         Resource resource = writing(kind);
         rights.require(resource, Access.WRITE, resource == Resource.MESH ? "" : entry.name());
-        if (kind == EntryKind.SERVICE_ROUTER
-                || kind == EntryKind.SERVICE_SPLITTER
-                || kind == EntryKind.SERVICE_RESOLVER) {
-            ServiceLinks.of(entry).forEach(service -> rights.require(Resource.SERVICE, Access.READ, service));
-        }
+        linkedServices(entry).forEach(service -> rights.require(Resource.SERVICE, Access.READ, service));
+    }
+
+    private static Collection<String> linkedServices(ConfigEntry entry) {
+        return switch (EntryKind.of(entry)) {
+            case SERVICE_ROUTER, SERVICE_SPLITTER, SERVICE_RESOLVER -> ServiceLinks.of(entry);
+            default -> List.of();
+        };
     }
 
     /**
@@ -99,6 +103,11 @@ final class EntryRights {
         Resource resource = writing(EntryKind.of(entry));
         if (!StoredNames.mayWrite(rights, resource, entry.name(), stored, state)) {
             throw rights.refusal(resource, Access.WRITE, entry.name());
+        }
+        for (String service : linkedServices(entry)) {
+            if (!StoredNames.mayLinkTo(rights, service, state)) {
+                throw rights.refusal(Resource.SERVICE, Access.READ, service);
+            }
         }
     }
 

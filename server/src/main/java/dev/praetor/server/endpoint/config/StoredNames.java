@@ -2,10 +2,13 @@ package dev.praetor.server.endpoint.config;
 
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.server.auth.Rights;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.ListServiceInstances;
+import dev.praetor.state.config.GetConfigEntry;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * check of the requested name alone would let {@code DB} pass a rule that denies {@code db}.
  */
 public final class StoredNames {
+
+    /** The entries of a service that a route to it follows. */
+    private static final List<EntryKind> LINKED =
+            List.of(EntryKind.SERVICE_DEFAULTS, EntryKind.SERVICE_SPLITTER, EntryKind.SERVICE_RESOLVER);
 
     private StoredNames() {}
 
@@ -30,8 +37,28 @@ public final class StoredNames {
         if (stored != null) {
             return rights.allows(resource, Access.WRITE, stored.name());
         }
+        return allowsRegistered(rights, resource, Access.WRITE, name, state);
+    }
+
+    /** Whether a token may route to a service: it needs read permission on the entries and the registered services that the name reaches. */
+    static boolean mayLinkTo(Rights rights, String service, StateSnapshot state) {
+        if (rights.authorizer().allowsAll(Resource.SERVICE, Access.READ)) {
+            return true;
+        }
+        for (EntryKind kind : LINKED) {
+            ConfigEntry stored =
+                    new GetConfigEntry(kind.text(), service).run(state).value();
+            if (stored != null && !rights.allows(Resource.SERVICE, Access.READ, stored.name())) {
+                return false;
+            }
+        }
+        return allowsRegistered(rights, Resource.SERVICE, Access.READ, service, state);
+    }
+
+    private static boolean allowsRegistered(
+            Rights rights, Resource resource, Access access, String name, StateSnapshot state) {
         return new ListServiceInstances(name, false)
                 .run(state).value().stream()
-                        .allMatch(instance -> rights.allows(resource, Access.WRITE, instance.serviceName()));
+                        .allMatch(instance -> rights.allows(resource, access, instance.serviceName()));
     }
 }

@@ -173,6 +173,18 @@ class StoredNamePermissionsTest {
     }
 
     @Test
+    void otherLetterCaseDoesNotRouteToADeniedService() {
+        call(ConfigMethods.APPLY, ROOT, entry("service-defaults", "db")).value();
+        String redirect = "'Entry': {'Kind': 'service-resolver', 'Name': 'web', 'Redirect': {'Service': '%s'}}";
+
+        assertThat(call(ConfigMethods.APPLY, allButDb, redirect.formatted("DB")).error())
+                .startsWith(DENIED);
+        assertThat(call(ConfigMethods.APPLY, allButDb, redirect.formatted("api"))
+                        .value())
+                .isTrue();
+    }
+
+    @Test
     void blockingQueriesDoNotReturnADeniedEntryThatAppearsLater() {
         call(ConfigMethods.APPLY, ROOT, entry("service-defaults", "web")).value();
         String waiting = "'MinQueryIndex': "
