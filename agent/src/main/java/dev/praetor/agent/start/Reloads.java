@@ -2,6 +2,7 @@ package dev.praetor.agent.start;
 
 import dev.praetor.agent.Agent;
 import dev.praetor.agent.config.AutoReload;
+import dev.praetor.agent.config.RestartSettings;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.http.handler.agent.Reload;
 import java.time.Duration;
@@ -33,6 +34,7 @@ final class Reloads implements Reload.Action {
     private AutoReload autoReload;
     private FileWatch files;
     private @Nullable Agent agent;
+    private volatile List<String> awaitingRestart = List.of();
 
     /**
      * Makes it, before the agent starts.
@@ -104,12 +106,23 @@ final class Reloads implements Reload.Action {
             changed.unbuilt().forEach(log::warn);
             running.reload(changed);
             autoReload(changed.autoReload());
+            awaitingRestart = RestartSettings.changed(running.startupConfig(), changed);
+            if (!awaitingRestart.isEmpty()) {
+                log.atWarn()
+                        .addKeyValue("settings", String.join(", ", awaitingRestart))
+                        .log("Changed settings take effect only after a restart");
+            }
             level(changed.logging().level());
         } catch (StartException e) {
             throw new IllegalArgumentException(e.text(), e);
         } finally {
             manager.ready();
         }
+    }
+
+    @Override
+    public List<String> awaitingRestart() {
+        return awaitingRestart;
     }
 
     /** A level that there is not leaves the present one, with a warning. */

@@ -5,6 +5,7 @@ import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
@@ -26,7 +27,12 @@ public final class ReloadCommand implements Command {
             return 1;
         }
         try {
-            agent.put(new Target("/v1/agent/reload"), new byte[0]).requireSuccess();
+            HttpAnswer answer =
+                    agent.put(new Target("/v1/agent/reload"), new byte[0]).requireSuccess();
+            String warning = answer.headers().get("x-praetor-warning");
+            if (warning != null) {
+                terminal.error().println("Warning: " + warning);
+            }
         } catch (ClientException e) {
             terminal.error().println("Error reloading: " + e.getMessage());
             return 1;
@@ -41,7 +47,8 @@ public final class ReloadCommand implements Command {
             Usage: praetor reload
 
               Has the running agent read its configuration files again and apply what may
-              change while it runs. The agent's log tells what came of it.\
+              change while it runs. Changed settings that need a restart are named in a
+              warning.\
             """, client.flags(), new FlagSet());
     }
 }

@@ -5,6 +5,7 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /** {@code PUT /v1/agent/reload}. */
@@ -19,6 +20,11 @@ public final class Reload implements Handler {
          * @throws RuntimeException with the text for the client when the configuration is wrong; nothing changed then
          */
         void reload();
+
+        /** The keys of the changed settings that the last reload could not apply. */
+        default List<String> awaitingRestart() {
+            return List.of();
+        }
     }
 
     private final Executor executor;
@@ -39,7 +45,14 @@ public final class Reload implements Handler {
         return Reply.by(executor, () -> {
             try {
                 action.reload();
-                return Response.empty();
+                List<String> keys = action.awaitingRestart();
+                return keys.isEmpty()
+                        ? Response.empty()
+                        : Response.empty()
+                                .with(
+                                        "X-Praetor-Warning",
+                                        "these changed settings take effect only after a restart: "
+                                                + String.join(", ", keys));
             } catch (RuntimeException cause) {
                 throw new HttpError(500, String.valueOf(cause.getMessage()));
             }

@@ -1,0 +1,54 @@
+package dev.praetor.agent.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RestartSettingsTest {
+
+    private static List<String> changed(String before, String after) throws ConfigException {
+        return RestartSettings.changed(ConfigFixture.dev(before), ConfigFixture.dev(after));
+    }
+
+    @Test
+    void namesEveryChangedSettingThatNeedsARestart() throws ConfigException {
+        assertThat(changed("acl { default_policy = \"allow\" } retry_join = [\"a\"] datacenter = \"same\"", """
+            acl { default_policy = "deny" tokens { initial_management = "secret" } }
+            datacenter = "same"
+            ports { http = 8400 }
+            tagged_addresses { custom = "10.0.0.1" }
+            ui_config { content_path = "/console/" }
+            config_entries { bootstrap = [{ kind = "mesh" }] }
+            """))
+                .containsExactly(
+                        "acl.default_policy",
+                        "acl.tokens.initial_management",
+                        "config_entries.bootstrap",
+                        "ports.http",
+                        "retry_join",
+                        "tagged_addresses",
+                        "ui_config.content_path");
+    }
+
+    @Test
+    void leavesOutTheSettingsThatAReloadApplies() throws ConfigException {
+        assertThat(changed("", """
+            log_level = "warn"
+            acl_token = "secret"
+            node_meta { rack = "1" }
+            service { name = "web" }
+            check { name = "c" ttl = "10s" }
+            dns_config { only_passing = true }
+            limits { request_limits { mode = "enforcing" } }
+            tls { defaults { tls_min_version = "TLSv1_3" } }
+            """)).isEmpty();
+    }
+
+    @Test
+    void usesTheCurrentNameOfADeprecatedKey() throws ConfigException {
+        assertThat(changed("", "acl_default_policy = \"deny\"")).containsExactly("acl.default_policy");
+        assertThat(changed("acl_default_policy = \"deny\"", "acl { default_policy = \"deny\" }"))
+                .isEmpty();
+    }
+}
