@@ -4,6 +4,8 @@ import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.cli.Terminal;
 import java.util.List;
 import java.util.Map;
 
@@ -19,12 +21,15 @@ final class ServiceFiles {
      * The services of all files together, as decoded.
      *
      * @param paths files and directories
+     * @param terminal receives the warnings about the files
      * @throws ConfigException with Consul's text, when any file is faulty
      */
-    static List<Map<String, Object>> read(List<String> paths) throws ConfigException {
+    static List<Map<String, Object>> read(List<String> paths, Terminal terminal) throws ConfigException {
         ConfigSources sources =
                 new ConfigSources(true, Map.of(), Map.of(), paths, "", List.of(), List.of(), "localhost");
-        return ConfigLoader.load(sources, HostAddresses.ofThisMachine()).services();
+        RuntimeConfig config = ConfigLoader.load(sources, HostAddresses.ofThisMachine());
+        config.warnings().forEach(terminal.error()::println);
+        return config.services();
     }
 
     /** A text of a service, empty when it has none. */

@@ -43,7 +43,7 @@ public final class ServicesDeregisterCommand implements Command {
         }
         List<Map<String, Object>> services;
         try {
-            services = named ? List.of(Map.of("id", id.get())) : ServiceFiles.read(files);
+            services = named ? List.of(Map.of("id", id.get())) : ServiceFiles.read(files, terminal);
         } catch (ConfigException e) {
             terminal.error().println("Error: " + e.text());
             return 1;

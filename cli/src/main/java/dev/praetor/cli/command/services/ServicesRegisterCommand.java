@@ -71,7 +71,7 @@ public final class ServicesRegisterCommand implements Command {
         try {
             bodies = described
                     ? List.of(new Body(name.get(), Registration.json(fromFlags())))
-                    : ServiceFiles.read(files).stream()
+                    : ServiceFiles.read(files, terminal).stream()
                             .map(each -> new Body(ServiceFiles.text(each, "name"), Registration.body(each)))
                             .toList();
         } catch (ConfigException e) {
