@@ -32,7 +32,10 @@ record HistoryFile(@Nullable Path directory) {
         } catch (NoSuchFileException none) {
             return KeptHistory.NONE;
         } catch (IOException | MsgpackException unusable) {
-            LOG.warn("cannot read since when checks fail: {}", unusable.getMessage());
+            LOG.atWarn()
+                    .addKeyValue("file", directory.resolve(NAME))
+                    .addKeyValue("error", unusable.getMessage())
+                    .log("cannot read the check history, starting a new one");
             return KeptHistory.NONE;
         }
     }
