@@ -1,5 +1,7 @@
 package dev.praetor.server.snapshot;
 
+import dev.praetor.base.memory.Headroom;
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.request.RestoreRequest;
@@ -20,6 +22,9 @@ public final class RestoreProposals {
 
     /** Steps on their way through the log at a time: what they hold is in memory. */
     private static final int UNDER_WAY = 8;
+
+    /** The estimated memory of one step, in the log and as rows. */
+    private static final long STEP_BYTES = 512 * 1024;
 
     private final Consensus consensus;
     private final long term;
@@ -49,6 +54,7 @@ public final class RestoreProposals {
                 if (step.op().equals(RestoreRequest.COMMIT)) {
                     await(0);
                 }
+                requireHeadroom(step);
                 propose(step);
                 await(UNDER_WAY - 1);
             }
@@ -58,6 +64,21 @@ public final class RestoreProposals {
             if (!done) {
                 propose(steps.abort());
             }
+        }
+    }
+
+    /**
+     * The new state grows next to the old one, so a snapshot that is too large has to be given up before it fills the heap. A small snapshot is always
+     * restored: it may be the way out of a full heap.
+     */
+    private static void requireHeadroom(RestoreRequest step) throws IOException {
+        if (step.sequence() <= UNDER_WAY || step.op().equals(RestoreRequest.COMMIT)) {
+            return;
+        }
+        try {
+            Headroom.PROCESS.require(UNDER_WAY * STEP_BYTES, "restoring the snapshot");
+        } catch (MemoryLimitException full) {
+            throw new IOException(full.getMessage(), full);
         }
     }
 

@@ -12,6 +12,9 @@ public final class StateCheck {
     /** Rows are forgotten each time this many records were read. */
     private static final int RECORDS = 1_000;
 
+    /** Or this many bytes of records, whichever comes first. */
+    private static final int BYTES = 4 << 20;
+
     private StateCheck() {}
 
     /**
@@ -26,10 +29,13 @@ public final class StateCheck {
             RecordReader reader = reader();
             reader.header(stream.header());
             int count = 0;
+            long bytes = 0;
             for (byte[] record = stream.next(); record != null; record = stream.next()) {
                 reader.records(record);
                 count++;
-                if (count % RECORDS == 0) {
+                bytes += record.length;
+                if (count % RECORDS == 0 || bytes >= BYTES) {
+                    bytes = 0;
                     reader = reader();
                 }
             }
