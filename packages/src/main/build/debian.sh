@@ -24,6 +24,9 @@ libc=$(find "$bundle/runtime" "$bundle/lib/native" -type f -name '*.so' -exec gr
 rm -rf "$root"
 mkdir -p "$root/etc/praetor" "$root/usr/lib" "$root/usr/bin" "$root/DEBIAN"
 cp -a "$bundle" "$root/usr/lib/praetor"
+# Debian's permissions: shared libraries are not executable, and root may write every file.
+chmod -R u+w "$root/usr/lib/praetor"
+find "$root/usr/lib/praetor" -type f -name '*.so' -exec chmod 644 {} +
 ln -s ../lib/praetor/praetor "$root/usr/bin/praetor"
 mkdir -p "$root/usr/share/doc"
 mv "$root/usr/lib/praetor/docs" "$root/usr/share/doc/praetor"
@@ -32,6 +35,7 @@ fill changelog | gzip -9n >"$root/usr/share/doc/praetor/changelog.gz"
 put 644 praetor.service usr/lib/systemd/system/praetor.service
 put 644 praetor.hcl usr/share/praetor/praetor.hcl
 put 644 praetor.completion usr/share/bash-completion/completions/praetor
+put 644 lintian-overrides usr/share/lintian/overrides/praetor
 put 644 praetor.1 usr/share/man/man1/praetor.1
 gzip -9n "$root/usr/share/man/man1/praetor.1"
 put 755 postinst DEBIAN/postinst
