@@ -171,7 +171,10 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
             log.atError()
                     .addKeyValue("file", file)
                     .addKeyValue("error", cause.getMessage())
-                    .log("Failed decoding {} file, skipped", what);
+                    .log(
+                            "Failed decoding {} file, skipped. Delete the file and register the affected service or"
+                                    + " check again",
+                            what);
         }
     }
 
