@@ -10,32 +10,30 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What the first released program left behind opens whole: the data directories of a server and of a client agent, and an archive. Beside them lie the answers
- * that it gave last.
+ * The data of every release opens: the data directories of a server and of a client agent, and a snapshot. Each fixture also holds the last responses of
+ * that release. {@code first} is commit 8fc7e26; {@code second} is commit 68434f4, with ACLs enabled.
  */
 final class ReleasedDataTest {
 
     @TempDir
-    private static Path directory;
+    private Path directory;
 
-    private static Map<String, @Nullable Object> answers;
-
-    @BeforeAll
-    static void unpack() throws IOException {
-        try (InputStream file = ReleasedDataTest.class.getResourceAsStream("/released/first.zip");
+    private void unpack(String fixture) throws IOException {
+        try (InputStream file = ReleasedDataTest.class.getResourceAsStream("/released/" + fixture + ".zip");
                 ZipInputStream zip = new ZipInputStream(Objects.requireNonNull(file))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path target = directory.resolve(entry.getName());
@@ -46,52 +44,110 @@ final class ReleasedDataTest {
                 }
             }
         }
-        answers = Archives.map(Archives.json(Files.readAllBytes(directory.resolve("answers.json"))));
+    }
+
+    private Map<String, @Nullable Object> responses() throws IOException {
+        return Archives.map(Archives.json(Files.readAllBytes(directory.resolve("answers.json"))));
     }
 
     private static @Nullable Object read(TestAgent agent, String path) {
         return Archives.json(Archives.get(agent.url(), path).body());
     }
 
-    private static List<String> flags(String node, String data) {
-        return List.of("-node=" + node, "-data-dir=" + directory.resolve(data));
+    private List<String> flags(String role, Map<String, @Nullable Object> responses) {
+        List<String> flags = new ArrayList<>(List.of("-node=" + role + "-one", "-data-dir=" + directory.resolve(role)));
+        if (role.equals("server")) {
+            // By default a server refuses to start when it last ran more than a week ago.
+            flags.addAll(List.of("-server", "-bootstrap", "-hcl=server_rejoin_age_max = \"876000h\""));
+        }
+        if (role.equals("server") && responses.containsKey("acl")) {
+            Object token = Archives.map(Archives.map(responses.get("acl")).get("tokens"))
+                    .get("default");
+            flags.add(
+                    "-hcl=acl { enabled = true, default_policy = \"deny\", tokens { agent = \"%s\", default = \"%s\" } }"
+                            .formatted(token, token));
+        }
+        return flags;
     }
 
-    @Test
-    void aServerHasAllThatItHadAndTakesTheArchive() throws IOException {
-        // By default a server refuses to start when it last ran more than a week ago.
-        List<String> flags = List.of("-server", "-bootstrap", "-hcl=server_rejoin_age_max = \"876000h\"");
-        try (TestAgent server = TestAgent.start(
-                directory,
-                Stream.concat(flags.stream(), flags("server-one", "server").stream())
-                        .toList())) {
-            Archives.map(answers.get("reads")).forEach((path, answer) -> {
-                // The address of the server itself is another one now.
-                if (!path.equals("/v1/catalog/nodes")) {
-                    assertThat(read(server, path)).as(path).isEqualTo(answer);
+    private void restoreSnapshot(TestAgent server) throws IOException {
+        Archives.Answer restored =
+                Archives.restore(server.url(), Files.readAllBytes(directory.resolve("archive.snap")));
+        assertThat(restored.status()).as(restored.text()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"first", "second"})
+    void serverKeepsItsDataAndRestoresTheSnapshot(String release) throws IOException {
+        unpack(release);
+        Map<String, @Nullable Object> responses = responses();
+        try (TestAgent server = TestAgent.start(directory, flags("server", responses))) {
+            Archives.map(responses.get("reads")).forEach((path, response) -> {
+                // The server has a new address and sends new coordinates.
+                if (!path.equals("/v1/catalog/nodes") && !path.equals("/v1/coordinate/nodes")) {
+                    assertThat(read(server, path)).as(path).isEqualTo(response);
                 }
             });
-            Archives.Answer restored =
-                    Archives.restore(server.url(), Files.readAllBytes(directory.resolve("archive.snap")));
-            assertThat(restored.status()).as(restored.text()).isEqualTo(200);
+
+            restoreSnapshot(server);
+
             assertThat(String.valueOf(read(server, "/v1/kv/?keys")))
                     .contains("before/big", "before/n/099")
                     .doesNotContain("after/");
+            if (responses.containsKey("secrets")) {
+                Map<String, @Nullable Object> secrets = Archives.map(responses.get("secrets"));
+                assertThat(server.get("/v1/acl/token/self?token=" + secrets.get("before"))
+                                .statusCode())
+                        .isEqualTo(200);
+                assertThat(server.get("/v1/acl/token/self?token=" + secrets.get("after"))
+                                .statusCode())
+                        .isEqualTo(403);
+                for (String path : List.of("/v1/acl/policies", "/v1/acl/roles", "/v1/acl/auth-methods", "/v1/query")) {
+                    assertThat(server.get(path).body())
+                            .as(path)
+                            .contains("\"before\"")
+                            .doesNotContain("\"after\"");
+                }
+            }
         }
     }
 
-    @Test
-    void aClientAgentHasItsServices() {
-        try (TestAgent client = TestAgent.launch(Executable.path(), directory, flags("client-one", "client"))) {
+    @ParameterizedTest
+    @ValueSource(strings = {"first", "second"})
+    void clientAgentKeepsItsServices(String release) throws IOException {
+        unpack(release);
+        Map<String, @Nullable Object> responses = responses();
+        try (TestAgent client = TestAgent.launch(Executable.path(), directory, flags("client", responses))) {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
                     .pollInterval(Duration.ofMillis(50))
                     .ignoreExceptionsMatching(starting ->
                             starting instanceof UncheckedIOException || starting instanceof IllegalStateException)
                     .untilAsserted(
-                            () -> assertThat(read(client, "/v1/agent/services")).isEqualTo(answers.get("services")));
+                            () -> assertThat(read(client, "/v1/agent/services")).isEqualTo(responses.get("services")));
             assertThat(Archives.map(read(client, "/v1/agent/checks")).keySet())
-                    .isEqualTo(Archives.map(answers.get("checks")).keySet());
+                    .isEqualTo(Archives.map(responses.get("checks")).keySet());
+        }
+    }
+
+    /**
+     * The second release wrote this log: a key, the templates {@code good-} and {@code large-} (above today's limit, and in the snapshot too), then three
+     * templates that it could not apply (an endless loop, a stack overflow, 3 GB of output), and another key.
+     */
+    @Test
+    void serverStartsWithTemplatesThatStoppedTheSecondRelease() throws IOException {
+        unpack("bad-templates");
+        try (TestAgent server = TestAgent.start(directory, flags("server", Map.of()))) {
+            assertThat(read(server, "/v1/kv/?keys")).isEqualTo(List.of("after", "before"));
+            assertThat(server.get("/v1/query/good-db/execute").body()).contains("\"Service\":\"db\"");
+            assertThat(server.get("/v1/query/loop-db/execute").statusCode()).isEqualTo(404);
+            assertThat(server.get("/v1/query/stack-db/execute").body()).contains("too many capturing groups");
+            assertThat(server.delete("/v1/query/stack-").statusCode()).isEqualTo(200);
+
+            restoreSnapshot(server);
+
+            assertThat(server.get("/v1/query/good-db/execute").statusCode()).isEqualTo(200);
+            assertThat(server.get("/v1/query/large-db/execute").body()).contains("Template is too large");
         }
     }
 }

@@ -1,0 +1,465 @@
+package dev.praetor.server.fuzz;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.model.acl.ACLAuthMethod;
+import dev.praetor.model.acl.ACLAuthMethodBatchDeleteRequest;
+import dev.praetor.model.acl.ACLAuthMethodBatchSetRequest;
+import dev.praetor.model.acl.ACLAuthMethodBuilder;
+import dev.praetor.model.acl.ACLAuthMethodDeleteRequest;
+import dev.praetor.model.acl.ACLAuthMethodSetRequest;
+import dev.praetor.model.acl.ACLBindingRule;
+import dev.praetor.model.acl.ACLBindingRuleBatchDeleteRequest;
+import dev.praetor.model.acl.ACLBindingRuleBatchSetRequest;
+import dev.praetor.model.acl.ACLBindingRuleBuilder;
+import dev.praetor.model.acl.ACLBindingRuleDeleteRequest;
+import dev.praetor.model.acl.ACLBindingRuleSetRequest;
+import dev.praetor.model.acl.ACLInitialTokenBootstrapRequest;
+import dev.praetor.model.acl.ACLLink;
+import dev.praetor.model.acl.ACLPolicy;
+import dev.praetor.model.acl.ACLPolicyBatchDeleteRequest;
+import dev.praetor.model.acl.ACLPolicyBatchSetRequest;
+import dev.praetor.model.acl.ACLPolicyBuilder;
+import dev.praetor.model.acl.ACLPolicyDeleteRequest;
+import dev.praetor.model.acl.ACLPolicySetRequest;
+import dev.praetor.model.acl.ACLRole;
+import dev.praetor.model.acl.ACLRoleBatchDeleteRequest;
+import dev.praetor.model.acl.ACLRoleBatchSetRequest;
+import dev.praetor.model.acl.ACLRoleBuilder;
+import dev.praetor.model.acl.ACLRoleDeleteRequest;
+import dev.praetor.model.acl.ACLRoleSetRequest;
+import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
+import dev.praetor.model.acl.ACLTokenBatchSetRequest;
+import dev.praetor.model.acl.ACLTokenBootstrapRequest;
+import dev.praetor.model.acl.ACLTokenBuilder;
+import dev.praetor.model.acl.ACLTokenDeleteRequest;
+import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
+import dev.praetor.model.catalog.Coord;
+import dev.praetor.model.catalog.Coordinate;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.NodeBuilder;
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.EntryKind;
+import dev.praetor.model.config.EntryReader;
+import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.coordinate.CoordinateBatch;
+import dev.praetor.model.coordinate.CoordinateUpdateRequest;
+import dev.praetor.model.federation.FederationState;
+import dev.praetor.model.federation.FederationStateRequest;
+import dev.praetor.model.intention.Intention;
+import dev.praetor.model.intention.IntentionBuilder;
+import dev.praetor.model.intention.IntentionRequest;
+import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.operator.AutopilotConfig;
+import dev.praetor.model.operator.AutopilotSetConfigRequest;
+import dev.praetor.model.operator.SystemMetadataEntry;
+import dev.praetor.model.operator.SystemMetadataRequest;
+import dev.praetor.model.query.PreparedQuery;
+import dev.praetor.model.query.PreparedQueryBuilder;
+import dev.praetor.model.query.PreparedQueryRequest;
+import dev.praetor.model.query.QueryTemplateOptions;
+import dev.praetor.model.query.ServiceQueryBuilder;
+import dev.praetor.model.removal.RemoveRequest;
+import dev.praetor.model.request.DeregisterRequest;
+import dev.praetor.model.request.KVSRequest;
+import dev.praetor.model.request.RaftIndex;
+import dev.praetor.model.request.RegisterRequest;
+import dev.praetor.model.request.RegisterRequestBuilder;
+import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.model.request.SessionRequest;
+import dev.praetor.model.request.TombstoneRequest;
+import dev.praetor.model.request.TxnRequest;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.session.Session;
+import dev.praetor.model.session.SessionBuilder;
+import dev.praetor.model.txn.TxnCheckOp;
+import dev.praetor.model.txn.TxnKVOp;
+import dev.praetor.model.txn.TxnNodeOp;
+import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnServiceOp;
+import dev.praetor.model.txn.TxnSessionOp;
+import dev.praetor.model.wire.Codecs;
+import dev.praetor.model.wire.JsonMode;
+import dev.praetor.model.wire.JsonReader;
+import dev.praetor.server.TestServer;
+import dev.praetor.server.route.AclMethods;
+import dev.praetor.server.route.ConfigMethods;
+import dev.praetor.server.route.FederationMethods;
+import dev.praetor.server.route.IntentionMethods;
+import dev.praetor.server.route.Method;
+import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.QueryMethods;
+import dev.praetor.state.command.MessageType;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/** Generates plausible input for every command type, over few names so that commands interact. The same seed gives the same input. */
+final class Generators {
+
+    static final String ROOT = "aaaaaaaa-0000-4000-8000-00000000000f";
+
+    private static final WriteRequest TOKEN = new WriteRequest(ROOT);
+    private static final RaftIndex NO_INDEX = new RaftIndex(0, 0);
+    private static final String PUBLIC_KEY = """
+        -----BEGIN PUBLIC KEY-----
+        MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE3lBFLVkl4TjNnZlwKKgZgVjn78c4
+        hVLhPUkdeFrcq0m6kH4tpAXpSb1gbFFFdkTM/xGuQZ/v+2pfS9FVGBcc0w==
+        -----END PUBLIC KEY-----
+        """;
+    private static final List<String> ENTRIES = List.of(
+            "{'Kind':'proxy-defaults','Name':'global','Config':{'protocol':'http','n':[1,2.5]}}",
+            "{'Kind':'service-defaults','Name':'$A','Protocol':'http','UpstreamConfig':{'Overrides':[{'Name':'$B'}]}}",
+            "{'Kind':'service-resolver','Name':'$A','Redirect':{'Service':'$B'}}",
+            "{'Kind':'service-resolver','Name':'$A','Subsets':{'v1':{'Filter':'Service.Meta.v =="
+                    + " 1'}},'Failover':{'*':{'Service':'$B'}}}",
+            "{'Kind':'service-splitter','Name':'$A','Splits':[{'Weight':90},{'Weight':10,'Service':'$B'}]}",
+            "{'Kind':'service-router','Name':'$A','Routes':[{'Match':{'HTTP':{'PathPrefix':'/'}},'Destination':{'Service':'$B'}}]}",
+            "{'Kind':'service-intentions','Name':'$A','Sources':[{'Name':'$B','Action':'allow'}]}",
+            "{'Kind':'ingress-gateway','Name':'$A','Listeners':[{'Port':80,'Protocol':'http','Services':[{'Name':'$B'}]}]}",
+            "{'Kind':'terminating-gateway','Name':'$A','Services':[{'Name':'$B'}]}");
+
+    private final Random random;
+
+    /** An RPC request that goes through validation. */
+    record Call<Q extends Record>(Method<Q, ?> method, Q request) {}
+
+    /**
+     * Two ways to produce a command of one type.
+     *
+     * @param command enters the log without validation, as from replication or an older leader
+     * @param call null for commands that no RPC method proposes
+     */
+    record Input(Record command, @Nullable Call<?> call) {}
+
+    Generators(Random random) {
+        this.random = random;
+    }
+
+    static String id(int number) {
+        return "aaaaaaaa-0000-4000-8000-00000000000" + number;
+    }
+
+    /** The switch has no default, so a new command type does not compile until it has a generator. */
+    Input next(MessageType type) {
+        return switch (type) {
+            case REGISTER -> both(Methods.CATALOG_REGISTER, register());
+            case DEREGISTER ->
+                both(
+                        Methods.CATALOG_DEREGISTER,
+                        new DeregisterRequest("dc1", node(), any("", name()), any("", "c"), "", TOKEN));
+            case KVS -> both(Methods.KVS_APPLY, new KVSRequest("dc1", keyVerb(), entry(), TOKEN));
+            case SESSION -> input(session(id()), Methods.SESSION_APPLY, session(any("", id())));
+            case TOMBSTONE -> new Input(new TombstoneRequest("dc1", "reap", random.nextInt(500), TOKEN), null);
+            case COORDINATES ->
+                input(
+                        new CoordinateBatch(List.of(new Coordinate(node(), "", "", coordinate()))),
+                        Methods.COORDINATE_UPDATE,
+                        new CoordinateUpdateRequest("dc1", node(), "", coordinate(), TOKEN));
+            case PREPARED_QUERY -> input(query(id()), QueryMethods.APPLY, query(any("", id())));
+            case TXN ->
+                both(Methods.TXN_APPLY, new TxnRequest("dc1", List.of(operation(), operation(), operation()), TOKEN));
+            case AUTOPILOT ->
+                both(
+                        Methods.OPERATOR_AUTOPILOT_SET_CONFIGURATION,
+                        new AutopilotSetConfigRequest("dc1", AutopilotConfig.DEFAULT, random.nextBoolean(), TOKEN));
+            case ACL_BOOTSTRAP ->
+                input(
+                        new ACLTokenBootstrapRequest(token(), random.nextInt(20)),
+                        AclMethods.BOOTSTRAP,
+                        new ACLInitialTokenBootstrapRequest(id(), "dc1", TestServer.DEFAULT));
+            case ACL_TOKEN_SET ->
+                input(
+                        new ACLTokenBatchSetRequest(
+                                List.of(token(), token()), false, random.nextBoolean(), false, random.nextBoolean()),
+                        AclMethods.TOKEN_SET,
+                        new ACLTokenSetRequest(token(), random.nextBoolean(), "dc1", TOKEN));
+            case ACL_TOKEN_DELETE ->
+                input(
+                        new ACLTokenBatchDeleteRequest(List.of(id())),
+                        AclMethods.TOKEN_DELETE,
+                        new ACLTokenDeleteRequest(id(), "dc1", TOKEN));
+            case ACL_POLICY_SET ->
+                input(
+                        new ACLPolicyBatchSetRequest(List.of(policy(id()), policy(id()))),
+                        AclMethods.POLICY_SET,
+                        new ACLPolicySetRequest(policy(any("", id())), "dc1", TOKEN));
+            case ACL_POLICY_DELETE ->
+                input(
+                        new ACLPolicyBatchDeleteRequest(List.of(id())),
+                        AclMethods.POLICY_DELETE,
+                        new ACLPolicyDeleteRequest(id(), "dc1", TOKEN));
+            case ACL_ROLE_SET ->
+                input(
+                        new ACLRoleBatchSetRequest(List.of(role(id()), role(id())), random.nextBoolean()),
+                        AclMethods.ROLE_SET,
+                        new ACLRoleSetRequest(role(any("", id())), "dc1", TOKEN));
+            case ACL_ROLE_DELETE ->
+                input(
+                        new ACLRoleBatchDeleteRequest(List.of(id())),
+                        AclMethods.ROLE_DELETE,
+                        new ACLRoleDeleteRequest(id(), "dc1", TOKEN));
+            case ACL_BINDING_RULE_SET ->
+                input(
+                        new ACLBindingRuleBatchSetRequest(List.of(rule(id()), rule(id()))),
+                        AclMethods.BINDING_RULE_SET,
+                        new ACLBindingRuleSetRequest(rule(any("", id())), "dc1", TOKEN));
+            case ACL_BINDING_RULE_DELETE ->
+                input(
+                        new ACLBindingRuleBatchDeleteRequest(List.of(id())),
+                        AclMethods.BINDING_RULE_DELETE,
+                        new ACLBindingRuleDeleteRequest(id(), "dc1", TOKEN));
+            case ACL_AUTH_METHOD_SET ->
+                input(
+                        new ACLAuthMethodBatchSetRequest(List.of(authMethod(), authMethod())),
+                        AclMethods.AUTH_METHOD_SET,
+                        new ACLAuthMethodSetRequest(authMethod(), "dc1", TOKEN));
+            case ACL_AUTH_METHOD_DELETE ->
+                input(
+                        new ACLAuthMethodBatchDeleteRequest(List.of(name())),
+                        AclMethods.AUTH_METHOD_DELETE,
+                        new ACLAuthMethodDeleteRequest(name(), "dc1", TOKEN));
+            case FEDERATION_STATE -> both(FederationMethods.APPLY, federationState());
+            case CONFIG_ENTRY -> config();
+            case SYSTEM_METADATA ->
+                input(
+                        new SystemMetadataRequest(
+                                "dc1",
+                                any("upsert", "delete"),
+                                new SystemMetadataEntry(name(), name(), NO_INDEX),
+                                TOKEN),
+                        Methods.CATALOG_REMOVE,
+                        new RemoveRequest("dc1", node(), name(), true, TOKEN));
+            case RESTORE ->
+                new Input(
+                        new RestoreRequest(
+                                id(),
+                                any(RestoreRequest.BEGIN, RestoreRequest.PART, RestoreRequest.ABORT),
+                                random.nextInt(2),
+                                Bytes.of(name())),
+                        null);
+        };
+    }
+
+    private static <Q extends Record> Input both(Method<Q, ?> method, Q request) {
+        return input(request, method, request);
+    }
+
+    private static <Q extends Record> Input input(Record command, Method<Q, ?> method, Q request) {
+        return new Input(command, new Call<>(method, request));
+    }
+
+    private String any(String... values) {
+        return values[random.nextInt(values.length)];
+    }
+
+    private String id() {
+        return id(1 + random.nextInt(3));
+    }
+
+    private String node() {
+        return any("n1", "n1", "N1", "n2");
+    }
+
+    private String name() {
+        return any("web", "db", "api");
+    }
+
+    private String keyVerb() {
+        return any("set", "set", "cas", "lock", "unlock", "delete", "delete-cas", "delete-tree");
+    }
+
+    private DirEntry entry() {
+        return new DirEntry(0, Bytes.of(any("a", "a/b", "c")), 0, Bytes.of(name()), any("", id()), NO_INDEX);
+    }
+
+    private NodeService service() {
+        String name = name();
+        NodeServiceBuilder service =
+                new NodeServiceBuilder().id(name).service(name).port(80).tags(List.of("v1"));
+        if (random.nextInt(3) == 0) {
+            service.kind("connect-proxy")
+                    .proxy(new ConnectProxyConfigBuilder()
+                            .destinationServiceName(name())
+                            .config(Map.of("a", "b"))
+                            .build());
+        }
+        return service.build();
+    }
+
+    private HealthCheck check(String node) {
+        return new HealthCheckBuilder()
+                .node(node)
+                .checkId(any("c", "d"))
+                .name("check")
+                .status(any("passing", "passing", "critical"))
+                .serviceId(any("", "", name()))
+                .build();
+    }
+
+    private RegisterRequest register() {
+        String node = node();
+        return new RegisterRequestBuilder()
+                .datacenter("dc1")
+                .id(any("", "", id()))
+                .node(node)
+                .address("127.0.0.2")
+                .service(service())
+                .checks(List.of(check(node)))
+                .writeRequest(TOKEN)
+                .build();
+    }
+
+    private SessionRequest session(String id) {
+        Session session = new SessionBuilder()
+                .id(id)
+                .node(node())
+                .ttl("10s")
+                .behavior(any("release", "delete"))
+                .nodeChecks(random.nextBoolean() ? List.of() : List.of("c"))
+                .build();
+        return new SessionRequest("dc1", any("create", "create", "destroy"), session, TOKEN);
+    }
+
+    private Coord coordinate() {
+        return new Coord(Collections.nCopies(8, 0.1), 1.5, 0, 1e-5);
+    }
+
+    private PreparedQueryRequest query(String id) {
+        PreparedQuery query = new PreparedQueryBuilder()
+                .id(id)
+                .name(name())
+                .session(any("", "", id()))
+                .template(new QueryTemplateOptions(any("", QueryTemplateOptions.NAME_PREFIX_MATCH), "^(.*)$", false))
+                .service(new ServiceQueryBuilder()
+                        .service("${match(1)}")
+                        .tags(List.of("${name.suffix}"))
+                        .build())
+                .build();
+        return new PreparedQueryRequest("dc1", any("create", "create", "update", "delete"), query, TOKEN);
+    }
+
+    private TxnOp operation() {
+        String verb = any("set", "set", "set", "cas", "get", "delete", "delete-cas");
+        return switch (random.nextInt(7)) {
+            case 0 ->
+                new TxnOp(
+                        null,
+                        new TxnNodeOp(
+                                verb,
+                                new NodeBuilder()
+                                        .id(any("", id()))
+                                        .node(node())
+                                        .address("127.0.0.3")
+                                        .build()),
+                        null,
+                        null,
+                        null);
+            case 1 -> new TxnOp(null, null, new TxnServiceOp(verb, node(), service()), null, null);
+            case 2 -> new TxnOp(null, null, null, new TxnCheckOp(verb, check(node())), null);
+            case 3 ->
+                new TxnOp(
+                        null,
+                        null,
+                        null,
+                        null,
+                        new TxnSessionOp("delete", session(id()).session()));
+            default ->
+                new TxnOp(
+                        new TxnKVOp(any(keyVerb(), keyVerb(), "get-tree", "check-not-exists"), entry()),
+                        null,
+                        null,
+                        null,
+                        null);
+        };
+    }
+
+    private List<ACLLink> links() {
+        return random.nextBoolean() ? List.of() : List.of(new ACLLink(id(), ""));
+    }
+
+    private ACLToken token() {
+        int number = 1 + random.nextInt(3);
+        return new ACLTokenBuilder()
+                .accessorId(id(number))
+                .secretId(id(number + 3))
+                .policies(links())
+                .roles(links())
+                .authMethod(any("", "", name()))
+                .build();
+    }
+
+    private ACLPolicy policy(String id) {
+        return new ACLPolicyBuilder()
+                .id(id)
+                .name(name())
+                .rules("key_prefix \"a\" { policy = \"read\" }")
+                .build();
+    }
+
+    private ACLRole role(String id) {
+        return new ACLRoleBuilder().id(id).name(name()).policies(links()).build();
+    }
+
+    private ACLBindingRule rule(String id) {
+        return new ACLBindingRuleBuilder()
+                .id(id)
+                .authMethod(name())
+                .bindType("service")
+                .bindName(name())
+                .build();
+    }
+
+    private ACLAuthMethod authMethod() {
+        return new ACLAuthMethodBuilder()
+                .name(name())
+                .type("jwt")
+                .config(Map.of("JWTValidationPubKeys", List.of(PUBLIC_KEY)))
+                .build();
+    }
+
+    private FederationStateRequest federationState() {
+        CheckServiceNode gateway =
+                new CheckServiceNode(new NodeBuilder().node(node()).build(), service(), List.of(check(node())));
+        FederationState state = new FederationState(any("dc2", "dc3"), List.of(gateway), Instant.EPOCH, 0, NO_INDEX);
+        return new FederationStateRequest("dc1", any("upsert", "upsert", "delete"), state, TOKEN);
+    }
+
+    private Input config() {
+        String operation = any("upsert", "upsert", "upsert", "upsert-cas", "delete", "delete-cas");
+        ConfigEntryRequest request = new ConfigEntryRequest("dc1", operation, configEntry(), TOKEN);
+        if (random.nextInt(4) == 0) {
+            Intention intention = new IntentionBuilder()
+                    .sourceName(name())
+                    .destinationName(name())
+                    .action("allow")
+                    .build();
+            return input(
+                    request,
+                    IntentionMethods.APPLY,
+                    new IntentionRequest("dc1", any("create", "upsert", "delete"), intention, TOKEN));
+        }
+        return operation.startsWith("delete")
+                ? both(ConfigMethods.DELETE, request)
+                : both(ConfigMethods.APPLY, request);
+    }
+
+    ConfigEntry configEntry() {
+        String json = random.nextInt(4) == 0
+                ? "{'Kind':'" + any(EntryKind.names().toArray(String[]::new)) + "'}"
+                : ENTRIES.get(random.nextInt(ENTRIES.size()))
+                        .replace("$A", name())
+                        .replace("$B", name());
+        return EntryReader.read(JsonReader.decode(
+                json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), Codecs.ANY, JsonMode.STRICT));
+    }
+}
