@@ -1,8 +1,9 @@
 #!/bin/sh
-# Checks the page (types, linter, unit tests) and that the files in dist are what its sources build. The Maven profile `page` runs it in this folder.
+# Type-checks, lints and tests the web UI, then verifies that dist matches the sources.
+# The Maven profile `page` runs this script in this directory.
 set -e
 if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
-    echo 'ui: there is no Node with npm on this machine, so the page is not checked' >&2
+    echo 'ui: Node and npm are not installed; skipping the web UI checks' >&2
     exit 0
 fi
 npm ci --no-audit --no-fund
@@ -10,6 +11,6 @@ npm run check
 rm -rf target/dist
 npm run build -- --outDir target/dist
 if ! diff -r dist target/dist; then
-    echo 'ui/dist is not what ui/src builds: run npm run build in ui/ and commit' >&2
+    echo 'ui/dist is out of date: run npm run build in ui/ and commit the result' >&2
     exit 1
 fi

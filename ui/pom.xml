@@ -8,9 +8,8 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>praetor-ui</artifactId>
-  <name>Praetor web page</name>
-  <description>The web page that the agent serves: a jar of the built files in dist, which are kept in the source tree so that a machine without Node
-    builds the program too.</description>
+  <name>Praetor web UI</name>
+  <description>The web UI served by the agent, packaged from dist. The built files are checked in so that Praetor builds without Node.</description>
   <build>
     <resources>
       <resource>
@@ -21,7 +20,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- Checks the sources of the page, and that dist is what they build. Needs Node; without it says so and goes on. -->
+      <!-- Checks the web UI sources and verifies that dist matches them. Skipped with a warning if Node is missing. -->
       <id>page</id>
       <build>
         <plugins>

@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 
-// The agent puts its own path into the document's <base>, so all addresses in the built files are relative.
+// The agent sets the document's <base> to the content path, so all URLs in the build are relative.
 export default defineConfig(({ command }) => ({
     base: command === 'serve' ? '/ui/' : './',
     oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
@@ -10,13 +10,13 @@ export default defineConfig(({ command }) => ({
         modulePreload: false,
         cssCodeSplit: false,
         emptyOutDir: true,
-        // Says so when the page grows: 120 kB compressed are the limit for everything together.
+        // Warns when the bundle grows. The budget for all files together is 120 kB compressed.
         chunkSizeWarningLimit: 350,
     },
-    // The tests are of pure functions, so they may share one process.
+    // The tests cover pure functions, so they can share one process.
     test: { isolate: false, maxWorkers: 1, testTimeout: 60_000 },
     server: {
-        // `npm run dev` shows the sources beside a running agent: PRAETOR_ADDRESS names another one.
+        // `npm run dev` serves the sources and proxies to a running agent. Set PRAETOR_ADDRESS to use another agent.
         proxy: { '/v1': process.env.PRAETOR_ADDRESS ?? 'http://127.0.0.1:8500' },
     },
 }));

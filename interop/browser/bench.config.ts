@@ -1,7 +1,7 @@
 import { defineConfig } from '@playwright/test';
 import { RESULTS } from './support/folders';
 
-// Measures the page: `npm run bench`. What the figures mean stands in CONTRIBUTING.md.
+// Benchmarks the web UI: `npm run bench`. CONTRIBUTING.md explains the results.
 export default defineConfig({
     globalSetup: './support/program.ts',
     testDir: 'bench',

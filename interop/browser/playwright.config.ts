@@ -2,15 +2,15 @@ import { defineConfig } from '@playwright/test';
 import { browser } from './support/browser';
 import { RESULTS } from './support/folders';
 
-// Below `interop/target/browser`: `report.xml` for BrowserTest, `pictures` of every page, and for each failed test a picture and a trace, which
-// `npx playwright show-trace FILE` opens.
+// Output goes to `interop/target/browser`: `report.xml` for BrowserTest, screenshots of every page in `pictures`, and a
+// screenshot and trace for each failed test. Open a trace with `npx playwright show-trace FILE`.
 export default defineConfig({
     globalSetup: './support/program.ts',
     testDir: 'test',
     outputDir: `${RESULTS}/failed`,
     fullyParallel: true,
     workers: 2,
-    // Far more than a test takes on a machine that has nothing else to do.
+    // Generous, so that tests also pass on a busy machine.
     timeout: 120_000,
     expect: { timeout: 20_000 },
     forbidOnly: process.env.CI !== undefined,

@@ -16,7 +16,7 @@ function App() {
     const Page = pageFor(segments);
     return (
         <Frame>
-            {/* Another datacenter or another thing is another page: nothing of the last one stays. All folders of keys are one page. */}
+            {/* The key resets all state when the datacenter or object changes. All key folders share one page. */}
             <Page key={`${datacenter}/${segments.slice(0, segments[0] === 'kv' ? 1 : 2).join('/')}`} />
             <Finder />
             <Shortcuts />

@@ -1,22 +1,22 @@
-/** What the agent tells the page about itself, in the document's head. */
+/** Settings that the agent embeds in the document head. */
 export interface Settings {
     readonly datacenter: string;
     readonly primaryDatacenter: string;
-    /** The agent's own node. */
+    /** The agent's node name. */
     readonly node: string;
     /** The compatible Consul version. */
     readonly version: string;
     readonly praetorVersion: string;
     readonly praetorCommit: string;
     readonly aclsEnabled: boolean;
-    /** The name of the plug-in for metrics; empty for none. */
+    /** The name of the metrics provider. Empty if there is none. */
     readonly metricsProvider: string;
     readonly metricsProviderOptions: Readonly<Record<string, unknown>>;
-    /** Whether the agent passes questions on to a server of metrics. */
+    /** Whether the agent proxies queries to a metrics server. */
     readonly metricsProxy: boolean;
-    /** Whether the agent serves scripts of its owner that bring plug-ins for metrics. */
+    /** Whether the agent serves custom metrics provider scripts. */
     readonly providerScripts: boolean;
-    /** Links to dashboards by the kind of page, with places like {{Service.Name}}. */
+    /** Dashboard URL templates by kind of page, with placeholders such as {{Service.Name}}. */
     readonly dashboards: Readonly<Record<string, string>>;
 }
 
@@ -42,5 +42,5 @@ function read(): Settings {
 
 export const settings: Settings = read();
 
-/** Where the page lives, with both slashes: /ui/ unless the agent's owner chose another path. */
+/** The UI's path with leading and trailing slashes: /ui/ unless configured otherwise. */
 export const basePath: string = new URL(document.baseURI).pathname;

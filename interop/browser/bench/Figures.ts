@@ -1,16 +1,15 @@
 import type { FullResult, Reporter, TestCase, TestResult } from '@playwright/test/reporter';
 
-/** What one measurement says. */
 export interface Figure {
     readonly name: string;
     readonly unit: string;
     readonly value: number;
 }
 
-/** Annotations of this type carry figures from the measurements, which run in a process of their own. */
+/** The annotation type that carries results from the benchmark worker process to the reporter. */
 export const FIGURE = 'figure';
 
-/** Prints the figures side by side, as `bench` in Java does. */
+/** Prints the results as a table, like the Java `bench` command. */
 export default class Figures implements Reporter {
     private hasHead = false;
 
@@ -22,7 +21,7 @@ export default class Figures implements Reporter {
             .filter(({ type }) => type === FIGURE)
             .map(({ description }) => JSON.parse(description ?? '{}') as Figure);
         if (!this.hasHead) {
-            console.log(line('figure', 'unit', 'page'));
+            console.log(line('metric', 'unit', 'web UI'));
             this.hasHead = true;
         }
         for (const { name, unit, value } of figures) {
@@ -32,7 +31,7 @@ export default class Figures implements Reporter {
 
     onEnd(result: FullResult): void {
         if (result.status !== 'passed') {
-            console.error(`The measurement ended as ${result.status}.`);
+            console.error(`The benchmark ended with status ${result.status}.`);
         }
     }
 }
@@ -41,7 +40,7 @@ function line(name: string, unit: string, value: string): string {
     return `${name.padEnd(72)}  ${unit.padEnd(8)}  ${value.padStart(9)}`;
 }
 
-/** Three digits are all that such figures tell. */
+/** Three significant digits; the measurements are no more precise than that. */
 function written(value: number): string {
     return value.toLocaleString('en', { maximumSignificantDigits: 3 });
 }

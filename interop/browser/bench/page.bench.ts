@@ -11,7 +11,7 @@ import { FIGURE, type Figure } from './Figures';
 import { cpuTime } from './processes';
 import { firstRow, scroll } from './timing';
 
-/** How long requests and CPU time are counted, in seconds. */
+/** How long to count requests and CPU time, in seconds. */
 const SECONDS = Number(process.env.PRAETOR_BENCH_SECONDS ?? 60);
 
 let server: BrowserServer;
@@ -29,11 +29,11 @@ function say(name: string, unit: string, value: number): void {
 
 async function sayScrolling(name: string, page: Page): Promise<void> {
     const { late, longest } = await scroll(page);
-    say(`${name}: late frames while scrolling`, '%', 100 * late);
-    say(`${name}: longest time without a new frame`, 'ms', longest);
+    say(`${name}: dropped frames while scrolling`, '%', 100 * late);
+    say(`${name}: longest frame`, 'ms', longest);
 }
 
-/** Does something on a new page of a browser that has seen nothing before. */
+/** Runs `work` on a new page in a fresh browser session with an empty cache. */
 async function onPage(work: (page: Page) => Promise<void>): Promise<void> {
     const client = await chromium.connect(server.wsEndpoint());
     await work(await client.newPage({ viewport: { width: 1280, height: 800 } }));
@@ -47,7 +47,7 @@ test('size', () => {
     say('all files, compressed', 'kB', sizes.reduce((sum, size) => sum + size, 0) / 1000);
 });
 
-/** What the browser of this machine can do at best: rows of text without any program. Compare the frames of the page's own lists with it. */
+/** A baseline for the UI's lists: the best that this browser can do with plain rows and no script. */
 test('plain list', () =>
     onPage(async (page) => {
         const cells = Array.from({ length: 5 }, (_, column) => `<span>some text ${column}</span>`).join(' ');
@@ -66,8 +66,8 @@ test('large lists', async () => {
         ] as const) {
             await onPage(async (page) => {
                 const times = await firstRow(page, `${agent.url}/ui/dc1/${path}`);
-                say(`${name}: from the document to the first row`, 'ms', times.sinceDocument);
-                say(`${name}: from the list's answer to the first row`, 'ms', times.sinceAnswer);
+                say(`${name}: document loaded to first row`, 'ms', times.sinceDocument);
+                say(`${name}: list response to first row`, 'ms', times.sinceAnswer);
                 await sayScrolling(name, page);
             });
         }
@@ -76,7 +76,7 @@ test('large lists', async () => {
     }
 });
 
-test('quiet and restless cluster', async () => {
+test('idle and busy cluster', async () => {
     const services = 1_000;
     const agent = await Agent.start({ node: 'restless' });
     try {
@@ -84,9 +84,9 @@ test('quiet and restless cluster', async () => {
         await onPage(async (page) => {
             await page.goto(`${agent.url}/ui/dc1/services`);
             await page.getByRole('row').nth(5).waitFor();
-            await count(page, '1,000 services, nothing changes');
+            await count(page, '1,000 services, no changes');
             const stop = disturb(agent, services);
-            await count(page, '1,000 services, ten changes a second');
+            await count(page, '1,000 services, 10 changes per second');
             await stop();
         });
     } finally {
@@ -95,7 +95,7 @@ test('quiet and restless cluster', async () => {
 });
 
 async function count(page: Page, name: string): Promise<void> {
-    // What opening the page has caused is over then.
+    // Let the activity from loading the page settle.
     await wait(3_000);
     let requests = 0;
     const add = () => {
@@ -106,6 +106,6 @@ async function count(page: Page, name: string): Promise<void> {
     await wait(SECONDS * 1000);
     const used = cpuTime(server.process().pid ?? 0) - before;
     page.off('request', add);
-    say(`${name}: requests a minute`, '1/min', (requests * 60) / SECONDS);
-    say(`${name}: the browser's share of a core`, '%', (100 * used) / SECONDS);
+    say(`${name}: requests per minute`, '1/min', (requests * 60) / SECONDS);
+    say(`${name}: browser CPU, share of one core`, '%', (100 * used) / SECONDS);
 }

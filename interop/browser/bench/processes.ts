@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** The kernel counts CPU time in hundredths of a second. */
+/** Kernel clock ticks per second. */
 const TICKS = 100;
 
 interface Process {
@@ -13,17 +13,17 @@ function processes(): ReadonlyMap<number, Process> {
     for (const name of readdirSync('/proc').filter((each) => /^\d+$/.test(each))) {
         try {
             const text = readFileSync(`/proc/${name}/stat`, 'utf8');
-            // The name of the program stands in brackets and may hold spaces.
+            // The command name is in parentheses and may contain spaces.
             const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
             found.set(Number(name), { parent: Number(fields[1]), ticks: Number(fields[11]) + Number(fields[12]) });
         } catch {
-            // It has ended meanwhile.
+            // The process has already exited.
         }
     }
     return found;
 }
 
-/** The CPU time that a process and all below it have used, in seconds. */
+/** The CPU time used by a process and its descendants, in seconds. */
 export function cpuTime(root: number): number {
     const all = processes();
     const isBelow = (id: number): boolean => id === root || (all.has(id) && isBelow(all.get(id)?.parent ?? 0));

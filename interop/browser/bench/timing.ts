@@ -1,19 +1,19 @@
 import type { Page } from '@playwright/test';
 
 export interface Times {
-    /** From the end of the document's answer to the first row on the screen, in milliseconds. */
+    /** Milliseconds from the end of the document response until the first row is painted. */
     readonly sinceDocument: number;
-    /** From the end of the last answer with rows. */
+    /** Milliseconds from the end of the last API response until the first row is painted. */
     readonly sinceAnswer: number;
 }
 
-/** Opens a page with a list and measures when its first row is on the screen. */
+/** Opens a list page and measures the time until its first row is painted. */
 export async function firstRow(page: Page, address: string): Promise<Times> {
     await page.addInitScript(() => {
         const observer = new MutationObserver(() => {
             if (document.querySelector('.list-row') !== null) {
                 observer.disconnect();
-                // The row is drawn in the next frame; what comes after that frame runs when it is on the screen.
+                // The row is painted in the next frame, so a task queued from that frame runs once it is on screen.
                 requestAnimationFrame(() =>
                     setTimeout(() => {
                         document.documentElement.dataset.firstRow = String(performance.now());
@@ -38,17 +38,17 @@ export async function firstRow(page: Page, address: string): Promise<Times> {
     });
 }
 
-/** What a quick swipe moves in a frame, in pixels. */
+/** Pixels per frame of a fast swipe. */
 const SWIPE = 100;
 
 export interface Frames {
-    /** Share of the frames that came later than the screen could have shown them. */
+    /** The fraction of frames that missed a screen refresh. */
     readonly late: number;
-    /** The longest time without a new frame, in milliseconds: what one sees as a stutter. */
+    /** The longest gap between frames, in milliseconds. Users see it as stutter. */
     readonly longest: number;
 }
 
-/** Scrolls through a long list for some seconds. */
+/** Scrolls through a long list for five seconds. */
 export async function scroll(page: Page): Promise<Frames> {
     return page.evaluate(
         (swipe) =>

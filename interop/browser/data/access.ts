@@ -1,18 +1,18 @@
 import { createSign, generateKeyPairSync } from 'node:crypto';
 import type { Agent } from '../support/Agent';
 
-/** The secret of the token that may do everything. */
+/** The secret of the management token. */
 export const ROOT = 'aaaaaaaa-0000-4000-8000-000000000001';
 
-/** The secret of a token that may read services and nodes, and nothing else. */
+/** The secret of a token that can only read services and nodes. */
 export const READER = 'aaaaaaaa-0000-4000-8000-000000000002';
 
-/** The configuration of an agent that denies whatever no rule allows. */
+/** Agent configuration with ACLs enabled and a default policy of deny. */
 export const DENYING = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${ROOT}" agent = "${ROOT}" } }`;
 
 const keys = generateKeyPairSync('rsa', { modulusLength: 2048 });
 
-/** A proof for the auth method `company`, as the company's own login gives it. */
+/** Returns a JWT that the auth method `company` accepts. */
 export function proofOf(person: string): string {
     const part = (object: object) => Buffer.from(JSON.stringify(object)).toString('base64url');
     const now = Math.floor(Date.now() / 1000);
@@ -22,7 +22,7 @@ export function proofOf(person: string): string {
 
 const POLICIES = [
     { Name: 'catalog-read', Description: 'Reads services and nodes', Rules: both('read') },
-    { Name: 'shop-write', Description: 'Settings of the shop', Rules: 'key_prefix "shop/" {\n  policy = "write"\n}\n' },
+    { Name: 'shop-write', Description: 'Shop configuration', Rules: 'key_prefix "shop/" {\n  policy = "write"\n}\n' },
     { Name: 'unused', Description: '', Rules: 'operator = "read"' },
 ];
 
@@ -30,7 +30,7 @@ function both(access: string): string {
     return `service_prefix "" {\n  policy = "${access}"\n}\nnode_prefix "" {\n  policy = "${access}"\n}\n`;
 }
 
-/** Policies, roles, tokens and a login as a company has them. */
+/** Creates a realistic set of policies, roles and tokens, and an auth method. */
 export async function fillAccess(agent: Agent): Promise<void> {
     for (const policy of POLICIES) {
         await agent.put('/v1/acl/policy', policy);
@@ -41,7 +41,7 @@ export async function fillAccess(agent: Agent): Promise<void> {
     });
     await agent.put('/v1/acl/token', {
         SecretID: READER,
-        Description: 'Screens',
+        Description: 'Dashboards',
         Policies: [{ Name: 'catalog-read' }],
     });
     await agent.put('/v1/acl/token', {
@@ -53,7 +53,7 @@ export async function fillAccess(agent: Agent): Promise<void> {
     await agent.put('/v1/acl/auth-method', {
         Name: 'company',
         Type: 'jwt',
-        Description: 'The login of the company',
+        Description: 'Company single sign-on',
         Config: {
             JWTValidationPubKeys: [keys.publicKey.export({ type: 'spki', format: 'pem' })],
             ClaimMappings: { sub: 'person' },
@@ -61,7 +61,7 @@ export async function fillAccess(agent: Agent): Promise<void> {
     });
     await agent.put('/v1/acl/binding-rule', {
         AuthMethod: 'company',
-        Description: 'Everybody may read',
+        Description: 'Read access for everyone',
         BindType: 'policy',
         BindName: 'catalog-read',
     });

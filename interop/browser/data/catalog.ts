@@ -29,18 +29,18 @@ export interface NodeData {
     readonly Checks?: readonly CheckData[];
 }
 
-/** Puts a node, a service on it and checks into the catalog, as tools outside do: no agent has to run there. */
+/** Registers an external node, service and checks. No agent needs to run on the node. */
 export async function register(agent: Agent, data: NodeData): Promise<void> {
     await agent.put('/v1/catalog/register', data);
 }
 
-/** One instance with one check. */
+/** An instance with one check. */
 export function instance(node: string, service: string, status: Status, output = ''): NodeData {
     const id = `${service}-${node}`;
     return {
         Node: node,
         Address: '10.0.0.1',
         Service: { ID: id, Service: service, Port: 8080 },
-        Checks: [{ CheckID: `check-${id}`, Name: 'answers', Status: status, Output: output, ServiceID: id }],
+        Checks: [{ CheckID: `check-${id}`, Name: 'health', Status: status, Output: output, ServiceID: id }],
     };
 }

@@ -1,18 +1,21 @@
 import type { Agent } from '../support/Agent';
 
-/** Texts that somebody could give to things, to run a script in the browsers of others or to make one thing look like another. */
+/** Names crafted to run a script in another user's browser or to impersonate another object. */
 export const HOSTILE = {
-    // Without a slash, which would divide a key into folders.
+    // Contains no slash, which would split a key into folders.
     markup: `"><img src=x onerror="window.ran=1"><svg onload="window.ran=1">'&amp;<script>window.ran=1`,
     turned: 'invoice\u202Egnp.exe',
     control: 'a\u0000b\u0007c\u001B[31md\u0085e\u200Bf\ng\th',
     long: 'W'.repeat(4_000),
 } as const;
 
-/** The most that metadata may hold. */
+/** The maximum length of a metadata value. */
 const METADATA = 512;
 
-/** A node, a service, an instance, a check, a session, a key and a token for each hostile text, which stands wherever it may. */
+/**
+ * Creates a node, service, instance, checks, session, key and token for each hostile string, using it in every field
+ * that accepts it.
+ */
 export async function fillHostile(agent: Agent): Promise<void> {
     for (const text of Object.values(HOSTILE)) {
         const Meta = { text: text.slice(0, METADATA) };

@@ -1,11 +1,11 @@
 import type { Agent } from '../support/Agent';
 
-/** The most operations that one transaction takes. */
+/** The maximum number of operations in a transaction. */
 const OPERATIONS = 128;
 
 type Operation = Readonly<Record<string, unknown>>;
 
-/** Runs any number of operations, as few requests as possible. */
+/** Runs any number of operations in as few requests as possible. */
 async function transact(agent: Agent, operations: Iterable<Operation>): Promise<void> {
     let part: Operation[] = [];
     for (const operation of operations) {
@@ -22,7 +22,7 @@ async function transact(agent: Agent, operations: Iterable<Operation>): Promise<
 
 const nodeName = (number: number) => `node-${number % 500}`;
 
-/** What sets the check of a service's first instance; all are there after `fillServices`. */
+/** The operation that sets the check of a service's first instance. Requires `fillServices`. */
 export function setCheck(service: number, isPassing: boolean): Operation {
     return checkOf(service, 0, isPassing);
 }
@@ -32,7 +32,7 @@ function checkOf(service: number, instance: number, isPassing: boolean): Operati
     const Check = {
         Node: nodeName(service * 7 + instance),
         CheckID: `check-${ServiceID}`,
-        Name: 'Health page',
+        Name: 'HTTP health check',
         Status: isPassing ? 'passing' : 'critical',
         Output: isPassing ? 'HTTP GET http://10.0.0.1:8080/health: 200 OK' : 'connection refused',
         ServiceID,
@@ -40,7 +40,7 @@ function checkOf(service: number, instance: number, isPassing: boolean): Operati
     return { Check: { Verb: 'set', Check } };
 }
 
-/** Registers services with some instances each, on 500 nodes. */
+/** Registers services with the given number of instances each, spread over 500 nodes. */
 export async function fillServices(agent: Agent, services: number, instances: number): Promise<void> {
     const nodes = Array.from({ length: 500 }, (_, number) => ({
         Node: { Verb: 'set', Node: { Node: nodeName(number), Address: `10.1.${number >> 8}.${number & 255}` } },
@@ -64,7 +64,6 @@ function* servicesAndChecks(services: number, instances: number): Iterable<Opera
     }
 }
 
-/** Writes keys into one folder. */
 export async function fillFolder(agent: Agent, folder: string, keys: number): Promise<void> {
     const Value = Buffer.from('a value').toString('base64');
     await transact(
@@ -77,7 +76,7 @@ export async function fillFolder(agent: Agent, folder: string, keys: number): Pr
     );
 }
 
-/** Changes something ten times a second until it is told to stop. */
+/** Changes a check ten times per second. Returns a function that stops it. */
 export function disturb(agent: Agent, services: number): () => Promise<void> {
     let isPassing = false;
     let count = 0;

@@ -13,7 +13,7 @@ interface Plan {
     readonly tags: readonly string[];
     readonly port: number;
     readonly team: string;
-    /** The check of the instance on each node, from the first on. */
+    /** The check status and output of the instance on each node, in node order. */
     readonly states: readonly (readonly [Status, string])[];
 }
 
@@ -36,15 +36,15 @@ const KEYS: Readonly<Record<string, string>> = {
     'shop/orders/application.yml':
         'server:\n  port: 9000\norders:\n  # days\n  keep: 90\n  states: [new, paid, sent]\n',
     'shop/orders/run.sh': '#!/bin/sh\nset -e\nexec java -jar "$HOME/orders.jar"\n',
-    'shop/readme': 'Settings of the shop. Ask the team before you change them.',
+    'shop/readme': 'Shop configuration. Check with the team before changing it.',
     'infra/nomad.hcl': 'datacenter = "fra"\nserver {\n  enabled = true\n}\n',
     'infra/empty': '',
     'infra/binary': '\u0000\u0001\u0002\uFFFD',
 };
 
-/** A cluster as people have it: some services, one of them half down, and their settings. */
+/** Creates a realistic cluster: a few services, some of them degraded, and their configuration keys. */
 export async function fillShop(agent: Agent): Promise<void> {
-    // A registration without a node's metadata takes it away, so all have it.
+    // A registration without node metadata would clear it, so every registration includes it.
     const nodeAt = (index: number) => ({
         Node: NODES[index] ?? '',
         Address: `10.0.1.${index + 11}`,
@@ -53,7 +53,7 @@ export async function fillShop(agent: Agent): Promise<void> {
     for (const index of NODES.keys()) {
         const alive: CheckData = {
             CheckID: 'ssh',
-            Name: 'SSH answers',
+            Name: 'SSH reachable',
             Status: 'passing',
             Output: 'TCP connect: Success',
         };
@@ -62,7 +62,12 @@ export async function fillShop(agent: Agent): Promise<void> {
     for (const plan of SERVICES) {
         for (const [index, [Status, Output]] of plan.states.entries()) {
             const Service = serviceOf(plan, index);
-            const check = { CheckID: `${Service.ID}-health`, Name: 'Health page', Type: 'http', ServiceID: Service.ID };
+            const check = {
+                CheckID: `${Service.ID}-health`,
+                Name: 'HTTP health check',
+                Type: 'http',
+                ServiceID: Service.ID,
+            };
             await register(agent, { ...nodeAt(index), Service, Checks: [{ ...check, Status, Output }] });
         }
     }

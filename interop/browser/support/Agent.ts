@@ -12,7 +12,7 @@ const START_LIMIT = 120_000;
 
 const running = new Set<ChildProcess>();
 
-// A test run that is broken off leaves no agent behind.
+// Kills the agents if the test run is aborted.
 process.on('exit', () => {
     for (const agent of running) {
         agent.kill('SIGKILL');
@@ -20,19 +20,19 @@ process.on('exit', () => {
 });
 
 export interface AgentOptions {
-    /** The name of its node. */
+    /** The node name. */
     readonly node: string;
     readonly flags?: readonly string[];
-    /** Further configuration, in HCL. */
+    /** Additional configuration, in HCL. */
     readonly configuration?: string;
-    /** The secret that the agent's requests by `put` and `get` carry. */
+    /** The token secret that `put` and `get` send. */
     readonly token?: string;
 }
 
-/** An agent of the packaged program, a process of its own on free ports of 127.0.0.1. Owned by the test that starts it, which has to stop it. */
+/** A packaged agent running as a separate process on free ports of 127.0.0.1. The test that starts it must stop it. */
 export class Agent {
     readonly url: string;
-    /** Where others join it. */
+    /** The address that other agents join. */
     readonly lanAddress: string;
     private process: ChildProcess | undefined;
 
@@ -45,27 +45,27 @@ export class Agent {
         this.lanAddress = `127.0.0.1:${ports[2]}`;
     }
 
-    /** Starts an agent, by default one that keeps all in memory, and waits until it has a leader. */
+    /** Starts an agent (in dev mode by default) and waits until it has a leader. */
     static async start(options: AgentOptions): Promise<Agent> {
         const agent = await Agent.launch(options);
         await agent.ready();
         return agent;
     }
 
-    /** Starts an agent and returns at once. */
+    /** Starts an agent without waiting for it. */
     static async launch(options: AgentOptions): Promise<Agent> {
         const agent = new Agent(options, mkdtempSync(join(tmpdir(), 'praetor-browser-')), await freePorts(4));
         agent.run();
         return agent;
     }
 
-    /** Starts it again on the same ports and with the same files, after `kill`. */
+    /** Restarts the agent after `kill`, with the same ports and data directory. */
     async restart(): Promise<void> {
         this.run();
         await this.ready();
     }
 
-    /** kill -9: the launcher has replaced itself with the agent. */
+    /** Sends SIGKILL. The launcher execs the agent, so the signal reaches it directly. */
     async kill(): Promise<void> {
         const agent = this.process;
         if (agent !== undefined && agent.exitCode === null && agent.signalCode === null) {
@@ -79,7 +79,7 @@ export class Agent {
         rmSync(this.folder, { recursive: true, force: true });
     }
 
-    /** The process, to read what it uses. */
+    /** The process ID, for measuring resource usage. */
     get pid(): number {
         return this.process?.pid ?? 0;
     }
@@ -88,7 +88,7 @@ export class Agent {
         return (await this.send('GET', path)).json() as Promise<T>;
     }
 
-    /** Writes; an object goes as JSON. Fails for every answer but 2xx. */
+    /** Sends a PUT request, encoding an object body as JSON. Throws on any status other than 2xx. */
     async put(path: string, body: unknown = ''): Promise<string> {
         return (await this.send('PUT', path, body)).text();
     }
@@ -137,20 +137,20 @@ export class Agent {
         return join(this.folder, 'log');
     }
 
-    /** Waits until it has a leader. */
+    /** Waits until the agent has a leader. */
     async ready(): Promise<void> {
         const end = Date.now() + START_LIMIT;
         while (!(await this.isReady())) {
             const isOver = this.process?.exitCode !== null || Date.now() > end;
             if (isOver) {
                 await this.kill();
-                throw new Error(`The agent ${this.options.node} does not start:\n${readFileSync(this.log, 'utf8')}`);
+                throw new Error(`Agent ${this.options.node} failed to start:\n${readFileSync(this.log, 'utf8')}`);
             }
             await wait(50);
         }
     }
 
-    /** Whether this very agent answers, has a leader and has told the servers of itself. */
+    /** Whether this agent (and not another on the same port) responds, has a leader and is in the catalog. */
     private async isReady(): Promise<boolean> {
         const { node } = this.options;
         try {

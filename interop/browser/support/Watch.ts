@@ -1,6 +1,9 @@
 import type { BrowserContext, Request } from '@playwright/test';
 
-/** Collects what no page may do: say something in the console, fail, or ask anybody but the agent that served it. Owned by the test. */
+/**
+ * Records behavior that no page may show: console output, uncaught errors, and requests to any host but its own agent.
+ * Owned by one test.
+ */
 export class Watch {
     readonly faults: string[] = [];
     private readonly expected: RegExp[] = [];
@@ -18,7 +21,7 @@ export class Watch {
         });
     }
 
-    /** Allows what a test causes on purpose: browsers write each answer that is an error into the console. */
+    /** Allows output that a test causes on purpose. Browsers log every error response to the console. */
     expect(text: RegExp): void {
         this.expected.push(text);
     }

@@ -13,18 +13,18 @@ function isProgram(path: string): boolean {
     }
 }
 
-/** The Chromium of this machine: what PRAETOR_CHROMIUM names, else the first on the PATH. None is ever downloaded. */
+/** Returns the path in PRAETOR_CHROMIUM, or the first Chromium on the PATH. Never downloads a browser. */
 function chromium(): string {
     const named = process.env.PRAETOR_CHROMIUM;
     const folders = (process.env.PATH ?? '').split(delimiter);
     const found = named ?? folders.flatMap((folder) => NAMES.map((name) => join(folder, name))).find(isProgram);
     if (found === undefined) {
-        throw new Error('No Chromium on this machine: install it, or name one with PRAETOR_CHROMIUM.');
+        throw new Error('Chromium not found. Install it or set PRAETOR_CHROMIUM.');
     }
     return found;
 }
 
-/** How the browser is started: it finds no address but those of this machine, so that neither a page nor the browser itself can ask anybody else. */
+/** Launch options that resolve only 127.0.0.1, so neither a page nor the browser itself can reach another host. */
 export function browser(): LaunchOptions {
     return {
         executablePath: chromium(),

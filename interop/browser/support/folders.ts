@@ -7,5 +7,5 @@ function below(path: string): string {
 /** The root of the checkout. */
 export const ROOT = below('../../..');
 
-/** Where everything goes that a run leaves behind. */
+/** The directory for all output of a test run. */
 export const RESULTS = below('../../target/browser');

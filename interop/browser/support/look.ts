@@ -10,8 +10,9 @@ const WIDTHS = { computer: { width: 1280, height: 800 }, phone: { width: 390, he
 const COLOURS = ['light', 'dark'] as const;
 
 /**
- * Looks at the page that is open in its four forms: on a computer and on a phone, light and dark. In each it must fit the width and axe-core must find
- * nothing serious; the test goes on when not. Pictures for people go to `interop/target/browser/pictures`.
+ * Checks the open page in four variants: desktop and phone, light and dark. Each must fit the viewport width and have
+ * no serious axe-core violations. Failures are soft, so the test continues. Saves screenshots to
+ * `interop/target/browser/pictures`.
  */
 export async function lookAt(page: Page, name: string): Promise<void> {
     const faults: string[] = [];
@@ -24,10 +25,10 @@ export async function lookAt(page: Page, name: string): Promise<void> {
             faults.push(...found.map((fault) => `${device}, ${colorScheme}: ${fault}`));
         }
     }
-    expect.soft(faults, `${name}: axe-core finds nothing serious and the page fits the width`).toEqual([]);
+    expect.soft(faults, `${name}: no serious axe-core violations or horizontal overflow`).toEqual([]);
 }
 
-/** Looks whether the page fits a computer and a phone, and leaves a picture of both. */
+/** Checks that the page fits desktop and phone widths, and saves a screenshot of each. */
 export async function fitsInAllWidths(page: Page, name: string): Promise<void> {
     const faults: string[] = [];
     for (const [device, size] of Object.entries(WIDTHS)) {
@@ -35,10 +36,10 @@ export async function fitsInAllWidths(page: Page, name: string): Promise<void> {
         await page.screenshot({ path: `${RESULTS}/pictures/${name}-${device}.png` });
         faults.push(...(await tooWide(page)).map((fault) => `${device}: ${fault}`));
     }
-    expect.soft(faults, `${name}: the page fits the width`).toEqual([]);
+    expect.soft(faults, `${name}: no horizontal overflow`).toEqual([]);
 }
 
-/** What axe-core finds serious or worse, with the elements it is about. */
+/** Returns the serious and critical axe-core violations with the affected elements. */
 async function barriers(page: Page): Promise<readonly string[]> {
     if (!(await page.evaluate(() => 'axe' in window))) {
         await page.evaluate(AXE);
@@ -54,7 +55,7 @@ async function barriers(page: Page): Promise<readonly string[]> {
 
 const RUN: RunOptions = { resultTypes: ['violations'] };
 
-/** The elements that make the page scroll sideways. */
+/** Returns the elements that cause horizontal scrolling. */
 async function tooWide(page: Page): Promise<readonly string[]> {
     return page.evaluate(() => {
         const root = document.documentElement;
@@ -65,7 +66,7 @@ async function tooWide(page: Page): Promise<readonly string[]> {
             (element) => element.getBoundingClientRect().right > root.clientWidth + 1,
         );
         return [
-            `scrolls sideways, ${root.scrollWidth} pixels wide`,
+            `horizontal overflow, ${root.scrollWidth} pixels wide`,
             ...wide.slice(0, 5).map((element) => element.outerHTML.slice(0, 200)),
         ];
     });

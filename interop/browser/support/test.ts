@@ -5,25 +5,28 @@ import { Agent, type AgentOptions } from './Agent';
 import { Watch } from './Watch';
 
 interface Fixtures {
-    /** What must hold on every page: nothing in the console, no request to anybody else. Checked at the end of each test. */
+    /** Fails the test at its end if a page wrote to the console or sent a request to another host. */
     readonly watch: Watch;
-    /** Starts a further agent, which ends with the test, and returns at once. */
+    /** Starts another agent without waiting for it. The agent is stopped when the test ends. */
     readonly launch: (options: AgentOptions) => Promise<Agent>;
 }
 
 interface Shared {
-    /** An agent without access control that holds a shop. */
+    /** An agent with ACLs disabled and the shop data. */
     readonly agent: Agent;
-    /** An agent that denies by default and holds the tokens of a company. */
+    /** An agent with a default policy of deny and the ACL test data. */
     readonly guarded: Agent;
 }
 
 const START = { scope: 'worker', timeout: 180_000 } as const;
 
-/** Tests of the page. Their browser is watched from beginning to end; those of one worker share agents, so each writes only to names of its own there. */
+/**
+ * The base for web UI tests. The browser is monitored throughout each test. Tests in one worker share agents, so each
+ * test must write only to its own names.
+ */
 export const test = base.extend<Fixtures, Shared>({
     agent: [
-        // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from here which fixtures this one needs
+        // biome-ignore lint/correctness/noEmptyPattern: Playwright reads fixture dependencies from this pattern
         async ({}, use) => {
             const agent = await Agent.start({ node: 'server-1' });
             await fillShop(agent);
@@ -49,7 +52,7 @@ export const test = base.extend<Fixtures, Shared>({
             agents.push(agent);
             return agent;
         });
-        // First, as a page says in the console that its agent has gone.
+        // Close the pages first, or they would log connection errors to the console.
         await Promise.all(context.pages().map((page) => page.close()));
         await Promise.all(agents.map((agent) => agent.stop()));
     },
@@ -57,13 +60,13 @@ export const test = base.extend<Fixtures, Shared>({
         async ({ context }, use) => {
             const watch = new Watch(context);
             await use(watch);
-            expect(watch.faults, 'the console is empty and only the agent is asked').toEqual([]);
+            expect(watch.faults, 'no console output and no requests to other hosts').toEqual([]);
         },
         { auto: true },
     ],
 });
 
-/** Opens pages as somebody who has logged in with this secret. */
+/** Makes the page load already logged in with this secret. */
 export async function logIn(page: Page, secret: string): Promise<void> {
     const session = { secret, accessor: '', name: 'Tester', byLogin: false };
     await page.addInitScript((text) => sessionStorage.setItem('praetor-token', text), JSON.stringify(session));

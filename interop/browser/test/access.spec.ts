@@ -1,15 +1,15 @@
 import { proofOf, READER, ROOT } from '../data/access';
 import { expect, logIn, test } from '../support/test';
 
-test('who is not logged in is told so, and logs in with a token', async ({ page, guarded, watch }) => {
+test('an anonymous user logs in with a token', async ({ page, guarded, watch }) => {
     watch.expect(/status of 403/);
     await page.goto(`${guarded.url}/ui/dc1/kv/`);
     await page.getByRole('button', { name: 'Log in' }).first().click();
     const dialog = page.getByRole('dialog', { name: 'Log in' });
-    await dialog.getByLabel('Secret of your token').fill('00000000-0000-4000-8000-00000000000f');
+    await dialog.getByLabel('Token secret').fill('00000000-0000-4000-8000-00000000000f');
     await dialog.getByRole('button', { name: 'Log in' }).click();
-    await expect(dialog).toContainText('No token has this secret');
-    await dialog.getByLabel('Secret of your token').fill(ROOT);
+    await expect(dialog).toContainText('No token matches this secret');
+    await dialog.getByLabel('Token secret').fill(ROOT);
     await dialog.getByRole('button', { name: 'Log in' }).click();
     await expect(dialog).toHaveCount(0);
     await expect(page.getByText(/No keys|New key/).first()).toBeVisible();
@@ -17,7 +17,7 @@ test('who is not logged in is told so, and logs in with a token', async ({ page,
     expect(await page.evaluate(() => [localStorage.length, document.cookie])).toEqual([0, '']);
 });
 
-test('a person of the company logs in by an auth method and logs out', async ({ page, guarded, watch }) => {
+test('a user logs in with an auth method and logs out', async ({ page, guarded, watch }) => {
     watch.expect(/status of 403/);
     await page.goto(`${guarded.url}/ui/dc1/services`);
     await page.getByRole('button', { name: 'Log in' }).first().click();
@@ -30,19 +30,19 @@ test('a person of the company logs in by an auth method and logs out', async ({ 
     await page.getByRole('button', { name: 'company login' }).click();
     await page.getByRole('button', { name: 'Log out' }).click();
     await expect(page.getByRole('button', { name: 'Log in' }).first()).toBeVisible();
-    // The logout has destroyed the token.
+    // Logging out deleted the token.
     const tokens = await guarded.get<readonly { AuthMethod?: string }[]>('/v1/acl/tokens');
     expect(tokens.filter((token) => token.AuthMethod)).toEqual([]);
 });
 
-test('a refusal names the rule that is missing', async ({ page, guarded, watch }) => {
+test('a permission error names the missing rule', async ({ page, guarded, watch }) => {
     watch.expect(/status of 403/);
     await logIn(page, READER);
     await page.goto(`${guarded.url}/ui/dc1/acls/tokens`);
     await expect(page.getByRole('main')).toContainText('acl = "read"');
 });
 
-test('a policy with a fault says where, and is created once it is right', async ({ page, guarded }) => {
+test('the policy editor locates a syntax error and creates the corrected policy', async ({ page, guarded }) => {
     await logIn(page, ROOT);
     await page.goto(`${guarded.url}/ui/dc1/acls/policies/create`);
     await page.getByLabel('Name').fill('from-the-page');
@@ -51,29 +51,29 @@ test('a policy with a fault says where, and is created once it is right', async 
     await expect(page.getByText(/Line 2/)).toBeVisible();
     await rules.fill('key_prefix "x/" {\n  policy = "write"\n}');
     await expect(page.getByText(/Line 2/)).toHaveCount(0);
-    await page.getByRole('button', { name: 'Create the policy' }).click();
+    await page.getByRole('button', { name: 'Create policy' }).click();
     await expect(page.getByRole('heading', { name: 'from-the-page' })).toBeVisible();
 });
 
-test('a new token shows its secret, is used for oneself and deleted', async ({ page, guarded, watch }) => {
-    // The page waits for news of the token, and hears that there is none any more.
+test('a token is created, shows its secret, and can be used and deleted', async ({ page, guarded, watch }) => {
+    // The page's blocking query on the token fails once the token is deleted.
     watch.expect(/status of 403 .*\/v1\/acl\/token\//);
     await logIn(page, ROOT);
     await page.goto(`${guarded.url}/ui/dc1/acls/tokens/create`);
     await page.getByLabel('Description').fill('Short lived');
-    await page.getByRole('combobox', { name: 'Name of the policy' }).fill('catalog-read');
+    await page.getByRole('combobox', { name: 'Policy name' }).fill('catalog-read');
     await page.getByRole('button', { name: 'Add' }).click();
-    await page.getByRole('button', { name: 'Create the token' }).click();
-    const shown = page.getByRole('dialog', { name: 'The new token' });
+    await page.getByRole('button', { name: 'Create token' }).click();
+    const shown = page.getByRole('dialog', { name: 'Token created' });
     const secret = await shown.getByLabel('Secret').inputValue();
     await shown.getByRole('button', { name: 'Done' }).click();
     await expect(page.getByRole('heading', { name: 'Short lived' })).toBeVisible();
     await expect(page.getByText(secret)).toHaveCount(0);
     await page.getByRole('button', { name: 'Use this token' }).click();
-    await expect(page.getByRole('main')).toContainText('You may not change this token');
+    await expect(page.getByRole('main')).toContainText('You do not have permission to edit this token');
     await page.getByRole('button', { name: 'Short lived' }).click();
-    await page.getByRole('button', { name: 'Back to Tester' }).click();
+    await page.getByRole('button', { name: 'Switch back to Tester' }).click();
     await page.getByRole('button', { name: 'Delete' }).click();
-    await page.getByRole('button', { name: 'Delete the token' }).click();
+    await page.getByRole('button', { name: 'Delete token' }).click();
     await expect(page.getByText('Deleted Short lived.')).toBeVisible();
 });

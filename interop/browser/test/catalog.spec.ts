@@ -2,7 +2,7 @@ import { instance, register } from '../data/catalog';
 import { lookAt } from '../support/look';
 import { expect, test } from '../support/test';
 
-test('services are filtered and sorted, and the address keeps it', async ({ page, agent }) => {
+test('services can be filtered and sorted, and the URL keeps the view', async ({ page, agent }) => {
     await page.goto(`${agent.url}/ui/`);
     await page.getByRole('searchbox').fill('tag:primary');
     await expect(page.getByRole('row')).toHaveCount(3);
@@ -16,33 +16,33 @@ test('services are filtered and sorted, and the address keeps it', async ({ page
     await expect(page.getByRole('searchbox')).toHaveValue('meta.team:shop');
 });
 
-test('an address of an old bookmark works', async ({ page, agent }) => {
+test('a bookmark from the Consul UI works', async ({ page, agent }) => {
     await page.goto(`${agent.url}/ui/dc1/services?status=critical,warning&sort=Name%3Adesc&searchproperty=Name,Tags`);
     await expect(page.getByRole('columnheader', { name: /Service/ })).toHaveAttribute('aria-sort', 'descending');
     await expect(page.getByRole('row', { name: /orders/ })).toBeVisible();
     await expect(page.getByRole('row', { name: /payments/ })).toHaveCount(0);
 });
 
-test('an instance is taken out after a question', async ({ page, agent }) => {
+test('an instance is removed after confirmation', async ({ page, agent }) => {
     await register(agent, instance('old-1', 'removed', 'critical', 'gone'));
     await page.goto(`${agent.url}/ui/dc1/services/removed/instances`);
     await page.getByRole('link', { name: /removed-old-1/ }).click();
     await page.getByRole('button', { name: 'Remove' }).click();
-    await expect(page.getByRole('dialog')).toContainText('Clients stop finding');
-    await page.getByRole('button', { name: 'Remove the instance' }).click();
+    await expect(page.getByRole('dialog')).toContainText('Clients will no longer discover');
+    await page.getByRole('button', { name: 'Remove instance' }).click();
     await expect(page.getByText('Removed removed-old-1.')).toBeVisible();
     expect(await agent.get('/v1/catalog/service/removed')).toEqual([]);
 });
 
-test('a session is ended after a question', async ({ page, agent }) => {
+test('a session is destroyed after confirmation', async ({ page, agent }) => {
     await agent.put('/v1/session/create', { Name: 'nightly run' });
     await page.goto(`${agent.url}/ui/dc1/nodes/server-1/lock-sessions`);
-    await page.getByRole('button', { name: 'End session nightly run' }).click();
-    await page.getByRole('button', { name: 'End the session' }).click();
+    await page.getByRole('button', { name: 'Destroy session nightly run' }).click();
+    await page.getByRole('button', { name: 'Destroy session', exact: true }).click();
     await expect(page.getByText('nightly run')).toHaveCount(0);
 });
 
-test('the overview shows three servers, their leader and how many may fail', async ({ page, launch }) => {
+test('the overview shows three servers, the leader and the failure tolerance', async ({ page, launch }) => {
     test.slow();
     const flags = ['-server', '-ui', '-bootstrap-expect=3'];
     const first = await launch({ node: 's-1', flags });
@@ -54,6 +54,6 @@ test('the overview shows three servers, their leader and how many may fail', asy
         await expect(page.getByRole('row', { name: new RegExp(name) })).toContainText('Passing');
     }
     await expect(page.getByText('leader')).toHaveCount(1);
-    await expect(page.getByText(/one server may fail/i)).toBeVisible();
+    await expect(page.getByText(/can tolerate one server failure/i)).toBeVisible();
     await lookAt(page, 'overview-three-servers');
 });

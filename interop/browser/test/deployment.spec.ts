@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { instance, register } from '../data/catalog';
 import { expect, test } from '../support/test';
 
-test('the UI works below a path, with the API beside it or at the root', async ({ page, launch, watch }) => {
+test('the UI works under a path prefix, with the API next to it or at the root', async ({ page, launch, watch }) => {
     const agent = await launch({ node: 'below', configuration: 'ui_config { content_path = "/consul/ui/" }' });
     await agent.ready();
     await register(agent, instance('web-1', 'webshop', 'passing'));

@@ -18,7 +18,7 @@ test.afterAll(() => agent?.stop());
 
 test.beforeEach(({ page }) => logIn(page, ROOT));
 
-/** Opens a page and waits for a text; then nothing of any text may have run or become an element. */
+/** Opens a page, waits for the text, and checks that no hostile string was executed or parsed as markup. */
 async function showsAsText(page: Page, name: string, path: string, text: string): Promise<void> {
     await page.setViewportSize({ width: 1280, height: 800 });
     await page.goto(`${agent.url}/ui/dc1/${path}`);
@@ -39,7 +39,7 @@ const LISTS = [
     ['roles', 'acls/roles'],
 ] as const;
 
-test('lists show hostile names as text', async ({ page }) => {
+test('lists render hostile names as text', async ({ page }) => {
     for (const [name, path] of LISTS) {
         await showsAsText(page, name, path, HOSTILE.markup);
     }
@@ -56,16 +56,16 @@ for (const kind of ['markup', 'long'] as const) {
         ['node', `nodes/${name}/health-checks`],
         ['value', `kv/folder/?selected=${encodeURIComponent(`folder/${text}`)}`],
     ] as const;
-    test(`pages of things with a ${kind} name show it as text and leave room for the rest`, async ({ page }) => {
+    test(`detail pages render a ${kind} name as text and keep their layout`, async ({ page }) => {
         for (const [of, path] of pages) {
             await showsAsText(page, `${of}-${kind}`, path, text.slice(0, 100));
             const head = await page.getByRole('heading', { level: 1 }).boundingBox();
-            expect.soft(head?.height, `the height of the heading of ${of}`).toBeLessThan(200);
+            expect.soft(head?.height, `heading height of ${of}`).toBeLessThan(200);
         }
     });
 }
 
-test('characters that nobody sees are shown in names', async ({ page }) => {
+test('invisible characters in names are revealed', async ({ page }) => {
     for (const [, path] of LISTS.slice(0, 6)) {
         await page.goto(`${agent.url}/ui/dc1/${path}`);
         await expect.soft(page.getByRole('main'), path).toContainText('invoiceU+202Egnp.exe');

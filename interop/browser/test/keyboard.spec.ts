@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../support/test';
 
-/** The name of what has the focus, as screen readers say it. */
 function focused(page: Page) {
     return page.locator(':focus');
 }
@@ -13,10 +12,10 @@ async function pressUntil(page: Page, key: string, name: RegExp): Promise<void> 
             return;
         }
     }
-    throw new Error(`${key} does not reach ${name}`);
+    throw new Error(`Pressing ${key} never focused ${name}`);
 }
 
-test('a service is found, opened and left by keys alone', async ({ page, agent }) => {
+test('a service can be found, opened and left with the keyboard alone', async ({ page, agent }) => {
     await page.goto(`${agent.url}/ui/dc1/overview`);
     await expect(page.getByRole('heading', { name: 'Overview' })).toBeVisible();
     await pressUntil(page, 'Tab', /^Services$/);
@@ -36,12 +35,12 @@ test('a service is found, opened and left by keys alone', async ({ page, agent }
     await expect(page.getByRole('searchbox')).toHaveValue('p');
 });
 
-test('the box that finds everything opens by a key and gives the focus back', async ({ page, agent }) => {
+test('the search dialog opens with a shortcut and restores focus', async ({ page, agent }) => {
     await page.goto(`${agent.url}/ui/dc1/services`);
     const row = page.getByRole('link', { name: 'orders' });
     await row.focus();
     await page.keyboard.press('/');
-    await expect(page.getByRole('dialog', { name: 'Find' })).toBeVisible();
+    await expect(page.getByRole('dialog', { name: 'Search' })).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await expect(row).toBeFocused();
@@ -51,7 +50,7 @@ test('the box that finds everything opens by a key and gives the focus back', as
     await expect(page.getByRole('heading', { name: 'Nodes' })).toBeVisible();
 });
 
-test('a question keeps the focus inside and gives it back', async ({ page, agent }) => {
+test('a confirmation dialog traps and restores focus', async ({ page, agent }) => {
     await page.goto(`${agent.url}/ui/dc1/services/mail/instances/fra-1/mail-1/health-checks`);
     const remove = page.getByRole('button', { name: 'Remove' });
     await remove.focus();
@@ -63,7 +62,7 @@ test('a question keeps the focus inside and gives it back', async ({ page, agent
         const isOutside = await page.evaluate(
             () => document.activeElement !== document.body && !document.activeElement?.closest('dialog'),
         );
-        expect(isOutside, 'the focus has left the question').toBe(false);
+        expect(isOutside, 'focus left the dialog').toBe(false);
     }
     await page.keyboard.press('Escape');
     await expect(question).toHaveCount(0);
@@ -71,7 +70,7 @@ test('a question keeps the focus inside and gives it back', async ({ page, agent
     expect(await agent.get('/v1/catalog/service/mail')).toHaveLength(1);
 });
 
-test('letters lead to each part of the page', async ({ page, agent }) => {
+test('letter shortcuts navigate to each section', async ({ page, agent }) => {
     await page.goto(`${agent.url}/ui/`);
     await expect(page.getByRole('heading', { name: 'Services' })).toBeVisible();
     for (const [key, heading] of [

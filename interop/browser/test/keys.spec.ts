@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from '../support/test';
 
-/** What agents answer for a key that is gone; browsers write it into the console. */
+/** The console message that browsers log when a key does not exist. */
 const GONE = /status of 404 .*\/v1\/kv\//;
 
-test('a key is created, changed and deleted', async ({ page, agent, watch }) => {
+test('a key is created, edited and deleted', async ({ page, agent, watch }) => {
     watch.expect(GONE);
     await page.goto(`${agent.url}/ui/dc1/kv/`);
     await page.getByRole('link', { name: 'New key' }).click();
@@ -17,7 +17,7 @@ test('a key is created, changed and deleted', async ({ page, agent, watch }) => 
     await page.getByRole('link', { name: 'Edit' }).click();
     await page.getByRole('textbox', { name: 'Value' }).fill('{"size": 2}');
     await page.keyboard.press('Control+s');
-    const review = page.getByRole('dialog', { name: 'What changes' });
+    const review = page.getByRole('dialog', { name: 'Review changes' });
     await expect(review).toContainText('{"size": 1}');
     await expect(review).toContainText('{"size": 2}');
     await review.getByRole('button', { name: 'Save', exact: true }).click();
@@ -25,22 +25,22 @@ test('a key is created, changed and deleted', async ({ page, agent, watch }) => 
 
     await page.getByRole('button', { name: 'More' }).click();
     await page.getByRole('menuitem', { name: 'Delete' }).click();
-    await page.getByRole('button', { name: 'Delete the key' }).click();
+    await page.getByRole('button', { name: 'Delete key' }).click();
     await expect(page.getByText('Deleted written/a b/ü.')).toBeVisible();
     expect(await agent.get('/v1/kv/?keys')).not.toContain('written/a b/ü');
 });
 
-test('what somebody else has changed is not overwritten unseen', async ({ page, agent }) => {
+test('a concurrent change is merged instead of overwritten', async ({ page, agent }) => {
     await agent.put('/v1/kv/both/text', 'one\ntwo\nthree\n');
     await page.goto(`${agent.url}/ui/dc1/kv/both/text/edit`);
     const value = page.getByRole('textbox', { name: 'Value' });
     await value.fill('one, mine\ntwo\nthree\n');
     await agent.put('/v1/kv/both/text', 'one\ntwo\nthree, theirs\n');
-    await expect(page.getByText('Somebody has changed this key')).toBeVisible();
+    await expect(page.getByText('This key was changed by someone else')).toBeVisible();
     await page.getByRole('button', { name: 'Save' }).click();
-    const choice = page.getByRole('dialog', { name: 'Two have changed this key' });
-    await expect(choice).toContainText('both can stay');
-    await choice.getByRole('button', { name: 'Go on with what is chosen' }).click();
+    const choice = page.getByRole('dialog', { name: 'Edit conflict' });
+    await expect(choice).toContainText('can be merged');
+    await choice.getByRole('button', { name: 'Merge selected' }).click();
     await expect(value).toHaveValue('one, mine\ntwo\nthree, theirs\n');
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
@@ -49,7 +49,7 @@ test('what somebody else has changed is not overwritten unseen', async ({ page, 
     expect(Buffer.from(pair?.Value ?? '', 'base64').toString()).toBe('one, mine\ntwo\nthree, theirs\n');
 });
 
-test('unsaved text is not lost by a click', async ({ page, agent }) => {
+test('navigating away from unsaved changes asks for confirmation', async ({ page, agent }) => {
     await agent.put('/v1/kv/unsaved', 'before');
     await page.goto(`${agent.url}/ui/dc1/kv/unsaved/edit`);
     await page.getByRole('textbox', { name: 'Value' }).fill('after');
@@ -62,7 +62,7 @@ test('unsaved text is not lost by a click', async ({ page, agent }) => {
     await expect(page.getByRole('heading', { name: 'Nodes' })).toBeVisible();
 });
 
-test('bytes that are no text are shown as such and come back whole', async ({ page, agent }) => {
+test('a binary value is shown as hex and downloads intact', async ({ page, agent }) => {
     const bytes = Buffer.from([0, 1, 2, 0xff, 0xfe, 0x80, 10, 13]);
     await agent.put('/v1/txn', [{ KV: { Verb: 'set', Key: 'bytes/all', Value: bytes.toString('base64') } }]);
     await page.goto(`${agent.url}/ui/dc1/kv/bytes/?selected=bytes/all`);
@@ -77,7 +77,7 @@ test('bytes that are no text are shown as such and come back whole', async ({ pa
     expect(await readFile(await file.path())).toEqual(bytes);
 });
 
-test('a folder is deleted after a question that counts its keys', async ({ page, agent, watch }) => {
+test('a folder is deleted after a confirmation that counts its keys', async ({ page, agent, watch }) => {
     watch.expect(GONE);
     for (const name of ['a', 'b', 'deep/c']) {
         await agent.put(`/v1/kv/folder-to-delete/${name}`, name);

@@ -3,10 +3,12 @@ import { ROOT } from '../data/access';
 import { lookAt } from '../support/look';
 import { expect, logIn, test } from '../support/test';
 
-/** A page: its name, its address below /ui/dc1/, and a text that shows when it is ready. */
+/** A page's name, its path under /ui/dc1/, and text that appears once it has loaded. */
 type Place = readonly [name: string, path: string, text: string | RegExp];
 
-/** The pages of a cluster without access control. One test opens several: a new browser for each would take most of the time. */
+/**
+ * Pages of a cluster with ACLs disabled. Each test opens several, because starting a browser dominates the run time.
+ */
 const OPEN: Readonly<Record<string, readonly Place[]>> = {
     services: [
         ['overview', 'overview', 'connection refused'],
@@ -20,7 +22,7 @@ const OPEN: Readonly<Record<string, readonly Place[]>> = {
     ],
     nodes: [
         ['nodes', 'nodes', 'fra-1'],
-        ['node', 'nodes/fra-1/health-checks', 'SSH answers'],
+        ['node', 'nodes/fra-1/health-checks', 'SSH reachable'],
         ['node-instances', 'nodes/fra-1/service-instances', 'basket-1'],
         ['node-round-trips', 'nodes/server-1/round-trip-time', /round-trip/i],
         ['node-sessions', 'nodes/server-1/lock-sessions', /session/i],
@@ -36,24 +38,24 @@ const OPEN: Readonly<Record<string, readonly Place[]>> = {
     others: [
         ['intentions', 'intentions', 'service mesh'],
         ['peers', 'peers', /peer/i],
-        ['access-off', 'acls/tokens', /access control/i],
+        ['access-off', 'acls/tokens', /ACLs are disabled/],
         ['settings', '../settings', /dark/i],
-        ['no-such-page', 'nothing/here', 'There is nothing at this address'],
+        ['no-such-page', 'nothing/here', 'Nothing exists at this URL'],
     ],
 };
 
-/** The pages of access control. */
+/** Pages that need ACLs. */
 const GUARDED: readonly Place[] = [
-    ['tokens', 'acls/tokens', 'Screens'],
+    ['tokens', 'acls/tokens', 'Dashboards'],
     ['token', 'acls/tokens/bbbbbbbb-0000-4000-8000-000000000001', 'shop-team'],
     ['token-create', 'acls/tokens/create', 'Expires after'],
     ['policies', 'acls/policies', 'catalog-read'],
     ['policy', 'acls/policies/00000000-0000-0000-0000-000000000001', 'global-management'],
     ['policy-create', 'acls/policies/create', 'Rules'],
     ['roles', 'acls/roles', 'shop-team'],
-    ['role-create', 'acls/roles/create', 'Rights'],
+    ['role-create', 'acls/roles/create', 'Permissions'],
     ['auth-methods', 'acls/auth-methods', 'company'],
-    ['auth-method', 'acls/auth-methods/company', 'Everybody may read'],
+    ['auth-method', 'acls/auth-methods/company', 'Read access for everyone'],
     ['settings-with-login', '../settings', 'Log out'],
 ];
 
@@ -68,17 +70,17 @@ async function look(page: Page, address: string, places: readonly Place[]): Prom
 }
 
 for (const [area, places] of Object.entries(OPEN)) {
-    test(`the pages of ${area} look right`, async ({ page, agent }) => {
+    test(`pages in the ${area} group render correctly`, async ({ page, agent }) => {
         await look(page, agent.url, places);
     });
 }
 
-test('the pages of access control look right', async ({ page, guarded }) => {
+test('ACL pages render correctly', async ({ page, guarded }) => {
     await logIn(page, ROOT);
     await look(page, guarded.url, GUARDED);
 });
 
-test('what one may not see looks right', async ({ page, guarded, watch }) => {
+test('the permission denied page renders correctly', async ({ page, guarded, watch }) => {
     watch.expect(/status of 403/);
     await look(page, guarded.url, [['refused', 'acls/tokens', 'Log in']]);
 });

@@ -4,7 +4,7 @@ import { Follower } from './Follower';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('works at once, and again only after the pause', async () => {
+it('runs immediately, then only after the interval', async () => {
     const work = vi.fn(async () => undefined);
     const follower = new Follower(work, 1000, 0);
     follower.tell();
@@ -20,7 +20,7 @@ it('works at once, and again only after the pause', async () => {
     expect(work).toHaveBeenCalledTimes(2);
 });
 
-it('waits for slow work, and does it once more when told meanwhile', async () => {
+it('waits for a slow run and runs once more if triggered during it', async () => {
     let finish = () => {};
     const work = vi.fn(() => new Promise<void>((resolve) => (finish = resolve)));
     const follower = new Follower(work, 1000, 0);
@@ -34,7 +34,7 @@ it('waits for slow work, and does it once more when told meanwhile', async () =>
     expect(work).toHaveBeenCalledTimes(2);
 });
 
-it('does nothing when it ends before the delay is over', async () => {
+it('does not run when stopped during the initial delay', async () => {
     const work = vi.fn(async () => undefined);
     const follower = new Follower(work, 1000, 200);
     follower.tell();

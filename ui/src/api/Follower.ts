@@ -1,9 +1,9 @@
-/** Does something when told, but one after the other, and never sooner than so many milliseconds after it began the last time. */
+/** Runs a task when triggered. Runs never overlap, and they start at least `pace` milliseconds apart. */
 export class Follower {
     private readonly ending = new AbortController();
     private timer: ReturnType<typeof setTimeout> | undefined;
     private isBusy = false;
-    /** Whether it was told while it was busy. */
+    /** Whether it was triggered during the current run. */
     private isTold = false;
     private last: number;
 

@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { type Answer, ApiError } from './client';
 import { type Live, LiveRead, type World } from './LiveRead';
 
-/** Answers one read after the other, and notes what was asked and how long the read paused. A read beyond the last answer waits for ever. */
+/**
+ * Returns scripted responses in order and records the requests and pauses. A request after the last response blocks
+ * forever.
+ */
 class Script implements World {
     readonly asked: string[] = [];
     readonly pauses: number[] = [];
@@ -30,7 +33,7 @@ class Script implements World {
     };
 }
 
-/** Runs until all answers are used up. */
+/** Runs until all responses are consumed. */
 async function play(...answers: (Answer<unknown> | ApiError)[]) {
     const count = answers.length;
     const script = new Script(answers);
@@ -45,25 +48,25 @@ async function play(...answers: (Answer<unknown> | ApiError)[]) {
     return { script, states: states.slice(1) };
 }
 
-describe('a read that goes on', () => {
-    it('waits for the next change with the index of the last one', async () => {
+describe('LiveRead', () => {
+    it('blocks on the index of the last response', async () => {
         const { script, states } = await play({ value: 'a', index: 5 }, { value: 'b', index: 7 });
         expect(script.asked).toEqual(['/v1/kv/a', '/v1/kv/a?index=5&wait=60s', '/v1/kv/a?index=7&wait=60s']);
         expect(states.map((state) => state.value)).toEqual(['a', 'b']);
     });
 
-    it('tells nothing when the wait ended without a change', async () => {
+    it('does not notify when the wait times out without a change', async () => {
         const { states } = await play({ value: 'a', index: 5 }, { value: 'a', index: 5 });
         expect(states).toHaveLength(1);
     });
 
-    it('begins again when the index falls', async () => {
+    it('resets when the index goes backwards', async () => {
         const { script, states } = await play({ value: 'a', index: 50 }, { value: 'b', index: 3 });
         expect(script.asked.at(-1)).toBe('/v1/kv/a');
         expect(states.at(-1)?.value).toBe('b');
     });
 
-    it('keeps what it knows while the agent is away, and recovers', async () => {
+    it('keeps the value while the agent is unreachable, and recovers', async () => {
         const { states } = await play({ value: 'a', index: 5 }, new ApiError(0, 'gone'), { value: 'a', index: 5 });
         expect(states.map((state) => [state.value, state.error?.message])).toEqual([
             ['a', undefined],
@@ -72,12 +75,12 @@ describe('a read that goes on', () => {
         ]);
     });
 
-    it('forgets what it knows when it may no longer see it', async () => {
+    it('drops the value when permission is denied', async () => {
         const { states } = await play({ value: 'a', index: 5 }, new ApiError(403, 'Permission denied'));
         expect(states.at(-1)).toMatchObject({ value: undefined, error: { status: 403 } });
     });
 
-    it('waits for what does not exist', async () => {
+    it('blocks until a missing object is created', async () => {
         const { script, states } = await play(new ApiError(404, 'none', 8), { value: 'a', index: 9 });
         expect(script.asked).toEqual(['/v1/kv/a', '/v1/kv/a?index=8&wait=60s', '/v1/kv/a?index=9&wait=60s']);
         expect(states.map((state) => [state.value, state.error?.status])).toEqual([
@@ -86,14 +89,14 @@ describe('a read that goes on', () => {
         ]);
     });
 
-    it('asks less and less often while it fails', async () => {
+    it('backs off while requests fail', async () => {
         const { script } = await play(...Array.from({ length: 12 }, () => new ApiError(500, 'No cluster leader')));
         expect(script.pauses[0]).toBeLessThanOrEqual(1_250);
         expect(script.pauses.at(-1)).toBeGreaterThan(11_000);
         expect(Math.max(...script.pauses)).toBeLessThanOrEqual(18_750);
     });
 
-    it('reads a restless thing about once a second', async () => {
+    it('limits a frequently changing query to about one request per second', async () => {
         const { script } = await play({ value: 1, index: 1 }, { value: 2, index: 2 }, { value: 3, index: 3 });
         expect(script.pauses).toEqual([900, 900, 900]);
     });

@@ -1,37 +1,37 @@
 import { type Answer, ApiError, withQuery } from './client';
 
-/** What is known of something that is read again whenever it changes. */
+/** The state of a query that is repeated whenever its result changes. */
 export interface Live<T> {
-    /** The newest value; kept while a later read fails for a reason that may pass. */
+    /** The latest value. Retained while later requests fail with a transient error. */
     readonly value: T | undefined;
-    /** Why the newest read failed. */
+    /** The error from the latest request. */
     readonly error: ApiError | undefined;
 }
 
 export const NOTHING: Live<never> = { value: undefined, error: undefined };
 
-/** What a read needs of the world. */
+/** The I/O and clock that a query depends on. */
 export interface World {
     readonly read: (path: string, signal: AbortSignal) => Promise<Answer<unknown>>;
-    /** Milliseconds that only rise. */
+    /** Monotonic time in milliseconds. */
     readonly now: () => number;
-    /** Waits; ends at once when the signal aborts. */
+    /** Sleeps, returning early if the signal aborts. */
     readonly pause: (milliseconds: number, signal: AbortSignal) => Promise<void>;
 }
 
 type Listener = (state: Live<unknown>) => void;
 
-/** A change that comes sooner after the last answer waits so long, in milliseconds: a restless cluster must not keep the browser busy. */
+/** The minimum interval between requests in milliseconds, so that a busy cluster cannot keep the browser busy. */
 const PACE = 900;
-/** Endpoints without an index cannot wait for a change; they are asked again after so long. */
+/** The polling interval for endpoints that return no index and so cannot block. */
 const PACE_WITHOUT_INDEX = 5_000;
 const LONGEST_BACKOFF = 15_000;
 
-/** One blocking query that goes on until it is paused, and tells its listeners what it learns. */
+/** Repeats a blocking query until paused and notifies listeners of each new state. */
 export class LiveRead {
     private readonly listeners = new Set<Listener>();
     private state: Live<unknown> = NOTHING;
-    /** Of the newest value; 0 when the next read must not wait for a change. */
+    /** The index of the latest value, or 0 if the next request must not block. */
     private index = 0;
     private running: AbortController | undefined;
 
@@ -44,7 +44,7 @@ export class LiveRead {
         return this.listeners.size === 0;
     }
 
-    /** Tells the present state at once, and each later one. Returns what ends it. */
+    /** Calls the listener with the current state and every later one. Returns a function that unsubscribes. */
     listen(listener: Listener): () => void {
         this.listeners.add(listener);
         listener(this.state);
@@ -63,13 +63,13 @@ export class LiveRead {
         this.running = undefined;
     }
 
-    /** Forgets the value: another token may see something else. */
+    /** Discards the value, because another token may see different data. */
     forget(): void {
         this.index = 0;
         this.tell(NOTHING);
     }
 
-    /** Makes the next read answer at once. */
+    /** Makes the next request return without blocking. */
     refresh(): void {
         this.index = 0;
     }
@@ -86,7 +86,7 @@ export class LiveRead {
                     return;
                 }
                 failures = 0;
-                // An index that falls belongs to a restored or new cluster: the next read must not wait for the old one.
+                // A lower index means a restored or new cluster, so the next request must not wait for the old index.
                 this.index = index < waited ? 0 : index;
                 if (index !== waited || waited === 0 || this.state.error !== undefined) {
                     this.tell(state);
@@ -108,7 +108,7 @@ export class LiveRead {
         }
     }
 
-    /** What does not exist can be waited for too, where the answer has an index. */
+    /** A 404 response with an index can be blocked on like any other result. */
     private async ask(path: string, signal: AbortSignal): Promise<{ state: Live<unknown>; index: number }> {
         try {
             const { value, index } = await this.world.read(path, signal);

@@ -1,4 +1,4 @@
-/** What the endpoints below /v1/acl/ take and answer. Lists that are empty may be missing or come as null. */
+/** Request and response types of the /v1/acl/ endpoints. Empty lists may be absent or null. */
 
 export interface AclLink {
     readonly ID: string;
@@ -21,7 +21,7 @@ export interface TemplatedPolicy {
     readonly Datacenters?: readonly string[] | null;
 }
 
-/** Where rights come from: tokens and roles have the same parts. */
+/** The sources of permissions that tokens and roles have in common. */
 export interface Grants {
     readonly Policies?: readonly AclLink[] | null;
     readonly ServiceIdentities?: readonly ServiceIdentity[] | null;
@@ -31,12 +31,12 @@ export interface Grants {
 
 export interface Token extends Grants {
     readonly AccessorID: string;
-    /** Reads `<hidden>` for those who may not change tokens. */
+    /** `<hidden>` unless the caller has permission to write tokens. */
     readonly SecretID: string;
     readonly Description: string;
     readonly Roles?: readonly AclLink[] | null;
     readonly Local: boolean;
-    /** The method by which somebody logged in; none for a token that somebody made. */
+    /** The auth method that issued the token. Absent for tokens created directly. */
     readonly AuthMethod?: string;
     readonly ExpirationTime?: string;
     readonly CreateTime: string;
@@ -55,7 +55,7 @@ export interface Policy extends PolicyStub {
     readonly Rules: string;
 }
 
-/** A token with all rules that count for it: /v1/acl/token/ID?expanded. */
+/** A token with all of its effective rules: /v1/acl/token/ID?expanded. */
 export interface ExpandedToken extends Token {
     readonly ExpandedPolicies: readonly Policy[] | null;
     readonly ExpandedRoles: readonly Role[] | null;
@@ -92,9 +92,9 @@ export interface BindingRule {
     readonly BindVars?: { readonly name?: string } | null;
 }
 
-/** Who asks without a token. */
+/** The accessor ID of the anonymous token. */
 export const ANONYMOUS = '00000000-0000-0000-0000-000000000002';
 
-/** Policies that are always there. */
+/** IDs of the built-in policies. */
 export const GLOBAL_MANAGEMENT = '00000000-0000-0000-0000-000000000001';
 export const GLOBAL_READ_ONLY = '00000000-0000-0000-0000-000000000002';

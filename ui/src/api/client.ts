@@ -1,10 +1,10 @@
 import { session } from '../session/token';
 import { apiRoot } from './apiRoot';
 
-/** An answer that says no, or none at all (status 0). */
+/** An error response, or no response at all (status 0). */
 export class ApiError extends Error {
     readonly status: number;
-    /** To wait until what was asked for exists; 0 when there is none. */
+    /** The index to block on until the object exists, or 0 if there is none. */
     readonly index: number;
 
     constructor(status: number, text: string, index = 0) {
@@ -20,20 +20,20 @@ export class ApiError extends Error {
 
 export interface Answer<T> {
     readonly value: T;
-    /** The index of what was read, to wait for the next change; 0 when there is none. */
+    /** The index to block on for the next change, or 0 if there is none. */
     readonly index: number;
 }
 
 export interface Call {
     readonly method?: 'GET' | 'PUT' | 'POST' | 'DELETE';
-    /** Sent as JSON; text and bytes go as they are. */
+    /** Strings and bytes are sent unchanged; anything else is encoded as JSON. */
     readonly body?: unknown;
     readonly signal?: AbortSignal;
-    /** In place of that of the session. */
+    /** Overrides the session's token. */
     readonly token?: string;
 }
 
-/** Adds parameters to a path; those that are undefined are left out, true has no value. */
+/** Appends query parameters to a path. Undefined parameters are omitted, and `true` adds the name without a value. */
 export function withQuery(path: string, parameters: Record<string, string | number | true | undefined>): string {
     const parts = Object.entries(parameters)
         .filter(([, value]) => value !== undefined)
@@ -41,7 +41,10 @@ export function withQuery(path: string, parameters: Record<string, string | numb
     return parts.length === 0 ? path : `${path}${path.includes('?') ? '&' : '?'}${parts.join('&')}`;
 }
 
-/** Asks the agent that served this page. The path begins with /v1/. Throws an ApiError for every answer but 2xx. */
+/**
+ * Sends a request to the agent that served the UI. The path starts with /v1/. Throws an ApiError for any status other
+ * than 2xx.
+ */
 export async function ask(path: string, call: Call = {}): Promise<Response> {
     const headers = new Headers();
     const token = call.token ?? session()?.secret;
@@ -63,7 +66,7 @@ export async function ask(path: string, call: Call = {}): Promise<Response> {
         if (call.signal?.aborted) {
             throw fault;
         }
-        throw new ApiError(0, 'The agent does not answer.');
+        throw new ApiError(0, 'Cannot reach the agent.');
     }
     if (!response.ok) {
         const text = (await response.text()).trim();
@@ -73,20 +76,20 @@ export async function ask(path: string, call: Call = {}): Promise<Response> {
 }
 
 function wordsFor(status: number): string {
-    return status === 404 ? 'It does not exist.' : `The agent answered with status ${status}.`;
+    return status === 404 ? 'Not found.' : `The agent returned status ${status}.`;
 }
 
 function indexOf(response: Response): number {
     return Number(response.headers.get('X-Consul-Index') ?? 0);
 }
 
-/** The flags of a key have 64 bits, more than a number holds: large ones stay text. */
+/** Key flags have 64 bits, more than a JavaScript number holds, so large values are parsed as strings. */
 export function parseJson(text: string): unknown {
-    // Quotes inside of a JSON text are escaped, so this can only be the name of a property.
+    // Quotes inside JSON strings are escaped, so this can match only a property name.
     return JSON.parse(text.replace(/"Flags":(\s*)(\d{16,})/g, '"Flags":$1"$2"'));
 }
 
-/** Reads JSON. */
+/** Sends a request and parses the JSON response. */
 export async function read<T>(path: string, call: Call = {}): Promise<Answer<T>> {
     const response = await ask(path, call);
     const text = await response.text();

@@ -1,26 +1,26 @@
 import type { Check } from './records';
 import { useFollowed } from './useFollowed';
 
-/** Why a check is not passing: /v1/praetor/explain/health. */
+/** The reason that a check is not passing: /v1/praetor/explain/health. */
 export interface Cause {
     readonly Node: string;
     readonly ServiceID: string;
     readonly CheckID: string;
-    /** Since when, in RFC 3339; empty when it is only known that it was before `Before`. */
+    /** When the status began, in RFC 3339. Empty if it is only known to be earlier than `Before`. */
     readonly Since: string;
     readonly Before: string;
-    /** A sentence that says what makes it pass again. */
+    /** A sentence that describes how to fix the check. */
     readonly Cure: string;
 }
 
-/** Finds what is known of a check. */
+/** Looks up the cause for a check. */
 export type Causes = (check: Pick<Check, 'Node' | 'CheckID'>) => Cause | undefined;
 
 const keyOf = (check: Pick<Check, 'Node' | 'CheckID'>) => `${check.Node}\n${check.CheckID}`;
 
 /**
- * Reads why checks are not passing, again when other ones fail. Without failing checks it asks nothing. A row of a list waits some milliseconds before, as it may
- * only pass by.
+ * Loads the causes of failing checks and reloads them when the set of failing checks changes. Sends no request if none
+ * fail. List rows pass a delay in milliseconds, because they may only be scrolling past.
  */
 export function useCauses(path: string, failing: readonly Check[], delay = 0): Causes {
     const news = failing.map((check) => `${keyOf(check)}\n${check.Status}`).join('\n');

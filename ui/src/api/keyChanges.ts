@@ -3,14 +3,17 @@ import { type Change, refusalText, type Step, stepsFor } from '../text/keyTransa
 import { ApiError, ask, withQuery } from './client';
 import { pathOfKey } from './keyPaths';
 
-/** Makes one change; an error of status 409 when the key has changed since it was read. */
+/** Applies one change. Fails with status 409 if the key has changed since it was read. */
 export async function changeKey(change: Change, datacenter: string): Promise<void> {
     for (const step of stepsFor([change])) {
         await takeStep(step, datacenter);
     }
 }
 
-/** Makes what belongs to one request: all of it or nothing, except for a key that is too large for a transaction, whose old place is emptied after it was written. */
+/**
+ * Applies one step atomically. The exception is a key too large for a transaction, which is written first and then
+ * deleted from its old location.
+ */
 export async function takeStep({ body, changes }: Step, datacenter: string): Promise<void> {
     if (body === undefined) {
         for (const change of changes) {
@@ -43,18 +46,18 @@ async function changeAlone({ write, remove }: Change, datacenter: string): Promi
 function pathFor(key: string): string {
     const path = pathOfKey(key);
     if (path === undefined) {
-        throw new ApiError(400, `${JSON.stringify(key)} is too large to be written with such a name.`);
+        throw new ApiError(400, `The value of ${JSON.stringify(key)} is too large for a key with this name.`);
     }
     return path;
 }
 
 async function expectTrue(key: string, answer: Promise<Response>): Promise<void> {
     if ((await (await answer).text()).trim() !== 'true') {
-        throw new ApiError(409, `${JSON.stringify(key)} has changed meanwhile.`);
+        throw new ApiError(409, `${JSON.stringify(key)} was changed by someone else.`);
     }
 }
 
-/** Deletes all keys that begin so, at once. */
+/** Atomically deletes all keys with the given prefix. */
 export async function deleteTree(beginning: string, datacenter: string): Promise<void> {
     const path = pathOfKey(beginning);
     if (path === undefined) {

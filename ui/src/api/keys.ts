@@ -10,7 +10,7 @@ interface Results {
     readonly Results: readonly { readonly KV: KeyPair }[] | null;
 }
 
-/** Reads keys, in as many requests as it takes. Those that do not exist, or that one may not read, are left out. */
+/** Reads keys in as many requests as needed. Omits keys that do not exist or that the token cannot read. */
 export async function readKeys(keys: readonly string[], datacenter: string): Promise<Map<string, KeyPair>> {
     const found = new Map<string, KeyPair>();
     for (const body of readsFor(keys)) {
@@ -25,7 +25,7 @@ export async function readKeys(keys: readonly string[], datacenter: string): Pro
     return found;
 }
 
-/** Reads all keys that begin so, with their values. */
+/** Reads all keys with the given prefix, including their values. */
 export async function readTree(beginning: string, datacenter: string): Promise<readonly KeyPair[]> {
     const path = pathOfKey(beginning);
     if (path === undefined) {
@@ -37,7 +37,7 @@ export async function readTree(beginning: string, datacenter: string): Promise<r
     return value;
 }
 
-/** Reads the names of all keys that begin so. The index tells whether something has changed there since. */
+/** Lists the keys with the given prefix. The index can be used to detect later changes. */
 export async function readNames(
     beginning: string,
     datacenter: string,
@@ -47,7 +47,7 @@ export async function readNames(
     return { value: value.filter((key) => key.startsWith(beginning)), index };
 }
 
-/** Reads what is right below a folder. */
+/** Lists a folder's direct children. */
 export async function readLevel(folder: string, datacenter: string): Promise<readonly string[]> {
     const path = pathOfKey(folder);
     if (path === undefined) {
@@ -59,7 +59,7 @@ export async function readLevel(folder: string, datacenter: string): Promise<rea
     return value;
 }
 
-/** Servers say 404 where they could say an empty list. */
+/** Servers return 404 instead of an empty list. */
 async function orNothing<T>(answer: Promise<{ value: readonly T[]; index: number }>) {
     try {
         return await answer;
@@ -71,7 +71,7 @@ async function orNothing<T>(answer: Promise<{ value: readonly T[]; index: number
     }
 }
 
-/** The keys and folders right below a folder, in order; folders end with a slash. Live. */
+/** Watches a folder's direct children, in order. Folder names end with a slash. */
 export function useLevel(folder: string, datacenter: string): Live<readonly string[]> {
     const path = pathOfKey(folder);
     const { value, error } = useLive<readonly string[]>(
@@ -87,7 +87,7 @@ export function useLevel(folder: string, datacenter: string): Live<readonly stri
     }, [path, value, error, folder]);
 }
 
-/** One key; an error of status 404 when it does not exist. Live. */
+/** Watches one key. The error has status 404 if the key does not exist. */
 export function useKey(key: string | undefined, datacenter: string): Live<KeyPair> {
     const direct = key === undefined ? undefined : pathOfKey(key);
     const isOdd = key !== undefined && direct === undefined;
@@ -98,10 +98,10 @@ export function useKey(key: string | undefined, datacenter: string): Live<KeyPai
         if (!isOdd || (value === undefined && error?.status !== 404)) {
             return undefined;
         }
-        // No path can carry this key. What surrounds it has changed, so perhaps the key has too.
+        // No path can express this key. Something under its prefix has changed, so read the key again.
         let isWanted = true;
         readKeys([key], datacenter)
-            .then((found) => found.get(key) ?? Promise.reject(new ApiError(404, 'It does not exist.')))
+            .then((found) => found.get(key) ?? Promise.reject(new ApiError(404, 'Not found.')))
             .then(
                 (pair) => isWanted && setOdd({ value: pair, error: undefined }),
                 (fault) => isWanted && setOdd({ value: undefined, error: fault }),

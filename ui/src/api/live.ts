@@ -20,12 +20,13 @@ const browser: World = {
         }),
 };
 
-/** All that the page reads now, by path: components that want the same share one query. */
+/** Active queries by path. Components that watch the same path share one query. */
 const reads = new Map<string, LiveRead>();
 
 const isShown = () => document.visibilityState === 'visible';
 
-// A hidden page asks nothing: browsers keep six connections to a server for all their tabs together, and queries that wait would use them up.
+// Background tabs stop polling. Browsers allow six connections per server across all tabs, and blocking queries would
+// use them up.
 document.addEventListener('visibilitychange', () => {
     for (const each of reads.values()) {
         isShown() ? each.resume() : each.pause();
@@ -54,23 +55,24 @@ function listen(path: string, listener: (state: Live<unknown>) => void): () => v
 }
 
 /**
- * Reads a path below /v1/, and again at each change; undefined reads nothing. A page keeps at most two such reads, as each one that waits holds a connection.
+ * Watches a path under /v1/ with a blocking query, or does nothing if the path is undefined. A page should have at most
+ * two of these, because each holds a connection.
  */
 export function useLive<T>(path: string | undefined): Live<T> {
     const [state, setState] = useState<{ path: string | undefined; live: Live<unknown> }>({ path, live: NOTHING });
     useEffect(() => (path === undefined ? undefined : listen(path, (live) => setState({ path, live }))), [path]);
-    // What was read for another path must not show under this one for a moment.
+    // Never show the previous path's value, even for one render.
     return (state.path === path ? state.live : NOTHING) as Live<T>;
 }
 
-/** Stops all reads whose path begins so, before what they read is deleted; `refresh` goes on with them. */
+/** Pauses the queries under a path prefix before their object is deleted. `refresh` resumes them. */
 export function stop(prefix: string): void {
     for (const [path, each] of reads) {
         path.startsWith(prefix) && each.pause();
     }
 }
 
-/** Reads everything again whose path begins so: after a change that its endpoint cannot tell of. */
+/** Reloads the queries under a path prefix, for changes that their endpoints cannot signal. */
 export function refresh(prefix: string): void {
     for (const [path, each] of reads) {
         if (path.startsWith(prefix)) {

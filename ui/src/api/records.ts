@@ -1,4 +1,4 @@
-/** What endpoints below /v1/ answer, as far as the page reads it. Lists that are empty may come as null. */
+/** Response types of the /v1/ endpoints, limited to the fields that the UI reads. Empty lists may be null. */
 
 export type Health = 'passing' | 'warning' | 'critical' | 'maintenance';
 
@@ -10,11 +10,11 @@ export interface ServiceSummary {
     readonly Nodes: readonly string[] | null;
     readonly ExternalSources: readonly string[] | null;
     readonly InstanceCount: number;
-    /** Checks, of instances and of their nodes, not instances. */
+    /** These count checks (of instances and their nodes), not instances. */
     readonly ChecksPassing: number;
     readonly ChecksWarning: number;
     readonly ChecksCritical: number;
-    /** Whether a proxy, a gateway or the service itself connects it with the service mesh. */
+    /** Whether the service is in the service mesh through a proxy, a gateway or native integration. */
     readonly ConnectedWithProxy?: boolean;
     readonly ConnectedWithGateway?: boolean;
     readonly ConnectNative?: boolean;
@@ -65,7 +65,7 @@ export interface Node {
     readonly Meta: Readonly<Record<string, string>> | null;
 }
 
-/** A node with all that runs on it: /v1/internal/ui/nodes and /v1/internal/ui/node/NAME. */
+/** A node with its services and checks: /v1/internal/ui/nodes and /v1/internal/ui/node/NAME. */
 export interface NodeDetail extends Node {
     readonly Services: readonly ServiceInstance[] | null;
     readonly Checks: readonly Check[] | null;
@@ -93,9 +93,9 @@ export interface Session {
 
 export interface KeyPair {
     readonly Key: string;
-    /** In base64; null when it is empty. */
+    /** Base64, or null if the value is empty. */
     readonly Value: string | null;
-    /** Text when it has more digits than a number can hold. */
+    /** A string if the value is too large for a number. */
     readonly Flags: number | string;
     readonly LockIndex: number;
     readonly Session?: string;

@@ -1,16 +1,19 @@
 import { settings } from '../settings';
 import { ApiError, ask, read, withQuery } from './client';
 
-/** What is taken out: an instance, or a node with all on it when there is no ID. */
+/** The object to remove: an instance, or a whole node if there is no ID. */
 export interface Removal {
     readonly datacenter: string;
     readonly node: string;
     readonly id?: string;
-    /** Takes an instance out though its agent will bring it back. */
+    /** Removes an instance even though its agent will register it again. */
     readonly isForced?: boolean;
 }
 
-/** Takes something out of the catalog for good. Returns a sentence when there is more to know. A refusal with status 409 says why it would come back. */
+/**
+ * Permanently removes an object from the catalog. Returns a note for the user, which may be empty. An error with status
+ * 409 explains why the object would be registered again.
+ */
 export async function remove({ datacenter, node, id, isForced = false }: Removal): Promise<string> {
     const target = id === undefined ? { Node: node } : { Node: node, ServiceID: id };
     const path = withQuery('/v1/praetor/remove', { dc: datacenter });
@@ -22,16 +25,16 @@ export async function remove({ datacenter, node, id, isForced = false }: Removal
             throw fault;
         }
     }
-    // Servers that are not Praetor's cannot tell the agent that holds a registration, but this agent can change its own.
+    // Consul servers cannot notify the agent that owns a registration, but this agent can deregister its own services.
     if (id !== undefined && node === settings.node && datacenter === settings.datacenter) {
         await ask(`/v1/agent/service/deregister/${encodeURIComponent(id)}`, { method: 'PUT' });
         return '';
     }
     await ask('/v1/catalog/deregister', { method: 'PUT', body: { ...target, Datacenter: datacenter } });
-    return 'If an agent holds the registration, it brings it back: then deregister it at that agent.';
+    return 'If an agent owns this registration, it will register it again. In that case, deregister it on that agent.';
 }
 
-/** Whether the servers do not know the request, or the agent itself is older than this page. */
+/** Whether the servers do not support the request, or the agent is older than this UI. */
 function isMissing(fault: unknown): boolean {
     return (
         fault instanceof ApiError &&

@@ -8,14 +8,18 @@ interface State<T> {
     readonly value: T;
 }
 
-/** Whether a server may answer the next time. When the agent itself is away, the blocking queries notice and bring news when it is back. */
+/**
+ * Whether a retry may succeed. If the agent itself is unreachable, the blocking queries detect that and trigger a
+ * reload when it returns.
+ */
 function isPassing(fault: unknown): boolean {
     return fault instanceof ApiError && fault.status >= 500 && fault.status !== 501;
 }
 
 /**
- * Reads once, and again when the news change, for what has no blocking query or is too large for one. Between two reads lie at least so many seconds, and before
- * the first one a delay in milliseconds. What cannot be read is undefined: the page leaves it out.
+ * Loads a path once, and again whenever `trigger` changes. Use it for endpoints that do not support blocking queries or
+ * whose responses are too large for them. Requests are at least `seconds` apart, and the first waits `delay`
+ * milliseconds. Returns undefined on error, so the page omits the data.
  */
 export function useFollowed<T>(path: string | undefined, news: unknown, seconds = 1, delay = 0): T | undefined {
     const [follower, setFollower] = useState<Follower | undefined>(undefined);
@@ -43,7 +47,7 @@ export function useFollowed<T>(path: string | undefined, news: unknown, seconds 
         setFollower(next);
         return () => next.end();
     }, [path, seconds, delay]);
-    // biome-ignore lint/correctness/useExhaustiveDependencies: the news say when to read again
+    // biome-ignore lint/correctness/useExhaustiveDependencies: a change of the trigger causes a reload
     useEffect(() => follower?.tell(), [follower, news]);
     return state?.path === path ? state?.value : undefined;
 }

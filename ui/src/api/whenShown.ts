@@ -1,4 +1,4 @@
-/** Waits until the page is on the screen: a hidden one asks nothing. Ends too when the signal aborts. */
+/** Waits until the tab is visible or the signal aborts. Background tabs send no requests. */
 export function whenShown(signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
         const end = () => {

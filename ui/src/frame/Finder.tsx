@@ -12,7 +12,7 @@ import { useSearch } from './useSearch';
 
 let show: ((isOpen: boolean) => void) | undefined;
 
-/** Opens the box that finds everything. */
+/** Opens the global search dialog. */
 export function openFinder(): void {
     show?.(true);
 }
@@ -49,7 +49,7 @@ function entryOf(match: Match): Entry {
     };
 }
 
-/** The box over every page; one on the page. */
+/** The global search dialog. Render it once. */
 export function Finder(): JSX.Element | null {
     const [isOpen, setOpen] = useState(false);
     useEffect(() => {
@@ -99,17 +99,17 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
         }
     };
     return (
-        <Dialog title="Find" onClose={onClose} wide>
+        <Dialog title="Search" onClose={onClose} wide>
             <div class="finder">
                 <input
                     class="input"
                     type="text"
                     role="combobox"
-                    aria-label="Find services, instances, nodes, keys, values, sessions and pages"
+                    aria-label="Search services, instances, nodes, keys, values, sessions and pages"
                     aria-expanded="true"
                     aria-controls="found"
                     aria-activedescendant={entries.length > 0 ? `found-${index}` : undefined}
-                    placeholder="A name, an address, a part of a key or of its value"
+                    placeholder="Name, address, or part of a key or value"
                     data-focus
                     spellcheck={false}
                     autocomplete="off"
@@ -120,9 +120,9 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
                     }}
                     onKeyDown={steer}
                 />
-                <div id="found" class="finder-list" role="listbox" aria-label="Found">
+                <div id="found" class="finder-list" role="listbox" aria-label="Search results">
                     {entries.map((entry, position) => (
-                        // biome-ignore lint/a11y/useKeyWithClickEvents: the field above has the keys
+                        // biome-ignore lint/a11y/useKeyWithClickEvents: the input above handles the keyboard
                         <div
                             key={entry.id}
                             id={`found-${position}`}
@@ -138,11 +138,11 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
                     ))}
                 </div>
                 <div class="finder-foot soft row" role="status">
-                    {entries.length === 0 && !isAsking ? 'Nothing has this text.' : null}
+                    {entries.length === 0 && !isAsking ? 'No results.' : null}
                     {isAsking ? 'Searching…' : null}
                     <span class="push">
-                        <kbd>Enter</kbd> opens, <kbd>Ctrl</kbd> <kbd>Enter</kbd> in a new tab, <kbd>Ctrl</kbd>{' '}
-                        <kbd>C</kbd> copies the name
+                        <kbd>Enter</kbd> to open, <kbd>Ctrl</kbd> <kbd>Enter</kbd> for a new tab, <kbd>Ctrl</kbd>{' '}
+                        <kbd>C</kbd> to copy the name
                     </span>
                 </div>
             </div>

@@ -9,23 +9,23 @@ import { openFinder } from './Finder';
 import { SECTIONS } from './sections';
 import { useTheme } from './theme';
 
-/** What surrounds every page: the navigation, the way to everything else, and who is logged in. */
+/** The layout around every page: navigation, search and the account menu. */
 export function Frame({ children }: { children: ComponentChildren }): JSX.Element {
     const first = useAddress().segments[0] ?? '';
     return (
         <div class="frame">
             <button type="button" class="frame-skip" onClick={() => document.getElementById('main')?.focus()}>
-                Skip to the content
+                Skip to content
             </button>
             <header class="frame-bar no-print">
-                <Link to="services" class="frame-logo" aria-label="Praetor, to the services">
+                <Link to="services" class="frame-logo" aria-label="Praetor home">
                     <img src={new URL('../style/icon.svg', import.meta.url).href} width="24" height="24" alt="" />
                     <span>Praetor</span>
                 </Link>
                 <Datacenter />
                 <button type="button" class="frame-find" onClick={openFinder} aria-keyshortcuts="/ Control+K">
                     <Icon name="search" size={16} />
-                    <span class="cut">Find services, nodes, keys…</span>
+                    <span class="cut">Search services, nodes, keys…</span>
                     <kbd>/</kbd>
                 </button>
                 <ThemeSwitch />
@@ -83,7 +83,7 @@ function Datacenter(): JSX.Element {
 function ThemeSwitch(): JSX.Element {
     const [, choose] = useTheme();
     const isDark = document.documentElement.dataset.theme === 'dark';
-    const name = isDark ? 'Use light colours' : 'Use dark colours';
+    const name = isDark ? 'Switch to light theme' : 'Switch to dark theme';
     return (
         <button
             type="button"

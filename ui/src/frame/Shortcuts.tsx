@@ -7,16 +7,16 @@ import { openFinder } from './Finder';
 import './Shortcuts.css';
 import { SECTIONS } from './sections';
 
-/** The second key of G and a letter has to come within this time, in milliseconds. */
+/** The time allowed between G and the following letter, in milliseconds. */
 const PAIR = 1_200;
 
 const KEYS: readonly (readonly [string, string])[] = [
-    ['/ or Ctrl K', 'find anything'],
-    ['↑ ↓ or K J', 'move through a list'],
-    ['Enter', 'open the row'],
-    ...SECTIONS.map(({ key, name }) => [`G ${key.toUpperCase()}`, `go to ${name.toLowerCase()}`] as const),
-    ['Esc', 'close what lies over the page'],
-    ['?', 'show this'],
+    ['/ or Ctrl K', 'Search'],
+    ['↑ ↓ or K J', 'Move through a list'],
+    ['Enter', 'Open the selected row'],
+    ...SECTIONS.map(({ key, name }) => [`G ${key.toUpperCase()}`, `Go to ${name}`] as const),
+    ['Esc', 'Close the dialog or menu'],
+    ['?', 'Show keyboard shortcuts'],
 ];
 
 function isTyping(target: EventTarget | null): boolean {
@@ -25,7 +25,7 @@ function isTyping(target: EventTarget | null): boolean {
     );
 }
 
-/** The keys that work on every page, and the list of them. */
+/** Handles the global keyboard shortcuts and shows their help dialog. */
 export function Shortcuts(): JSX.Element | null {
     const [isOpen, setOpen] = useState(false);
     const go = useNavigate();
@@ -60,7 +60,7 @@ export function Shortcuts(): JSX.Element | null {
             }
             pressedG = event.key === 'g' ? event.timeStamp : Number.NEGATIVE_INFINITY;
         };
-        // Before the lists, which take K for themselves.
+        // Use the capture phase, because lists handle K themselves.
         window.addEventListener('keydown', press, true);
         return () => window.removeEventListener('keydown', press, true);
     }, [go]);
@@ -68,13 +68,12 @@ export function Shortcuts(): JSX.Element | null {
         return null;
     }
     return (
-        <Dialog title="Keyboard" onClose={() => setOpen(false)}>
+        <Dialog title="Keyboard shortcuts" onClose={() => setOpen(false)}>
             <ShortcutList />
         </Dialog>
     );
 }
 
-/** What the keys do. */
 export function ShortcutList(): JSX.Element {
     return (
         <dl class="shortcuts">

@@ -1,13 +1,13 @@
 import type { IconName } from '../part/Icon';
 import { SECTIONS } from './sections';
 
-/** Something that the finder offers beside what the cluster holds. */
+/** A page or action that the search dialog offers in addition to cluster data. */
 export interface Command {
     readonly name: string;
     readonly icon: IconName;
-    /** Further words that find it. */
+    /** Additional search keywords. */
     readonly words: string;
-    /** A path below the datacenter. */
+    /** A path relative to the datacenter. */
     readonly to: string;
 }
 
@@ -16,7 +16,7 @@ const ACTIONS: readonly Command[] = [
     { name: 'New token', icon: 'plus', words: 'create acl access', to: 'acls/tokens/create' },
     { name: 'New policy', icon: 'plus', words: 'create acl access rules', to: 'acls/policies/create' },
     { name: 'New role', icon: 'plus', words: 'create acl access', to: 'acls/roles/create' },
-    { name: 'Why may I not?', icon: 'access', words: 'acl permission denied access explain', to: 'acls/why' },
+    { name: 'Check access', icon: 'access', words: 'acl permission denied access explain why', to: 'acls/why' },
 ];
 
 const PAGES: readonly Command[] = [
@@ -26,7 +26,7 @@ const PAGES: readonly Command[] = [
     { name: 'Auth methods', icon: 'access', words: 'page acl login', to: 'acls/auth-methods' },
 ];
 
-/** The pages and actions that have all words of a text, those first whose name begins with it. */
+/** Returns the pages and actions that match every word, starting with those whose name begins with the first word. */
 export function commandsFor(text: string): readonly Command[] {
     const words = text.toLowerCase().split(/\s+/).filter(Boolean);
     const found = [...PAGES, ...ACTIONS].filter((command) => {

@@ -1,16 +1,16 @@
 import { keyPath, pathOf, valuePath } from '../route/address';
 
-/** One thing that /v1/praetor/search has found. */
+/** A result from /v1/praetor/search. */
 export interface Match {
     readonly Kind: 'key' | 'value' | 'service' | 'node' | 'instance' | 'session';
     readonly Name: string;
     readonly Node?: string;
     readonly ID?: string;
-    /** Where the text stands in a value, or the address of an instance. */
+    /** The matching excerpt of a value, or the address of an instance. */
     readonly Text?: string;
 }
 
-/** The page of what was found. */
+/** Returns the path of the page for a search result. */
 export function pathOfMatch(match: Match): string {
     switch (match.Kind) {
         case 'key':

@@ -4,11 +4,11 @@ export interface Section {
     readonly path: string;
     readonly name: string;
     readonly icon: IconName;
-    /** The key that leads there after G. */
+    /** The key to press after G. */
     readonly key: string;
 }
 
-/** The parts of the page, in the order of the navigation. */
+/** The UI's sections, in navigation order. */
 export const SECTIONS: readonly Section[] = [
     { path: 'overview', name: 'Overview', icon: 'overview', key: 'o' },
     { path: 'services', name: 'Services', icon: 'services', key: 's' },

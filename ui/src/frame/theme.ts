@@ -5,7 +5,7 @@ export type Theme = 'system' | 'light' | 'dark';
 const KEY = 'praetor-theme';
 const system = window.matchMedia('(prefers-color-scheme: dark)');
 
-/** Said to the window when another theme is in force. */
+/** The window event dispatched when the effective theme changes. */
 const CHANGED = 'praetor:theme';
 
 function chosen(): Theme {
@@ -35,9 +35,9 @@ function choose(next: Theme): void {
     apply();
 }
 
-/** Light or dark as the system has it, or as one chooses; the choice stays in this browser. */
+/** The theme preference (system, light or dark), which is stored in this browser. */
 export function useTheme(): [Theme, (theme: Theme) => void] {
-    // Where the system changes, the choice stays and what is in force does not.
+    // A system change alters the effective theme but not the preference, so track both.
     const [, setState] = useState(state);
     useEffect(() => {
         const read = () => setState(state());

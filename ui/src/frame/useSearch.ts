@@ -5,15 +5,15 @@ import type { Match } from './matches';
 
 interface Found {
     readonly Matches: readonly Match[] | null;
-    /** Where the next request goes on; empty at the end. */
+    /** The cursor for the next request. Empty after the last page. */
     readonly Next: string;
 }
 
-/** Typing settles for so long before the servers are asked, in milliseconds. */
+/** The debounce delay before searching, in milliseconds. */
 const SETTLE = 150;
 const ENOUGH = 60;
 
-/** Searches the whole cluster for a text, in as many requests as it takes to have enough. */
+/** Searches the whole cluster, following cursors until there are enough results. */
 export function useSearch(text: string): { readonly matches: readonly Match[]; readonly isAsking: boolean } {
     const datacenter = useDatacenter();
     const [matches, setMatches] = useState<readonly Match[]>([]);
@@ -39,7 +39,7 @@ export function useSearch(text: string): { readonly matches: readonly Match[]; r
         setAsking(true);
         const timer = setTimeout(() => {
             search()
-                // Servers that are not Praetor's cannot search: pages and actions are still found.
+                // Consul servers do not support search. Pages and actions are still offered.
                 .catch(() => abort.signal.aborted || setMatches([]))
                 .finally(() => abort.signal.aborted || setAsking(false));
         }, SETTLE);

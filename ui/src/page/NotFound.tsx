@@ -5,10 +5,10 @@ import { Link } from '../route/router';
 
 export function NotFound(): JSX.Element {
     return (
-        <Page title="No such page">
-            <Empty title="There is nothing at this address">
+        <Page title="Page not found">
+            <Empty title="Nothing exists at this URL">
                 <p>
-                    Perhaps it was mistyped. <Link to="services">To the services</Link>
+                    Check the URL for typos. <Link to="services">Go to Services</Link>
                 </p>
             </Empty>
         </Page>

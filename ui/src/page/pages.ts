@@ -4,7 +4,7 @@ import { catalogPage } from './catalog/pages';
 import { keysPage } from './keys/pages';
 import { NotFound } from './NotFound';
 
-/** The page for the segments of an address after the datacenter. Each page reads the rest of the address itself. */
+/** Returns the page for the path segments after the datacenter. Each page parses the rest of the URL itself. */
 export function pageFor(segments: readonly string[]): ComponentType {
     return catalogPage(segments) ?? keysPage(segments) ?? accessPage(segments) ?? NotFound;
 }

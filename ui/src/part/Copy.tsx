@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { Icon } from './Icon';
 import { attempt } from './notices';
 
-/** A button that copies a text. Without HTTPS browsers may refuse the clipboard, so there is a second way. */
+/** A copy-to-clipboard button. Browsers may block the Clipboard API without HTTPS, so it has a fallback. */
 export function Copy({ text, what }: { text: string; what: string }): JSX.Element {
     return (
         <button
@@ -24,12 +24,12 @@ export async function copy(text: string): Promise<void> {
     }
     const area = document.createElement('textarea');
     area.value = text;
-    // A dialog that is open makes everything outside of it deaf.
+    // An open dialog makes everything outside it inert.
     (document.querySelector('dialog[open]') ?? document.body).append(area);
     area.select();
     const isCopied = document.execCommand('copy');
     area.remove();
     if (!isCopied) {
-        throw new Error('The browser does not allow copying.');
+        throw new Error('The browser blocked access to the clipboard.');
     }
 }

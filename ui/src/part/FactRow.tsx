@@ -1,10 +1,10 @@
 import type { ComponentChildren, JSX } from 'preact';
 import './FactRow.css';
 
-/** A name and what belongs to it; nothing belongs to it when it is empty. */
+/** A label and its value. Facts with an empty value are omitted. */
 export type Fact = readonly [name: string, value: ComponentChildren];
 
-/** Short facts beside each other, below the title of a page. */
+/** A row of short facts below a page title. */
 export function FactRow({ facts }: { facts: readonly Fact[] }): JSX.Element {
     return (
         <dl class="fact-row">

@@ -1,10 +1,10 @@
 import type { ComponentChildren, JSX } from 'preact';
 import './Facts.css';
 
-/** A name and what it is; undefined leaves the fact out. */
+/** A label and its value. Facts with an undefined value are omitted. */
 export type Fact = readonly [string, ComponentChildren];
 
-/** Names and values beside each other. */
+/** A two-column list of labels and values. */
 export function Facts({ facts }: { facts: readonly Fact[] }): JSX.Element {
     return (
         <dl class="facts">

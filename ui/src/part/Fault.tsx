@@ -3,7 +3,7 @@ import { ApiError } from '../api/client';
 import { missingRule } from '../text/missingRule';
 import './Fault.css';
 
-/** Why a form could not be sent, beside its buttons. */
+/** Shows a form's submission error next to its buttons. */
 export function Fault({ fault }: { fault: unknown }): JSX.Element | null {
     if (fault === undefined) {
         return null;
@@ -15,7 +15,7 @@ export function Fault({ fault }: { fault: unknown }): JSX.Element | null {
             <p class="text">{text}</p>
             {rule && (
                 <>
-                    <p>Missing in the policies of your token:</p>
+                    <p>Your token’s policies are missing this rule:</p>
                     <pre class="text">{rule}</pre>
                 </>
             )}

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 
-/** Lines on a field of 20 by 20. */
+/** Stroke paths on a 20 by 20 grid. */
 const PATHS = {
     overview: 'M3 10.5 10 4l7 6.5M5 9v7.5h10V9',
     services: 'M3 4.5h6v5H3zM11 4.5h6v5h-6zM3 11.5h6v5H3zM11 11.5h6v5h-6z',
@@ -32,7 +32,7 @@ const PATHS = {
 
 export type IconName = keyof typeof PATHS;
 
-/** A picture beside text that says the same; it has no name of its own for screen readers. */
+/** A decorative icon, hidden from screen readers. The adjacent text must carry its meaning. */
 export function Icon({ name, size = 18 }: { name: IconName; size?: number }): JSX.Element {
     return (
         <svg class="icon" width={size} height={size} viewBox="0 0 20 20" aria-hidden="true" focusable="false">

@@ -6,36 +6,39 @@ import { useNarrow } from './useNarrow';
 
 export interface Column<Row> {
     readonly name: string;
-    /** A width of CSS grid, such as `2fr` or `120px`. */
+    /** A CSS grid track size, such as `2fr` or `120px`. */
     readonly width: string;
     readonly cell: (row: Row) => ComponentChildren;
-    /** The value of `sort` in the address, without its direction; none for a column that does not sort. */
+    /** The column's name in the `sort` parameter, without a direction. Omit it if the column is not sortable. */
     readonly sort?: string;
-    /** Whether phones show it too; the first column always shows. */
+    /** Whether the column also appears on phones. The first column always does. */
     readonly onPhone?: boolean;
 }
 
 interface ListProps<Row> {
-    /** What it lists, for screen readers. */
+    /** The accessible name of the list. */
     readonly label: string;
     readonly rows: readonly Row[];
     readonly columns: readonly Column<Row>[];
     readonly keyOf: (row: Row) => string;
-    /** Where a row leads to; undefined for one that leads nowhere. */
+    /** Returns a row's link target, or undefined if it has none. */
     readonly to?: (row: Row) => string | undefined;
-    /** The key of the row that the page shows beside the list. */
+    /** The key of the row that is shown next to the list. */
     readonly current?: string | undefined;
-    /** The value of the address's `sort`, such as `Name:asc`, and what changes it. */
+    /** The value of the `sort` parameter, such as `Name:asc`, and its setter. */
     readonly sort?: [string, (value: string) => void];
-    /** Heights of a row in pixels: all are equal, so that any number of them scrolls at once. */
+    /** Row heights in pixels. A fixed height keeps scrolling fast for any number of rows. */
     readonly height?: number;
     readonly heightOnPhone?: number;
 }
 
-/** Rows drawn above and below those on the screen. */
+/** The number of extra rows rendered above and below the viewport. */
 const SPARE = 8;
 
-/** Rows come and go by so many at once. Fewer would have the browser draw at each step of scrolling, more would take it longer than the time between two pictures. */
+/**
+ * Rows are added and removed in blocks of this size. Smaller blocks would render on every scroll step, and larger ones
+ * would take longer than a frame.
+ */
 const BLOCK = 4;
 
 interface Span {
@@ -44,8 +47,8 @@ interface Span {
 }
 
 /**
- * A list of any length with columns. Only the rows on the screen exist, all of them when it is printed. Arrow keys, J and K move from row to row, Enter opens.
- * What one reads stays where it is when rows come or go above it.
+ * A virtualized table. Renders only the visible rows, or all rows when printing. The arrow keys, J and K move between
+ * rows, and Enter opens one. The visible rows stay in place when rows above them are added or removed.
  */
 export function List<Row>(props: ListProps<Row>): JSX.Element {
     const { rows, columns, keyOf, label, to, sort, current } = props;
@@ -114,8 +117,8 @@ export function List<Row>(props: ListProps<Row>): JSX.Element {
 
     const shown = isNarrow ? columns.filter((column, index) => index === 0 || column.onPhone) : columns;
     const grid = { gridTemplateColumns: shown.map((column) => column.width).join(' ') };
-    // While one scrolls nothing but the span changes: rows that stay on the screen are not compared again.
-    // biome-ignore lint/correctness/useExhaustiveDependencies: a change of any property or of the width draws all rows anew.
+    // Scrolling changes only the span, so cache the rendered rows to skip diffing those that stay visible.
+    // biome-ignore lint/correctness/useExhaustiveDependencies: any prop or width change rerenders all rows
     const drawn = useMemo(() => new Map<number, JSX.Element>(), [props, isNarrow]);
     const last = Math.min(span.to, rows.length);
     const from = Math.min(span.from, last);
@@ -189,7 +192,7 @@ const STEPS: Readonly<Record<string, number>> = {
     End: Number.POSITIVE_INFINITY,
 };
 
-/** Scrolls just far enough that a row is on the screen, below the bar at the top. */
+/** Scrolls just enough to make a row visible below the top bar. */
 function reveal(body: HTMLElement | null, index: number, height: number): void {
     const top = (body?.getBoundingClientRect().top ?? 0) + index * height;
     const ceiling = 120;

@@ -11,13 +11,13 @@ export interface MenuItem {
 }
 
 interface MenuProps {
-    /** What the button says, or only tells to screen readers when it has no room. */
+    /** The button's label. Visible only to screen readers if `isBare` is set. */
     readonly name: string;
     readonly isBare?: boolean;
     readonly items: readonly MenuItem[];
 }
 
-/** A button that opens a list of further actions. The browser closes it by Escape and by a click elsewhere. */
+/** A button that opens a menu. The browser closes it on Escape or an outside click. */
 export function Menu({ name, isBare = false, items }: MenuProps): JSX.Element {
     const id = useId();
     const button = useRef<HTMLButtonElement>(null);

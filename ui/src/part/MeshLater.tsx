@@ -2,12 +2,12 @@ import type { JSX } from 'preact';
 import { Link } from '../route/router';
 import { Empty } from './Problem';
 
-/** In place of what belongs to the service mesh, so that its addresses in bookmarks lead somewhere. */
+/** A placeholder for service mesh pages, so that bookmarks to them still work. */
 export function MeshLater({ what }: { what: string }): JSX.Element {
     return (
-        <Empty title={`${what} come with the service mesh`}>
+        <Empty title={`${what} require the service mesh`}>
             <p>
-                This version has no service mesh yet. <Link to="services">To the services</Link>
+                This version does not include a service mesh yet. <Link to="services">Go to Services</Link>
             </p>
         </Empty>
     );

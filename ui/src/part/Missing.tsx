@@ -7,17 +7,17 @@ interface MissingProps {
     readonly resource: string;
     readonly access: string;
     readonly segment?: string;
-    /** What one may not do: "change tokens". */
+    /** The denied action, such as "edit this token". */
     readonly what: string;
 }
 
-/** Stands beside what one may not do, and says which rule is missing. */
+/** Explains which rule is missing for a denied action. */
 export function Missing({ resource, access, segment = '', what }: MissingProps): JSX.Element {
     const rule = ruleFor({ resource, access, name: escapeName(segment) });
     return (
         <p class="missing soft">
-            You may not {what}. Missing in the policies of your token: <code class="text">{rule}</code>
-            <Copy text={rule} what="the rule" />
+            You do not have permission to {what}. Required rule: <code class="text">{rule}</code>
+            <Copy text={rule} what="rule" />
         </p>
     );
 }

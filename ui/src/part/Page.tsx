@@ -8,22 +8,22 @@ import { SplitCluster } from './SplitCluster';
 import { Visible } from './Visible';
 
 interface PageProps {
-    /** What the page is about; also in the browser's title. */
+    /** The heading, also used in the document title. */
     readonly title: string;
-    /** The page above this one: its path and its name. */
+    /** The path and name of the parent page. */
     readonly parent?: { readonly to: string; readonly name: string };
-    /** In the place of the parent, when there are several. */
+    /** Replaces the parent link when there are several ancestors. */
     readonly above?: ComponentChildren;
-    /** Beside the title, such as the health. */
+    /** Shown next to the title, such as the health status. */
     readonly beside?: ComponentChildren;
-    /** Buttons at the right. */
+    /** Buttons on the right. */
     readonly actions?: ComponentChildren;
-    /** Whether it uses the width of large screens: for pages with several columns. */
+    /** Whether to use the full width of large screens, for pages with several columns. */
     readonly isWide?: boolean;
     readonly children: ComponentChildren;
 }
 
-/** A longer title may be cut, in characters: it shows whole to who points at it. */
+/** Titles with more characters than this may be truncated, so they get a tooltip. */
 const LONG = 60;
 
 export function Page({ title, parent, above, beside, actions, isWide, children }: PageProps): JSX.Element {

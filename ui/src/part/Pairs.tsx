@@ -5,12 +5,12 @@ import { Visible } from './Visible';
 import './Pairs.css';
 
 interface PairsProps {
-    /** What they are, such as "metadata". */
+    /** The kind of pairs, such as "metadata". */
     readonly what: string;
     readonly pairs: Readonly<Record<string, string>> | null | undefined;
 }
 
-/** Names with their values, by name. */
+/** Name/value pairs, sorted by name. */
 export function Pairs({ what, pairs }: PairsProps): JSX.Element {
     const names = Object.keys(pairs ?? {}).sort();
     if (names.length === 0) {
@@ -27,7 +27,7 @@ export function Pairs({ what, pairs }: PairsProps): JSX.Element {
                         <span class="mono">
                             <Visible text={pairs?.[name] ?? ''} />
                         </span>
-                        <Copy text={pairs?.[name] ?? ''} what={`the value of ${name}`} />
+                        <Copy text={pairs?.[name] ?? ''} what={`value of ${name}`} />
                     </dd>
                 </div>
             ))}

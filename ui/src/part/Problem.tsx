@@ -3,7 +3,7 @@ import type { ApiError } from '../api/client';
 import { Refusal } from '../session/Refusal';
 import './Problem.css';
 
-/** Says that there is nothing, and what would change that. */
+/** An empty state with an optional suggestion. */
 export function Empty({ title, children }: { title: string; children?: ComponentChildren }): JSX.Element {
     return (
         <div class="empty card">
@@ -13,21 +13,21 @@ export function Empty({ title, children }: { title: string; children?: Component
     );
 }
 
-/** Why something cannot be shown. */
+/** Explains why data failed to load. */
 export function Problem({ error }: { error: ApiError }): JSX.Element {
     if (error.isRefusal) {
         return <Refusal message={error.message} />;
     }
     return (
         <div class="empty card" role="alert">
-            <h2>{error.status === 0 ? 'The agent does not answer' : 'This cannot be shown'}</h2>
+            <h2>{error.status === 0 ? 'Cannot reach the agent' : 'Failed to load'}</h2>
             <p class="soft text">{error.message}</p>
-            {(error.status === 0 || error.status >= 500) && <p class="soft">The page goes on trying.</p>}
+            {(error.status === 0 || error.status >= 500) && <p class="soft">Retrying automatically.</p>}
         </div>
     );
 }
 
-/** Grey lines where rows will be: shown only when an answer takes longer than a moment. */
+/** Skeleton rows, which appear only if the response is slow. */
 export function Loading(): JSX.Element {
     return (
         <div class="loading card" role="status">

@@ -7,19 +7,19 @@ import { underline } from './code/underline';
 import './RulesEditor.css';
 
 interface RulesEditorProps {
-    /** What one writes, for screen readers. */
+    /** The accessible name of the editor. */
     readonly label: string;
     readonly value: string;
     readonly onChange: (value: string) => void;
 }
 
-/** A pause in typing after which the rules are checked, in milliseconds: half a word is no fault. */
+/** The debounce delay before validation in milliseconds, so that a half-typed word is not reported. */
 const SETTLE = 400;
 
-/** More would hide the text. */
+/** The maximum number of diagnostics shown. More would hide the text. */
 const SHOWN = 8;
 
-/** An editor for the rules of a policy. What is wrong is said while one types, before anything is sent. */
+/** An editor for policy rules that validates as the user types. */
 export function RulesEditor({ label, value, onChange }: RulesEditorProps): JSX.Element {
     const element = useRef<HTMLDivElement>(null);
     const [settled, setSettled] = useState(value);

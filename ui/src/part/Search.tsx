@@ -5,19 +5,19 @@ import { Icon } from './Icon';
 import './Search.css';
 
 interface SearchProps {
-    /** What it searches, such as "services by name, tag:blue, node:web1". */
+    /** Describes the search syntax, such as "by name, tag:blue, node:web1". */
     readonly hint: string;
-    /** How many are shown of how many. */
+    /** The number of matching rows and the total. */
     readonly shown?: number;
     readonly total?: number;
-    /** Further choices beside the field. */
+    /** Filter controls next to the field. */
     readonly children?: ComponentChildren;
 }
 
-/** Typing settles for so long before the address changes, in milliseconds. */
+/** The debounce delay before updating the URL, in milliseconds. */
 const SETTLE = 120;
 
-/** The field above a list. Its text stands in the address as `filter`, so that a link shows the same. */
+/** The filter field above a list. Its text is stored in the `filter` parameter, so a link reproduces the view. */
 export function Search({ hint, shown, total, children }: SearchProps): JSX.Element {
     const [filter, setFilter] = useParameter('filter');
     const [text, setText] = useState(filter);
@@ -64,13 +64,13 @@ export function Search({ hint, shown, total, children }: SearchProps): JSX.Eleme
 
 interface ChoiceProps {
     readonly name: string;
-    /** The parameter of the address that holds the choice. */
+    /** The query parameter that stores the selection. */
     readonly parameter: string;
-    /** Values and their names; the first stands for all. */
+    /** Values and their labels. The first option means no filter. */
     readonly options: readonly (readonly [string, string])[];
 }
 
-/** A choice beside the field; it stands in the address too. */
+/** A filter dropdown whose selection is stored in the URL. */
 export function Choice({ name, parameter, options }: ChoiceProps): JSX.Element {
     const [value, setValue] = useParameter(parameter);
     return (
@@ -85,7 +85,7 @@ export function Choice({ name, parameter, options }: ChoiceProps): JSX.Element {
                     {text}
                 </option>
             ))}
-            {/* Old addresses may hold several values, with commas. */}
+            {/* Bookmarked URLs may have several comma-separated values. */}
             {!options.some(([each]) => each === value) && <option value={value}>{value.replaceAll(',', ', ')}</option>}
         </select>
     );

@@ -2,14 +2,14 @@ import type { JSX } from 'preact';
 import './Segments.css';
 
 interface SegmentsProps<Value extends string> {
-    /** What is chosen, for screen readers. */
+    /** The accessible name of the group. */
     readonly label: string;
     readonly options: readonly (readonly [Value, string])[];
     readonly value: Value;
     readonly onChoose: (value: Value) => void;
 }
 
-/** One of a few, all of them seen at once. */
+/** A segmented control for choosing one of a few options. */
 export function Segments<Value extends string>(props: SegmentsProps<Value>): JSX.Element {
     return (
         <div class="segments" role="radiogroup" aria-label={props.label}>

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { Copy } from './Copy';
 import './Sentence.css';
 
-/** A sentence of the servers. What stands in backquotes is a command, which one can copy. */
+/** A sentence from the servers. Text in backquotes is shown as a command with a copy button. */
 export function Sentence({ text }: { text: string }): JSX.Element {
     return (
         <span class="sentence text">
@@ -12,7 +12,7 @@ export function Sentence({ text }: { text: string }): JSX.Element {
                 ) : (
                     <span key={index}>
                         <code>{part}</code>
-                        <Copy text={part} what="the command" />
+                        <Copy text={part} what="command" />
                     </span>
                 ),
             )}

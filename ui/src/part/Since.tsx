@@ -3,12 +3,12 @@ import { clockTime, lengthOf } from '../text/time';
 import { useNow } from './useNow';
 
 interface SinceProps {
-    /** A time in RFC 3339, or empty when only `before` is known. */
+    /** An RFC 3339 time, or empty if only `before` is known. */
     readonly since: string;
     readonly before?: string;
 }
 
-/** For how long something lasts, and from when on as a hint. */
+/** Shows how long a state has lasted, with its start time as a tooltip. */
 export function Since({ since, before = '' }: SinceProps): JSX.Element | null {
     const now = useNow();
     const time = since || before;

@@ -9,7 +9,7 @@ const WORDS: Record<Health, string> = {
     maintenance: 'Maintenance',
 };
 
-/** Each health has a form of its own, so that nobody needs to tell colours apart. */
+/** Each status has its own shape, so users do not need to distinguish colors. */
 const FORMS: Record<Health, JSX.Element> = {
     passing: <path d="M8 1.5a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13zM5 8.2l2.2 2.2L11 6.2" />,
     warning: <path d="M8 1.8 15 14H1zM8 6.5v3.5M8 12h.01" />,
@@ -17,7 +17,7 @@ const FORMS: Record<Health, JSX.Element> = {
     maintenance: <path d="M8 1.5a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13zM6.2 5.5v5M9.8 5.5v5" />,
 };
 
-/** The health of something: a mark, and the word beside it unless only the mark has room. */
+/** A health icon and its label. With `bare`, the label is visually hidden. */
 export function Status({ health, bare = false }: { health: Health; bare?: boolean }): JSX.Element {
     return (
         <span class={`status ${health}`} title={bare ? WORDS[health] : undefined}>

@@ -4,17 +4,17 @@ import { Link } from '../route/router';
 import './Tabs.css';
 
 export interface Tab {
-    /** The last segment of the tab's address. */
+    /** The last segment of the tab's path. */
     readonly path: string;
     readonly name: string;
     readonly count?: number | undefined;
 }
 
-/** The parts of a page, each with an address of its own. */
+/** Tabs that each have their own URL. */
 export function Tabs({ base, tabs, current }: { base: string; tabs: readonly Tab[]; current: string }): JSX.Element {
     const element = useRef<HTMLElement>(null);
-    // On a phone the tab that an address names may lie beyond the edge.
-    // biome-ignore lint/correctness/useExhaustiveDependencies: another tab is another place
+    // On a phone, the current tab may be off screen.
+    // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the current tab changes
     useEffect(() => {
         const bar = element.current;
         const tab = bar?.querySelector<HTMLElement>('[aria-current]');
@@ -23,7 +23,7 @@ export function Tabs({ base, tabs, current }: { base: string; tabs: readonly Tab
         }
     }, [current]);
     return (
-        <nav ref={element} class="tabs no-print" aria-label="Parts of this page">
+        <nav ref={element} class="tabs no-print" aria-label="Tabs">
             {tabs.map((tab) => (
                 <Link
                     key={tab.path}

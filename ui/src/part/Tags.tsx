@@ -3,7 +3,7 @@ import { fitting } from '../text/fitting';
 import { Visible } from './Visible';
 import './Tags.css';
 
-/** Tags on one line: as many as have room, and how many more there are. */
+/** Shows as many tags as fit on one line, and a count of the rest. */
 export function Tags({ tags, room = 34 }: { tags: readonly string[] | null; room?: number }): JSX.Element | null {
     if (!tags?.length) {
         return null;

@@ -2,13 +2,14 @@ import type { JSX } from 'preact';
 import { openLogin } from '../session/Login';
 import { Empty } from './Problem';
 
-/** Says that a list which is never empty shows nothing, because servers leave out what the token may not read. */
+/** The empty state for a list that can be empty only because ACLs filtered out every result. */
 export function Unseen({ what, rule }: { what: string; rule: string }): JSX.Element {
     return (
-        <Empty title={`There are no ${what} that you may see`}>
+        <Empty title={`No ${what} are visible to your token`}>
             <div class="stack">
                 <p>
-                    Servers leave out what your token may not read. One of its policies would have to say, for example:
+                    Results include only what your token can read. To see more, add a rule like this to one of its
+                    policies:
                 </p>
                 <pre class="text">{rule}</pre>
                 <p>

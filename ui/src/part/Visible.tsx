@@ -4,13 +4,13 @@ import './Visible.css';
 
 interface VisibleProps {
     readonly text: string;
-    /** What somebody has searched for: it is marked, in any case of its letters. */
+    /** Search text to highlight, ignoring case. */
     readonly marked?: string;
-    /** For a text of several lines rather than a name. */
+    /** Set for multiline text, as opposed to a name. */
     readonly hasLines?: boolean;
 }
 
-/** A name of a user; what nobody could see in it has a sign, so that two names which differ look different. */
+/** Shows a user-supplied name with invisible characters marked, so that different names look different. */
 export function Visible({ text, marked = '', hasLines = false }: VisibleProps): JSX.Element {
     return (
         <span class="text">

@@ -10,10 +10,13 @@ interface DialogProps {
     readonly wide?: boolean;
 }
 
-/** What one came to fill in; without such a field the browser chooses. */
+/** The field to focus initially. If there is none, the browser chooses. */
 const FIELD = 'textarea, input:not([type="radio"], [type="checkbox"], [hidden])';
 
-/** A window over the page. Its element with `data-focus` has the focus at first. Escape and a click beside it close it; the focus goes back to where it was. */
+/**
+ * A modal dialog that initially focuses its `data-focus` element. Escape or an outside click closes it and restores the
+ * focus.
+ */
 export function Dialog({ title, onClose, children, wide = false }: DialogProps): JSX.Element {
     const element = useRef<HTMLDialogElement>(null);
     useEffect(() => {
@@ -28,7 +31,7 @@ export function Dialog({ title, onClose, children, wide = false }: DialogProps):
         };
     }, []);
     return (
-        // biome-ignore lint/a11y/useKeyWithClickEvents: the browser closes it by Escape
+        // biome-ignore lint/a11y/useKeyWithClickEvents: the browser closes it on Escape
         <dialog
             ref={element}
             class={wide ? 'dialog wide' : 'dialog'}
@@ -54,9 +57,9 @@ export function Dialog({ title, onClose, children, wide = false }: DialogProps):
 
 export interface Question {
     readonly title: string;
-    /** What will happen, with names and numbers. */
+    /** Describes the consequences, with names and counts. */
     readonly text: ComponentChildren;
-    /** The button that does it, such as "Delete 12 keys". */
+    /** The label of the confirm button, such as "Delete 12 keys". */
     readonly action: string;
     readonly danger?: boolean;
 }
@@ -67,7 +70,7 @@ interface Asked extends Question {
 
 let show: ((asked: Asked | undefined) => void) | undefined;
 
-/** Asks once, before something that cannot be taken back. */
+/** Prompts for confirmation before an irreversible action. */
 export function confirm(question: Question): Promise<boolean> {
     return new Promise((resolve) => {
         show?.({
@@ -80,7 +83,7 @@ export function confirm(question: Question): Promise<boolean> {
     });
 }
 
-/** Where questions appear; one on the page. */
+/** Hosts confirmation dialogs. Render it once. */
 export function Questions(): JSX.Element | null {
     const [asked, setAsked] = useState<Asked | undefined>(undefined);
     useEffect(() => {

@@ -10,7 +10,7 @@ interface Notice {
     readonly id: number;
     readonly text: string;
     readonly isFault: boolean;
-    /** The words of the servers, when they refused something. */
+    /** The server's message, if it denied permission. */
     readonly refusal?: string | undefined;
 }
 
@@ -18,20 +18,25 @@ const SHOWN = 5_000;
 let next = 0;
 let add: ((notice: Notice) => void) | undefined;
 
-/** Says for some seconds that something was done. */
+/** Shows a success notice for a few seconds. */
 export function tell(text: string): void {
     add?.({ id: next++, text, isFault: false });
 }
 
-/** Says that something failed, until it is closed. */
+/** Shows an error notice until it is dismissed. */
 export function tellFault(fault: unknown): void {
     const text = fault instanceof Error ? fault.message : String(fault);
     const refusal = fault instanceof ApiError && fault.isRefusal ? text : undefined;
     const rule = refusal && missingRule(refusal);
-    add?.({ id: next++, text: rule ? `${text}\nMissing in your policies:\n${rule}` : text, isFault: true, refusal });
+    add?.({
+        id: next++,
+        text: rule ? `${text}\nYour token’s policies are missing this rule:\n${rule}` : text,
+        isFault: true,
+        refusal,
+    });
 }
 
-/** Does something and says how it went. Returns whether it worked. */
+/** Runs an action and shows the outcome. Returns whether it succeeded. */
 export async function attempt(work: () => Promise<unknown>, done?: string): Promise<boolean> {
     try {
         await work();
@@ -45,7 +50,7 @@ export async function attempt(work: () => Promise<unknown>, done?: string): Prom
     return true;
 }
 
-/** Where notices appear; one on the page. */
+/** Hosts notices. Render it once. */
 export function Notices(): JSX.Element {
     const [notices, setNotices] = useState<readonly Notice[]>([]);
     useEffect(() => {
@@ -76,7 +81,7 @@ export function Notices(): JSX.Element {
                     <button
                         type="button"
                         class="button bare"
-                        aria-label="Close this notice"
+                        aria-label="Dismiss"
                         onClick={() => setNotices((old) => old.filter((each) => each.id !== notice.id))}
                     >
                         <Icon name="close" size={14} />

@@ -1,6 +1,9 @@
 import { useRef } from 'preact/hooks';
 
-/** The last value that was there, so that a list does not vanish for a moment while another one is read. A refusal ends it. */
+/**
+ * Keeps the last defined value, so that a list does not vanish while its replacement loads. A permission error clears
+ * it.
+ */
 export function useKept<T>(value: T | undefined, isRefused: boolean): T | undefined {
     const kept = useRef<T | undefined>(undefined);
     if (value !== undefined || isRefused) {

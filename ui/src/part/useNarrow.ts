@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** Below this width the page is laid out for a phone; the style sheets use the same number. */
+/** The phone layout breakpoint. Must match the style sheets. */
 const narrow = window.matchMedia('(max-width: 760px)');
 
 export function useNarrow(): boolean {

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** The time, again each so many seconds, for texts such as "since 3 min". */
+/** The current time, updated every `seconds`, for text such as "for 3 min". */
 export function useNow(seconds = 10): number {
     const [now, setNow] = useState(Date.now);
     useEffect(() => {

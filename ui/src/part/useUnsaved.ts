@@ -2,7 +2,10 @@ import { useCallback, useEffect, useRef } from 'preact/hooks';
 import { guardPage } from '../route/router';
 import { confirm } from './dialogs';
 
-/** Asks before a page is left on which something was written and not saved. Returns what ends that at once, for a page that leaves by itself after saving. */
+/**
+ * Prompts before leaving a page with unsaved changes. Returns a function that removes the guard immediately, for pages
+ * that navigate after saving.
+ */
 export function useUnsaved(isUnsaved: boolean): () => void {
     const end = useRef<(() => void) | undefined>(undefined);
     const release = useCallback(() => {
@@ -16,12 +19,12 @@ export function useUnsaved(isUnsaved: boolean): () => void {
         const free = guardPage(() =>
             confirm({
                 title: 'Leave without saving?',
-                text: 'What you have changed here will be lost.',
+                text: 'Your unsaved changes will be lost.',
                 action: 'Leave',
                 danger: true,
             }),
         );
-        // For a closed tab or another site only the browser may ask.
+        // Only the browser can prompt when the tab closes or leaves the site.
         const warn = (event: BeforeUnloadEvent) => event.preventDefault();
         window.addEventListener('beforeunload', warn);
         end.current = () => {

@@ -1,17 +1,20 @@
 import { useCallback, useState } from 'preact/hooks';
 
-/** What a form does when it is sent. */
+/** The state of a form submission. */
 export interface Work {
     readonly isBusy: boolean;
-    /** Why it failed the last time. */
+    /** The error from the last attempt. */
     readonly fault: unknown;
-    /** Does it, unless it is being done. Returns whether it worked. */
+    /** Runs the submission. Returns whether it succeeded. */
     readonly run: (work: () => Promise<unknown>) => Promise<boolean>;
-    /** Takes the fault away, when what it was about is gone. */
+    /** Clears the error once it no longer applies. */
     readonly forget: () => void;
 }
 
-/** Keeps the fault of a form for showing it there: notices lie below an open dialog, and a form is where one can mend it. */
+/**
+ * Keeps a form's error for display in the form. Notices appear behind an open dialog, and the form is where the user
+ * can fix the problem.
+ */
 export function useWork(): Work {
     const [isBusy, setBusy] = useState(false);
     const [fault, setFault] = useState<unknown>(undefined);

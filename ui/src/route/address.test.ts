@@ -2,23 +2,23 @@ import { describe, expect, it } from 'vitest';
 import { type KeyPlace, keyPath, parseKeyPlace, parsePlace, valuePath } from './address';
 
 function comesBack(place: KeyPlace): KeyPlace {
-    // As a browser would: the address is parsed, which takes out segments like "..".
+    // Parse the URL as a browser would, which removes segments such as "..".
     const url = new URL(keyPath(place), 'http://agent/ui/dc1/');
     const { segments } = parsePlace(url.pathname.slice('/ui/'.length));
     expect(url.pathname).not.toMatch(/\/\/|%[01]|%E2%80/);
     return parseKeyPlace(segments.slice(1), url.searchParams.get('key'));
 }
 
-describe('the address of the settings', () => {
+describe('the settings URL', () => {
     it.each(['settings', 'settings/'])('%s has no datacenter', (path) => {
         expect(parsePlace(path)).toEqual({ datacenter: '', segments: ['settings'] });
     });
-    it('leaves a datacenter of that name alone', () => {
+    it('does not shadow a datacenter named settings', () => {
         expect(parsePlace('settings/services')).toEqual({ datacenter: 'settings', segments: ['services'] });
     });
 });
 
-describe('addresses of keys', () => {
+describe('key URLs', () => {
     const keys = [
         'a',
         'app/colour',
@@ -35,10 +35,10 @@ describe('addresses of keys', () => {
         'a\u0001/\n',
         'gpj.\u202eexe',
     ];
-    it.each(keys)('lead to the editor of %s and back', (key) => {
+    it.each(keys)('round-trip the editor of %s', (key) => {
         expect(comesBack({ action: 'edit', key })).toEqual({ action: 'edit', key });
     });
-    it.each(['', ...keys.map((key) => `${key}/`)])('lead to the folder %s and back', (key) => {
+    it.each(['', ...keys.map((key) => `${key}/`)])('round-trip the folder %s', (key) => {
         expect(comesBack({ action: 'folder', key })).toEqual({ action: 'folder', key });
         expect(comesBack({ action: 'create', key })).toEqual({ action: 'create', key });
     });
@@ -49,7 +49,7 @@ describe('addresses of keys', () => {
         expect([action, folder + key.split('/').at(-1)]).toEqual(['folder', key]);
         expect(url.searchParams.get('selected')).toBe(key);
     });
-    it('are those that stand in bookmarks', () => {
+    it('match Consul UI bookmarks', () => {
         expect(keyPath({ action: 'folder', key: 'app/' })).toBe('kv/app/');
         expect(keyPath({ action: 'edit', key: 'app/colour' })).toBe('kv/app/colour/edit');
         expect(keyPath({ action: 'create', key: '' })).toBe('kv/create');

@@ -1,19 +1,19 @@
 /**
- * The addresses of pages: where each stands below the content path, and back. They are those of Consul's pages, as they stand in bookmarks and runbooks.
+ * Builds and parses page URLs under the content path. They match Consul's UI, so bookmarks and runbooks keep working.
  * Pure.
  */
 
-/** A page and the names in its address. */
+/** A parsed page URL. */
 export interface Place {
-    /** The path after the datacenter, as a list of decoded segments; a slash at the end gives an empty last one. */
+    /** The datacenter and the decoded path segments after it. A trailing slash yields an empty last segment. */
     readonly datacenter: string;
     readonly segments: readonly string[];
 }
 
-/** The page of one's own settings stands where other addresses have a datacenter. */
+/** The settings page takes the position of the datacenter in the URL. */
 const SETTINGS = 'settings';
 
-/** Reads the part of an address after the content path. */
+/** Parses the part of a URL after the content path. */
 export function parsePlace(path: string): Place {
     const [datacenter = '', ...segments] = path.split('/').map(decodeSegment);
     if (datacenter === SETTINGS && segments.every((segment) => segment === '')) {
@@ -30,7 +30,7 @@ function decodeSegment(segment: string): string {
     }
 }
 
-/** Joins segments to a path; each is encoded, so that a name with a slash stays one segment. */
+/** Joins segments into a path. Each is encoded, so a name with a slash stays one segment. */
 export function pathOf(...segments: readonly string[]): string {
     return segments.map(encodeURIComponent).join('/');
 }
@@ -42,13 +42,13 @@ export interface KeyPlace {
     readonly key: string;
 }
 
-/** Agents refuse a path with such characters: those that nobody sees, and all spaces but the usual one. */
+/** Agents reject paths with invisible characters or with any space other than U+0020. */
 export const UNPRINTABLE = /\p{C}|[^\P{Z} ]/u;
 
-/** Browsers take such segments out of a path. */
+/** Browsers remove these segments from a path. */
 const LOST_SEGMENT = /(^|\/)(\.{0,2})(\/|$)/;
 
-/** The address of a folder of keys (with its slash at the end, or empty for the root), of an editor or of a new key in a folder. */
+/** Returns the URL of a folder (with a trailing slash, or empty for the root), a key editor or the new key form. */
 export function keyPath({ action, key }: KeyPlace): string {
     const folder = key.endsWith('/') ? key.slice(0, -1) : key;
     const trimmed = action === 'edit' ? key : folder;
@@ -56,25 +56,25 @@ export function keyPath({ action, key }: KeyPlace): string {
     if (trimmed === '' && key === '') {
         return `kv/${end}`;
     }
-    // A key that no path can carry stands in the query.
+    // A key that no path can express goes in the query string.
     if (LOST_SEGMENT.test(trimmed) || UNPRINTABLE.test(key) || (action !== 'edit' && !key.endsWith('/'))) {
         return `kv/${end}?key=${encodeURIComponent(key)}`;
     }
     return `kv/${trimmed.split('/').map(encodeURIComponent).join('/')}/${end}`;
 }
 
-/** The folder that a key stands in, with its slash at the end; empty for the root. */
+/** Returns a key's folder with a trailing slash, or an empty string for the root. */
 export function folderOf(key: string): string {
     return key.slice(0, key.lastIndexOf('/') + 1);
 }
 
-/** The address at which a key shows its value, beside the others of its folder. */
+/** Returns the URL that shows a key's value next to its folder listing. */
 export function valuePath(key: string): string {
     const path = keyPath({ action: 'folder', key: folderOf(key) });
     return `${path}${path.includes('?') ? '&' : '?'}selected=${encodeURIComponent(key)}`;
 }
 
-/** The inverse of `keyPath`: from the segments after `kv` and the key of the query. */
+/** The inverse of `keyPath`. Takes the segments after `kv` and the `key` parameter. */
 export function parseKeyPlace(segments: readonly string[], asked: string | null): KeyPlace {
     const last = segments.at(-1) ?? '';
     const action: KeyAction = last === 'edit' || last === 'create' ? last : 'folder';

@@ -16,21 +16,21 @@ function current(): Address {
 
 const AddressContext = createContext<Address>({ datacenter: '', segments: [], query: new URLSearchParams() });
 
-/** Said to the window when the address has changed by this page's own doing; browsers say only `popstate`. */
+/** The window event dispatched when the UI itself changes the URL. Browsers dispatch only `popstate`. */
 const MOVED = 'praetor:moved';
 
-/** Where the page stands in the browser's history, counted so that a step back can itself be taken back. */
+/** The current position in the browser history, tracked so that a Back navigation can be undone. */
 let position = positionNow();
 
 function positionNow(): number {
     return Number((window.history.state as { position?: number } | null)?.position ?? 0);
 }
 
-/** Asked before another page comes; answers whether it may. */
+/** Called before navigating away. Resolves to whether navigation may proceed. */
 type Guard = () => Promise<boolean>;
 let guard: Guard | undefined;
 
-/** Has something asked before this page is left, such as for unsaved text. Returns what ends it. */
+/** Installs a navigation guard, for example for unsaved changes. Returns a function that removes it. */
 export function guardPage(next: Guard): () => void {
     guard = next;
     return () => {
@@ -45,7 +45,7 @@ async function leaveFor(go: () => void): Promise<void> {
     }
 }
 
-/** Holds the address for all components below. */
+/** Provides the current URL to its descendants. */
 export function Router({ children }: { children: ComponentChildren }): JSX.Element {
     const [address, setAddress] = useState(current);
     useEffect(() => {
@@ -74,17 +74,16 @@ export function useAddress(): Address {
     return useContext(AddressContext);
 }
 
-/** The datacenter that the page shows. */
 export function useDatacenter(): string {
     return useAddress().datacenter || settings.datacenter;
 }
 
-/** The whole address of a path below the datacenter, such as `services/web/instances`. */
+/** Returns the absolute URL path for a path relative to the datacenter, such as `services/web/instances`. */
 export function addressOf(datacenter: string, path: string): string {
     return `${basePath}${encodeURIComponent(datacenter)}/${path}`;
 }
 
-/** Goes to a whole address, as a click on a link does. */
+/** Navigates to an absolute URL path, as a link click does. */
 export function navigate(address: string, replace = false): void {
     if (replace) {
         window.history.replaceState({ position }, '', address);
@@ -96,21 +95,21 @@ export function navigate(address: string, replace = false): void {
         position += 1;
         window.history.pushState({ position }, '', address);
         window.dispatchEvent(new Event(MOVED));
-        // Another choice on the same page leaves what one reads where it is.
+        // Keep the scroll position if only the query string changed.
         if (window.location.pathname !== before) {
             window.scrollTo(0, 0);
         }
     });
 }
 
-/** Goes to a path below the datacenter that is shown. */
+/** Navigates to a path relative to the current datacenter. */
 export function useNavigate(): (path: string, replace?: boolean) => void {
     const datacenter = useDatacenter();
     return useCallback((path, replace = false) => navigate(addressOf(datacenter, path), replace), [datacenter]);
 }
 
 interface LinkProps {
-    /** A path below the datacenter that is shown. */
+    /** A path relative to the current datacenter. */
     readonly to: string;
     readonly children: ComponentChildren;
     readonly class?: string;
@@ -120,7 +119,7 @@ interface LinkProps {
     readonly onClick?: () => void;
 }
 
-/** A link to another page; a click with a key held, or another button, is left to the browser. */
+/** An internal link. Clicks with a modifier key or another mouse button are left to the browser. */
 export function Link({ to, onClick, ...rest }: LinkProps): JSX.Element {
     const address = addressOf(useDatacenter(), to);
     const follow = (event: TargetedMouseEvent<HTMLAnchorElement>) => {
@@ -134,7 +133,7 @@ export function Link({ to, onClick, ...rest }: LinkProps): JSX.Element {
     return <a {...rest} href={address} onClick={follow} />;
 }
 
-/** One parameter of the query, and what changes it. An empty value takes it out of the address. */
+/** Returns a query parameter and its setter. An empty value removes the parameter from the URL. */
 export function useParameter(name: string, fallback = ''): [string, (value: string) => void] {
     const { query } = useAddress();
     const set = useCallback(

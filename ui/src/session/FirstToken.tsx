@@ -6,7 +6,7 @@ import { useWork } from '../part/useWork';
 import type { LoginFormProps } from './LoginByToken';
 import { showSecret } from './NewSecret';
 
-/** Makes the first token of a cluster. */
+/** Creates the cluster's ACL bootstrap token. */
 export function FirstToken({ onEnter, children }: LoginFormProps): JSX.Element {
     const { run, fault, isBusy } = useWork();
     const make = async () => {
@@ -17,15 +17,15 @@ export function FirstToken({ onEnter, children }: LoginFormProps): JSX.Element {
     return (
         <div class="stack">
             <p>
-                A cluster that has just got access control has no tokens. Its first one may do everything, also make and
-                delete other tokens. It can be made once.
+                A cluster has no tokens when ACLs are first enabled. The bootstrap token has full access, including
+                creating and deleting other tokens. It can be created only once.
             </p>
-            <p>You see its secret next. Keep that in a safe place: without it nobody can change who may do what.</p>
+            <p>The next step shows its secret. Store the secret safely: without it, you cannot manage ACLs.</p>
             {children}
             <Fault fault={fault} />
             <footer class="row dialog-foot">
                 <button type="button" class="button main" disabled={isBusy} onClick={() => run(make)}>
-                    Make the first token
+                    Create bootstrap token
                 </button>
             </footer>
         </div>
@@ -41,8 +41,8 @@ async function bootstrap(): Promise<Token> {
             throw fault;
         }
         throw new Error(
-            'This cluster has had its first token already. Is it lost? Whoever may write to the data directory of the ' +
-                `leader puts the number ${index} into the file acl-bootstrap-reset there, and comes back here.`,
+            'ACLs are already bootstrapped. If the bootstrap token is lost, write the number ' +
+                `${index} to the file acl-bootstrap-reset in the leader’s data directory, then try again.`,
         );
     }
 }

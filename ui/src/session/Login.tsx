@@ -11,22 +11,21 @@ import { LoginByToken } from './LoginByToken';
 import { NewSecret } from './NewSecret';
 import { type Session, setSession } from './token';
 
-/** With a token's secret, by an auth method, or by making the first token of a new cluster. */
+/** Log in with a token secret, with an auth method, or by bootstrapping a new cluster. */
 type Way = 'token' | 'method' | 'first';
 
 let show: ((way: Way | undefined) => void) | undefined;
 
-/** Opens the window in which one logs in. */
 export function openLogin(): void {
     show?.('token');
 }
 
-/** Opens the window in which the first token of a new cluster is made. */
+/** Opens the login dialog on the ACL bootstrap tab. */
 export function openFirstToken(): void {
     show?.('first');
 }
 
-/** Where one logs in, and where new secrets are shown; one on the page. */
+/** Hosts the login dialog and the dialog for new secrets. Render it once. */
 export function Login(): JSX.Element {
     const [way, setWay] = useState<Way | undefined>(undefined);
     useEffect(() => {
@@ -63,7 +62,7 @@ function LoginDialog({ first, onClose }: { first: Way; onClose: () => void }): J
     };
     return (
         <Dialog title="Log in" onClose={onClose}>
-            <Segments label="How to log in" options={WAYS} value={way} onChoose={setWay} />
+            <Segments label="Login method" options={WAYS} value={way} onChoose={setWay} />
             <Form datacenter={datacenter} onEnter={enter}>
                 <label class="row">
                     <input

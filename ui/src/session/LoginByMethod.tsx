@@ -7,7 +7,7 @@ import { useWork } from '../part/useWork';
 import type { LoginFormProps } from './LoginByToken';
 import { useMay } from './useMay';
 
-/** Trades a JWT or another proof of who one is for a token, by an auth method. */
+/** Exchanges a JWT or another credential for a token through an auth method. */
 export function LoginByMethod({ datacenter, onEnter, children }: LoginFormProps): JSX.Element {
     const methods = useMethods(datacenter);
     const [method, setMethod] = useState('');
@@ -54,7 +54,9 @@ export function LoginByMethod({ datacenter, onEnter, children }: LoginFormProps)
                         </option>
                     ))}
                 </datalist>
-                {methods.length === 0 && <span class="hint">Its name, as the operators of the cluster gave it.</span>}
+                {methods.length === 0 && (
+                    <span class="hint">Ask your cluster operator for the name of the auth method.</span>
+                )}
             </label>
             <label class="field">
                 <span class="name">Bearer token</span>
@@ -66,7 +68,7 @@ export function LoginByMethod({ datacenter, onEnter, children }: LoginFormProps)
                     value={proof}
                     onInput={(event) => setProof(event.currentTarget.value)}
                 />
-                <span class="hint">A signed JWT, or what else the method takes.</span>
+                <span class="hint">A signed JWT or another credential that the auth method accepts.</span>
             </label>
             {children}
             <Fault fault={fault} />
@@ -79,7 +81,7 @@ export function LoginByMethod({ datacenter, onEnter, children }: LoginFormProps)
     );
 }
 
-/** The methods of the cluster, as far as one may read them: before a login that is seldom so. */
+/** Loads the auth methods if the token can read them, which is rare before login. */
 function useMethods(datacenter: string): readonly AuthMethodStub[] {
     const [methods, setMethods] = useState<readonly AuthMethodStub[]>([]);
     const isReadable = useMay('acl', 'read') === true;

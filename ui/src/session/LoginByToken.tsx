@@ -12,7 +12,6 @@ export interface LoginFormProps {
     readonly children: ComponentChildren;
 }
 
-/** Logs in with the secret of a token. */
 export function LoginByToken({ datacenter, onEnter, children }: LoginFormProps): JSX.Element {
     const [secret, setSecret] = useState('');
     const { run, fault, isBusy } = useWork();
@@ -28,10 +27,10 @@ export function LoginByToken({ datacenter, onEnter, children }: LoginFormProps):
                 void run(logIn);
             }}
         >
-            {/* Keepers of passwords want a name too. */}
+            {/* Password managers expect a username field. */}
             <input type="text" autocomplete="username" value="Praetor" readOnly hidden />
             <label class="field">
-                <span class="name">Secret of your token</span>
+                <span class="name">Token secret</span>
                 <input
                     class="input mono"
                     type="password"
@@ -40,7 +39,7 @@ export function LoginByToken({ datacenter, onEnter, children }: LoginFormProps):
                     value={secret}
                     onInput={(event) => setSecret(event.currentTarget.value)}
                 />
-                <span class="hint">It stays in this tab of the browser and never stands in an address.</span>
+                <span class="hint">The secret stays in this browser tab and never appears in a URL.</span>
             </label>
             {children}
             <Fault fault={fault} />
@@ -53,13 +52,13 @@ export function LoginByToken({ datacenter, onEnter, children }: LoginFormProps):
     );
 }
 
-/** The token that a secret belongs to. */
+/** Looks up the token for a secret. */
 async function tokenOf(secret: string, datacenter: string): Promise<Token> {
     try {
         return (await read<Token>(withQuery('/v1/acl/token/self', { dc: datacenter }), { token: secret })).value;
     } catch (fault) {
         if (fault instanceof ApiError && fault.status === 403 && fault.message.endsWith('ACL not found')) {
-            throw new Error('No token has this secret. Perhaps it has expired or was deleted.');
+            throw new Error('No token matches this secret. The token may have expired or been deleted.');
         }
         throw fault;
     }

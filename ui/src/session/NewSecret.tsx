@@ -8,12 +8,12 @@ import { useWork } from '../part/useWork';
 
 let show: ((token: Token) => void) | undefined;
 
-/** Shows the secret of a token that was just made. */
+/** Shows the secret of a newly created token. */
 export function showSecret(token: Token): void {
     show?.(token);
 }
 
-/** Where new secrets are shown; one on the page. */
+/** Hosts the dialog for new secrets. Render it once. */
 export function NewSecret(): JSX.Element | null {
     const [token, setToken] = useState<Token | undefined>(undefined);
     const [isCopied, setCopied] = useState(false);
@@ -32,7 +32,7 @@ export function NewSecret(): JSX.Element | null {
     }
     const close = () => setToken(undefined);
     return (
-        <Dialog title="The new token" onClose={close}>
+        <Dialog title="Token created" onClose={close}>
             {token.Description && <p class="text">{token.Description}</p>}
             <label class="field">
                 <span class="name">Secret</span>
@@ -43,7 +43,7 @@ export function NewSecret(): JSX.Element | null {
                     onFocus={(event) => event.currentTarget.select()}
                 />
                 <span class="hint">
-                    Programs send it with each request. Give it only to who should have these rights.
+                    Applications send the secret with each request. Anyone who has it gets this token’s permissions.
                 </span>
             </label>
             <Fault fault={fault} />
@@ -53,7 +53,7 @@ export function NewSecret(): JSX.Element | null {
                     class="button main"
                     onClick={async () => setCopied(await run(() => copy(token.SecretID)))}
                 >
-                    {isCopied ? 'Copied' : 'Copy the secret'}
+                    {isCopied ? 'Copied' : 'Copy secret'}
                 </button>
                 <button type="button" class="button" onClick={close}>
                     Done

@@ -5,40 +5,34 @@ import { openFirstToken, openLogin } from './Login';
 import { useSession } from './useSession';
 import { WhyLink } from './WhyLink';
 
-/** Why the servers do not show something, and what would change that: another token, or the rule that is missing. */
+/** Explains a permission error and offers a remedy: another token, or the missing rule. */
 export function Refusal({ message }: { message: string }): JSX.Element {
     const session = useSession();
     const kind = refusalKind(message);
     if (kind === 'no-tokens-yet') {
         return (
-            <Refused title="This cluster has no tokens yet" button="Make the first token" onClick={openFirstToken}>
-                <p class="soft">
-                    The token that you use belongs to another cluster, or to this one before it was emptied.
-                </p>
+            <Refused title="ACLs are not bootstrapped yet" button="Create bootstrap token" onClick={openFirstToken}>
+                <p class="soft">Your token belongs to another cluster, or to this cluster before its data was reset.</p>
             </Refused>
         );
     }
     if (kind === 'token-lost') {
         return (
-            <Refused title="Your token is not valid any more" button="Log in">
-                <p class="soft">It has expired, or somebody has deleted it.</p>
+            <Refused title="Your token is no longer valid" button="Log in">
+                <p class="soft">It has expired or was deleted.</p>
             </Refused>
         );
     }
     const rule = missingRule(message);
     return (
-        <Refused
-            title="You may not see this"
-            button={session === null ? 'Log in' : 'Use another token'}
-            about={message}
-        >
+        <Refused title="Permission denied" button={session === null ? 'Log in' : 'Use another token'} about={message}>
             <p class="soft text">{message}</p>
             {rule && (
                 <>
-                    <p>A policy of your token would have to say:</p>
+                    <p>To get access, add this rule to one of your token’s policies:</p>
                     <div class="row">
                         <pre class="text">{rule}</pre>
-                        <Copy text={rule} what="the rule" />
+                        <Copy text={rule} what="rule" />
                     </div>
                 </>
             )}
@@ -48,10 +42,10 @@ export function Refusal({ message }: { message: string }): JSX.Element {
 
 interface RefusedProps {
     readonly title: string;
-    /** What the button says that leads to the login. */
+    /** The label of the login button. */
     readonly button: string;
     readonly onClick?: () => void;
-    /** The refusal, when there is more to know about it. */
+    /** The server's message, if it can be explained further. */
     readonly about?: string;
     readonly children: ComponentChildren;
 }

@@ -13,7 +13,7 @@ import { logOut, takeOwnToken } from './ownToken';
 import { useSession } from './useSession';
 import './Who.css';
 
-/** Who is logged in, and what belongs to that; nothing where there is no access control. */
+/** The login button or account menu. Hidden if ACLs are disabled and there is no session. */
 export function Who(): JSX.Element | null {
     const session = useSession();
     if (session !== null) {
@@ -72,7 +72,7 @@ function Menu(): JSX.Element | null {
                     My token
                 </Link>
                 <Link to="acls/why" onClick={close}>
-                    What may I do?
+                    Check access
                 </Link>
                 <Link to="settings" onClick={close}>
                     Settings
@@ -82,7 +82,7 @@ function Menu(): JSX.Element | null {
                 </button>
                 {session.before && (
                     <button type="button" onClick={takeOwnToken}>
-                        Back to <Visible text={session.before.name || session.before.accessor.slice(0, 8)} />
+                        Switch back to <Visible text={session.before.name || session.before.accessor.slice(0, 8)} />
                     </button>
                 )}
                 <button type="button" onClick={() => attempt(logOut, 'Logged out.')}>

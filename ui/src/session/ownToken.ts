@@ -1,7 +1,7 @@
 import { ApiError, ask, withQuery } from '../api/client';
 import { isKept, type Session, session, setSession } from './token';
 
-/** Goes on with another token, until `takeOwnToken` or a logout. */
+/** Switches to another token until `restoreOwnToken` or logout. */
 export function takeToken(next: Omit<Session, 'before' | 'byLogin'>): void {
     const now = session();
     const own = now?.before ?? now;
@@ -9,12 +9,15 @@ export function takeToken(next: Omit<Session, 'before' | 'byLogin'>): void {
     setSession(isOwn ? own : { ...next, byLogin: false, ...(own && { before: own }) }, isKept());
 }
 
-/** Goes back to the token with which one logged in. */
+/** Switches back to the token that the user logged in with. */
 export function takeOwnToken(): void {
     setSession(session()?.before ?? null, isKept());
 }
 
-/** Forgets the token. One that came by a login is destroyed. Throws when the servers could not do that: it is forgotten all the same. */
+/**
+ * Forgets the token, and deletes it if an auth method issued it. Throws if the deletion fails; the token is forgotten
+ * regardless.
+ */
 export async function logOut(): Promise<void> {
     const now = session();
     const own = now?.before ?? now;
@@ -23,10 +26,12 @@ export async function logOut(): Promise<void> {
         try {
             await ask(withQuery('/v1/acl/logout', { dc: own.datacenter }), { method: 'POST', token: own.secret });
         } catch (fault) {
-            // One that has expired is gone already.
+            // An expired token has already been deleted.
             if (!(fault instanceof ApiError && fault.status === 403)) {
                 const reason = fault instanceof Error ? fault.message : String(fault);
-                throw new Error(`You are logged out here, but your token goes on until it expires: ${reason}`);
+                throw new Error(
+                    `You are logged out, but the token could not be deleted and stays valid until it expires: ${reason}`,
+                );
             }
         }
     }

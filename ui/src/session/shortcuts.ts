@@ -2,12 +2,12 @@ import { useState } from 'preact/hooks';
 
 const KEY = 'praetor-shortcuts';
 
-/** Whether keys without Control work as shortcuts. Who speaks to a computer, or types in a language with dead keys, may need them off. */
+/** Whether single-key shortcuts are enabled. Users of speech input or dead keys may need to disable them. */
 export function areShortcutsOn(): boolean {
     return localStorage.getItem(KEY) !== 'off';
 }
 
-/** The choice, and what changes it; it stays in this browser. */
+/** The shortcut preference and its setter. It is stored in this browser. */
 export function useShortcuts(): [boolean, (isOn: boolean) => void] {
     const [isOn, setOn] = useState(areShortcutsOn);
     const choose = (next: boolean) => {

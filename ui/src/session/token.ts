@@ -1,22 +1,22 @@
 /**
- * The token that requests carry. It lives in the browser's session storage, so it goes with the tab; who asks for it has it kept. It never stands in an
- * address.
+ * The token sent with requests. It is held in session storage, so it ends with the tab unless the user chooses to stay
+ * logged in. It never appears in a URL.
  */
 export const KEY = 'praetor-token';
 
-/** Said to the window when another token is used. */
+/** The window event dispatched when the token changes. */
 export const TOKEN_CHANGED = 'praetor:token';
 
 export interface Session {
     readonly secret: string;
     readonly accessor: string;
-    /** What the token is called: its description, or how one logged in. */
+    /** The token's display name: its description or the login method. */
     readonly name: string;
-    /** Whether it came by a login of this page, so that a logout destroys it. */
+    /** Whether this UI obtained it from an auth method, in which case logout deletes it. */
     readonly byLogin: boolean;
-    /** Where it came by a login: such tokens may be known in one datacenter only. */
+    /** The datacenter of the login. Such tokens may be local to it. */
     readonly datacenter?: string;
-    /** The session that goes on when this one ends, for who tries another token. */
+    /** The session to return to after trying another token. */
     readonly before?: Session;
 }
 

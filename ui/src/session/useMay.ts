@@ -4,13 +4,13 @@ import { useDatacenter } from '../route/router';
 import { settings } from '../settings';
 import { useSession } from './useSession';
 
-/** Answers that are kept for a moment, as several parts of a page ask the same. */
+/** Caches results briefly, because several components on a page check the same permission. */
 const answers = new Map<string, Promise<boolean | undefined>>();
 const KEPT = 3_000;
 
 /**
- * Whether the token in use may do something, such as `key`, `write`, `app/colour`; undefined while that is not known. Pages leave out or explain what one may
- * not do; the servers decide all the same.
+ * Whether the current token has a permission, such as `key`, `write`, `app/colour`. Undefined until known. Pages use
+ * this to hide or explain denied actions; the servers still enforce the permission.
  */
 export function useMay(resource: string, access: string, segment = ''): boolean | undefined {
     const datacenter = useDatacenter();

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { KEY, type Session, session, TOKEN_CHANGED } from './token';
 
-/** Who is logged in; null for nobody. */
+/** The current session, or null if not logged in. */
 export function useSession(): Session | null {
     const [value, setValue] = useState(session);
     useEffect(() => {
@@ -12,7 +12,7 @@ export function useSession(): Session | null {
     return value;
 }
 
-// A token that is kept is that of all tabs: who logs out in one is logged out in the others.
+// A persisted token is shared by all tabs, so logging out in one logs out the others.
 window.addEventListener('storage', (event) => {
     if (event.key === KEY && sessionStorage.getItem(KEY) === null) {
         window.dispatchEvent(new Event(TOKEN_CHANGED));

@@ -2,30 +2,30 @@ import { describe, expect, it } from 'vitest';
 import { bytesOf, fromBase64, sizeText, textOf, toBase64 } from './bytes';
 
 describe('bytes', () => {
-    it.each(['', 'a', 'grün', '\ufeffwith a mark', 'x'.repeat(40_000)])('come back from base64', (text) => {
+    it.each(['', 'a', 'grün', '\ufeffwith a mark', 'x'.repeat(40_000)])('round-trip through base64', (text) => {
         const bytes = bytesOf(text);
         expect(textOf(fromBase64(toBase64(bytes)))).toBe(text);
     });
 
-    it('are the base64 that everybody has', () => {
+    it('use standard base64', () => {
         expect(toBase64(bytesOf('grün'))).toBe('Z3LDvG4=');
     });
 
     it.each([
         ['broken UTF-8', [0xff, 0x41]],
-        ['a cut character', [0xc3]],
-        ['a zero', [0x41, 0]],
+        ['a truncated character', [0xc3]],
+        ['a NUL byte', [0x41, 0]],
         ['a bell', [7]],
-    ])('are no text with %s', (_, bytes) => {
+    ])('are binary if they contain %s', (_, bytes) => {
         expect(textOf(new Uint8Array(bytes))).toBeUndefined();
     });
 
-    it('are text with line ends, tabs and colours of terminals', () => {
+    it('are text if they contain line endings, tabs and ANSI escapes', () => {
         expect(textOf(bytesOf('a\tb\r\n\u001b[1m\u0085'))).toBe('a\tb\r\n\u001b[1m\u0085');
     });
 });
 
-describe('a size', () => {
+describe('sizeText', () => {
     it.each([
         [0, '0 bytes'],
         [1, '1 byte'],
@@ -35,7 +35,7 @@ describe('a size', () => {
         [524_287, '511.9 KiB'],
         [524_288, '512 KiB'],
         [3 * 1024 * 1024, '3 MiB'],
-    ])('of %i is %s', (bytes, text) => {
+    ])('formats %i as %s', (bytes, text) => {
         expect(sizeText(bytes)).toBe(text);
     });
 });

@@ -1,4 +1,4 @@
-/** Values of keys are bytes. Pure. */
+/** Conversions for key values, which are bytes. Pure. */
 
 export function fromBase64(text: string): Uint8Array<ArrayBuffer> {
     const binary = atob(text);
@@ -9,7 +9,7 @@ export function fromBase64(text: string): Uint8Array<ArrayBuffer> {
     return bytes;
 }
 
-/** A call takes only so many arguments. */
+/** Function calls have a limit on the number of arguments. */
 const CHUNK = 0x8000;
 
 export function toBase64(bytes: Uint8Array): string {
@@ -20,14 +20,16 @@ export function toBase64(bytes: Uint8Array): string {
     return btoa(binary);
 }
 
-/** Control characters that a text has: tab, line feed, form feed, carriage return, and the escape character, by which terminals set colours. */
+/**
+ * The control characters allowed in text: tab, line feed, form feed, carriage return and escape (for terminal colors).
+ */
 const USUAL = new Set([9, 10, 12, 13, 27]);
 
 function isUnusual(byte: number): boolean {
     return (byte < 32 && !USUAL.has(byte)) || byte === 127;
 }
 
-/** The text that bytes are in UTF-8, with its byte-order mark; undefined for what is no text. */
+/** Decodes UTF-8, keeping any byte order mark. Returns undefined for binary data. */
 export function textOf(bytes: Uint8Array): string | undefined {
     if (bytes.some(isUnusual)) {
         return undefined;
@@ -43,13 +45,13 @@ export function bytesOf(text: string): Uint8Array<ArrayBuffer> {
     return new TextEncoder().encode(text);
 }
 
-/** A size as one reads it, such as `1 byte`, `740 bytes` or `12.4 KiB`. */
+/** Formats a size, such as `1 byte`, `740 bytes` or `12.4 KiB`. */
 export function sizeText(bytes: number): string {
     if (bytes < 1024) {
         return bytes === 1 ? '1 byte' : `${bytes} bytes`;
     }
     const isSmall = bytes < 1024 * 1024;
     const size = bytes / (isSmall ? 1024 : 1024 * 1024);
-    // Cut, not rounded: what is below a limit must not look as if it had reached it.
+    // Round down, so that a size below a limit never appears to reach it.
     return `${Math.floor(size * 10) / 10} ${isSmall ? 'KiB' : 'MiB'}`;
 }

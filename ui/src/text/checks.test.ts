@@ -15,8 +15,8 @@ it.each([
     [check('alive', 'critical', '\n  refused\nmore'), 'alive: refused'],
     [check('alive', 'critical'), 'alive: no output yet'],
     [check("Service 'web' check", 'warning', 'slow'), 'slow'],
-    [check('serfHealth', 'critical', 'Agent not live or unreachable'), 'Its agent does not answer the others'],
-    [check('_node_maintenance', 'critical', '', 'disk swap'), 'Maintenance mode is on: disk swap'],
+    [check('serfHealth', 'critical', 'Agent not live or unreachable'), 'Agent is unreachable'],
+    [check('_node_maintenance', 'critical', '', 'disk swap'), 'In maintenance mode: disk swap'],
     [
         check(
             '_service_maintenance:web',
@@ -24,13 +24,13 @@ it.each([
             '',
             'Maintenance mode is enabled for this service, but no reason …',
         ),
-        'Maintenance mode is on',
+        'In maintenance mode',
     ],
 ])('%#: %j', (each, expected) => {
     expect(gistOf(each)).toBe(expected);
 });
 
-it('looks first at what explains the rest', () => {
+it('picks the check that explains the others', () => {
     const own = [check('alive', 'critical')];
     expect(mostPressing(own, [check('disk', 'critical')])?.CheckID).toBe('alive');
     expect(mostPressing([check('alive', 'warning')], [check('disk', 'critical')])?.CheckID).toBe('disk');
@@ -38,7 +38,7 @@ it('looks first at what explains the rest', () => {
     expect(mostPressing([check('alive', 'passing')], [check('serfHealth', 'passing')])).toBeUndefined();
 });
 
-it('names the node and knows a cure', () => {
+it('names the node and falls back to the suggested fix', () => {
     expect(causeOf({ ...check('disk', 'critical', 'full'), Node: 'web1', ServiceID: '' })).toBe('web1: disk: full');
     expect(causeOf({ ...check('alive', 'critical'), ServiceID: 'web' }, 'Run `x`.')).toBe('Run x.');
     expect(causeOf({ ...check('alive', 'critical', 'refused'), ServiceID: 'web' }, 'Run `x`.')).toBe('alive: refused');

@@ -1,10 +1,10 @@
 import type { Check } from '../api/records';
 import { byUrgency, healthOf } from './health';
 
-/** The check by which agents watch each other. */
+/** The check that reports a node's gossip status. */
 const SERF_HEALTH = 'serfHealth';
 
-/** The most urgent first, then by name: the order in which one reads them. Pure. */
+/** Sorts checks by urgency, then by name. Pure. */
 export function worstFirst<C extends Check>(checks: readonly C[] | null | undefined): readonly C[] {
     return [...(checks ?? [])].sort(
         (a, b) => byUrgency(healthOf(a), healthOf(b)) || (a.Name < b.Name ? -1 : a.Name > b.Name ? 1 : 0),
@@ -12,8 +12,8 @@ export function worstFirst<C extends Check>(checks: readonly C[] | null | undefi
 }
 
 /**
- * The check to look at first; undefined when all pass. One of the instance itself comes before one of its node that is as bad, unless the agent there does not
- * answer: then nobody makes the other checks. Pure.
+ * Returns the most urgent check, or undefined if all pass. An instance check wins over an equally bad node check,
+ * unless the node's agent is unreachable, because then no other checks run. Pure.
  */
 export function mostPressing<C extends Check>(own: readonly C[], ofNode: readonly C[]): C | undefined {
     const failing = [...worstFirst(own), ...worstFirst(ofNode)].filter((check) => check.Status !== 'passing');
@@ -23,28 +23,31 @@ export function mostPressing<C extends Check>(own: readonly C[], ofNode: readonl
     );
 }
 
-/** What a check says in one line: its name and the first line of its output that says something. Pure. */
+/** Summarizes a check as its name and the first non-blank line of its output. Pure. */
 export function gistOf(check: Pick<Check, 'CheckID' | 'Name' | 'Notes' | 'Output' | 'Status'>): string {
     if (healthOf(check) === 'maintenance') {
         const reason = check.Notes.startsWith('Maintenance mode is enabled') ? '' : check.Notes.trim();
-        return reason === '' ? 'Maintenance mode is on' : `Maintenance mode is on: ${reason}`;
+        return reason === '' ? 'In maintenance mode' : `In maintenance mode: ${reason}`;
     }
     if (check.CheckID === SERF_HEALTH) {
-        return 'Its agent does not answer the others';
+        return 'Agent is unreachable';
     }
     const line =
         check.Output.split('\n')
             .find((each) => each.trim() !== '')
             ?.trim() ?? 'no output yet';
     const name = check.Name || check.CheckID;
-    // The name that agents give to a check without one says nothing.
+    // The default check name adds no information.
     return /^Service '.*' check$/.test(name) ? line : `${name}: ${line}`;
 }
 
-/** The same in the row of a service or an instance: a check of the node beneath names it, and one without output tells its cure, where that is known. Pure. */
+/**
+ * Summarizes a check for a service or instance row. A node check names its node, and a check without output shows the
+ * suggested fix, if known. Pure.
+ */
 export function causeOf(check: Check, cure = ''): string {
     if (check.CheckID === SERF_HEALTH) {
-        return `The agent on ${check.Node} does not answer the others`;
+        return `The agent on ${check.Node} is unreachable`;
     }
     if (check.ServiceID === '') {
         return `${check.Node}: ${gistOf(check)}`;

@@ -1,11 +1,13 @@
 import { bytesOf, textOf } from './bytes';
 
-/** A value as one edits it. Text areas know only one kind of line ends, so the value's own kind is kept beside the text. Pure. */
+/**
+ * A value being edited. Textareas normalize line endings, so the original line ending is stored with the text. Pure.
+ */
 export interface Content {
-    /** With line feeds only; undefined for bytes that are no text. */
+    /** The text with LF line endings. Undefined for binary data. */
     readonly text: string | undefined;
     readonly lineEnd: '\n' | '\r\n';
-    /** As it was read. */
+    /** The bytes as they were read. */
     readonly original: Uint8Array<ArrayBuffer>;
 }
 
@@ -15,12 +17,12 @@ export function contentOf(original: Uint8Array<ArrayBuffer>): Content {
     return { text: text?.replace(/\r\n?/g, '\n'), lineEnd, original };
 }
 
-/** Whether a text has line ends of several kinds, which editing makes equal. */
+/** Whether the text has mixed line endings, which editing normalizes. */
 export function hasMixedLineEnds({ original, text, lineEnd }: Content): boolean {
     return text !== undefined && text.replaceAll('\n', lineEnd) !== textOf(original);
 }
 
-/** The value after its text was edited. */
+/** Returns the bytes to store for the edited text. */
 export function editedBytes(content: Content, text: string | undefined): Uint8Array<ArrayBuffer> {
     return text === undefined || text === content.text
         ? content.original

@@ -15,7 +15,7 @@ function costOf(changes: readonly Change[]): number {
     return changes.reduce((sum, each) => sum + each.oldEnd - each.oldStart + each.newEnd - each.newStart, 0);
 }
 
-/** The length of the longest common part, found the slow way. */
+/** The length of the longest common subsequence, computed the slow way as an oracle. */
 function common(old: readonly string[], next: readonly string[]): number {
     let row = new Array<number>(next.length + 1).fill(0);
     for (const each of old) {
@@ -28,8 +28,8 @@ function common(old: readonly string[], next: readonly string[]): number {
     return row.at(-1) ?? 0;
 }
 
-describe('the difference of two texts', () => {
-    it('makes one out of the other in as few changes as possible', () => {
+describe('diff', () => {
+    it('finds a minimal edit script', () => {
         let state = 1;
         const random = (limit: number) => {
             state = (state * 48_271) % 2_147_483_647;
@@ -45,7 +45,7 @@ describe('the difference of two texts', () => {
         }
     });
 
-    it('shows whole blocks', () => {
+    it('aligns changes with whole blocks', () => {
         const block = (name: string) => ['{', `  ${name}`, '},'];
         const old = [...block('a'), ...block('c')];
         const next = [...block('a'), ...block('b'), ...block('c')];
@@ -53,20 +53,20 @@ describe('the difference of two texts', () => {
         expect(diff(next, old)).toEqual([{ oldStart: 3, oldEnd: 6, newStart: 3, newEnd: 3 }]);
     });
 
-    it('ends for texts that have nothing in common', () => {
+    it('terminates for inputs with nothing in common', () => {
         const old = Array.from({ length: 20_000 }, (_, index) => `a${index}`);
         const next = old.map((line) => `b${line}`);
         expect(diff(old, next)).toEqual([{ oldStart: 0, oldEnd: 20_000, newStart: 0, newEnd: 20_000 }]);
     });
 });
 
-describe('the difference of two lines', () => {
-    it('is in their words', () => {
+describe('diffWords', () => {
+    it('finds the changed words', () => {
         expect(diffWords('port = 8080 # web', 'port = 9090 # web')).toEqual([[[7, 11]], [[7, 11]]]);
         expect(diffWords('a: [1]', 'a: [1, 2]')).toEqual([[], [[5, 8]]]);
     });
 
-    it('is none when they have little in common', () => {
+    it('finds nothing when the lines have little in common', () => {
         expect(diffWords('port = 8080', 'name: "x"')).toEqual([[], []]);
     });
 });

@@ -1,6 +1,6 @@
-/** Finds what differs between two texts, as few lines as possible. Pure. */
+/** Computes a minimal line diff of two texts. Pure. */
 
-/** Items from `start` up to `end` of the old list have given way to those of the new one; either may be none. */
+/** Replaces a half-open range of the old list with a range of the new list. Either range may be empty. */
 export interface Change {
     readonly oldStart: number;
     readonly oldEnd: number;
@@ -8,10 +8,13 @@ export interface Change {
     readonly newEnd: number;
 }
 
-/** Texts that have more changes than this are shown as replaced altogether between their first and last difference: finding the best answer would take too long. */
+/**
+ * Beyond this many edits, a minimal diff takes too long, so everything from the first to the last difference is shown
+ * as replaced.
+ */
 const MOST_CHANGES = 2_000;
 
-/** The changes that make the new list out of the old one, in order. */
+/** Returns the changes that turn the old list into the new one, in order. */
 export function diff(old: readonly string[], next: readonly string[]): readonly Change[] {
     let start = 0;
     while (start < old.length && start < next.length && old[start] === next[start]) {
@@ -40,8 +43,8 @@ export function diff(old: readonly string[], next: readonly string[]): readonly 
 }
 
 /**
- * The way of E. Myers, "An O(ND) Difference Algorithm and Its Variations": after `steps` insertions and deletions, `reached[diagonal]` is the furthest place in the
- * old list on each diagonal.
+ * The algorithm from E. Myers, "An O(ND) Difference Algorithm and Its Variations". After `steps` insertions and
+ * deletions, `reached[diagonal]` is the furthest position in the old list on each diagonal.
  */
 function changesWithin(old: readonly string[], next: readonly string[]): readonly Change[] {
     const all = [{ oldStart: 0, oldEnd: old.length, newStart: 0, newEnd: next.length }];
@@ -68,7 +71,7 @@ function changesWithin(old: readonly string[], next: readonly string[]): readonl
     return all;
 }
 
-/** Walks back from the end through what was reached at each step. */
+/** Backtracks from the end through the furthest positions of each step. */
 function trace(history: readonly Int32Array[], oldLength: number, newLength: number): readonly Change[] {
     const changes: Change[] = [];
     let x = oldLength;
@@ -96,8 +99,8 @@ function trace(history: readonly Int32Array[], oldLength: number, newLength: num
 }
 
 /**
- * Lines that only came or only went may as well stand one place earlier or later where equal lines surround them. Moves them there so that they begin with the
- * line that is furthest to the left: a whole block, not the end of one and the beginning of the next.
+ * A pure insertion or deletion can slide up or down among equal lines. Slides it to start at the least indented line,
+ * so that it covers a whole block instead of the end of one and the start of the next.
  */
 function settle(
     change: Change,
@@ -142,7 +145,9 @@ function indentOf(line = ''): number {
 /** A range of characters in a line. */
 export type Span = readonly [from: number, to: number];
 
-/** What differs within two lines that stand for each other: spans in the old and in the new one. None when they have too little in common to compare. */
+/**
+ * Returns the changed spans in the old and new versions of a line. Returns none if the lines have too little in common.
+ */
 export function diffWords(old: string, next: string): readonly [readonly Span[], readonly Span[]] {
     if (old.length + next.length > 4_000) {
         return [[], []];

@@ -3,8 +3,8 @@ import { blocksOf, cutTokens } from './diffRows';
 
 const lines = (count: number) => Array.from({ length: count }, (_, index) => `line ${index}`);
 
-describe('the rows of a difference', () => {
-    it('fold what is far from every change', () => {
+describe('diff rows', () => {
+    it('fold lines that are far from any change', () => {
         const old = lines(30);
         const next = old.with(15, 'line XV').toSpliced(20, 0, 'more');
         const blocks = blocksOf(old, next);
@@ -26,7 +26,7 @@ describe('the rows of a difference', () => {
         expect(blocks.at(-1)?.rows.at(-1)).toMatchObject({ old: { index: 29 }, next: { index: 30 } });
     });
 
-    it('hold each line of both sides once', () => {
+    it('contain each line of both sides once', () => {
         const old = ['a', 'b', 'c', 'd'];
         const next = ['b', 'x', 'y', 'd', 'e'];
         const rows = blocksOf(old, next).flatMap((block) => block.rows);
@@ -35,7 +35,7 @@ describe('the rows of a difference', () => {
     });
 });
 
-it('divides the words of a line where a change begins and ends', () => {
+it('splits tokens at change boundaries', () => {
     const tokens = [{ text: 'port' }, { text: ' = ' }, { text: '8080', kind: 'number' as const }];
     const pieces = cutTokens(tokens, [
         [2, 5],

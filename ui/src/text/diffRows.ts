@@ -1,30 +1,30 @@
 import { type Change, diff, diffWords, type Span } from './diff';
 import type { Token } from './highlight';
 
-/** Lays the difference of two texts out in rows. Pure. */
+/** Arranges a diff in rows. Pure. */
 
-/** A line on one side: its place in its text, and what in it has changed. */
+/** A line on one side: its index and its changed spans. */
 export interface Cell {
     readonly index: number;
     readonly spans: readonly Span[];
 }
 
 export interface Row {
-    /** Undefined where the other side has a line more. */
+    /** Undefined if the line exists only on the other side. */
     readonly old: Cell | undefined;
     readonly next: Cell | undefined;
     readonly isChanged: boolean;
 }
 
-/** Rows that belong together; those that nobody needs to see at first are folded. */
+/** A group of rows. Unchanged rows far from any change start out folded. */
 export interface Block {
     readonly rows: readonly Row[];
     readonly isFolded: boolean;
 }
 
-/** So many equal lines are shown around each change. */
+/** The number of context lines around each change. */
 const AROUND = 3;
-/** Fewer equal lines than this are not worth folding. */
+/** Shorter runs of unchanged lines are not worth folding. */
 const LEAST_FOLDED = 4;
 
 export function blocksOf(old: readonly string[], next: readonly string[]): readonly Block[] {
@@ -64,7 +64,7 @@ function changedRows(change: Change, old: readonly string[], next: readonly stri
     });
 }
 
-/** Folds the equal rows that are further than some lines from a change before or after them. */
+/** Folds unchanged rows, leaving context next to the preceding and following changes. */
 function fold(rows: readonly Row[], isAfter: boolean, isBefore: boolean): readonly Block[] {
     const start = isAfter ? AROUND : 0;
     const end = rows.length - (isBefore ? AROUND : 0);
@@ -82,7 +82,7 @@ export interface Piece extends Token {
     readonly isChanged: boolean;
 }
 
-/** Divides the words of a line where its changes begin and end. */
+/** Splits a line's tokens at the boundaries of its changed spans. */
 export function cutTokens(tokens: readonly Token[], spans: readonly Span[]): readonly Piece[] {
     const pieces: Piece[] = [];
     let place = 0;

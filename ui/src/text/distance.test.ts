@@ -7,7 +7,7 @@ it.each([
     [at(0, 0), at(0.003, 0.004), 5],
     [at(0, 0, 0.001), at(0.003, 0.004, 0.002), 8],
     [at(0, 0, 0, 0.001), at(0.003, 0.004), 6],
-    // An adjustment that leads below nothing does not count.
+    // An adjustment that makes the distance negative is ignored.
     [at(0, 0, 0, -0.01), at(0.003, 0.004), 5],
 ])('distance %#', (a, b, expected) => {
     expect(roundTrip(a, b)).toBeCloseTo(expected, 9);

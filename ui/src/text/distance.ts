@@ -1,4 +1,4 @@
-/** A node's place in the space of round-trip times, in seconds. */
+/** A node's network coordinate, in seconds. */
 export interface Coordinate {
     readonly Vec: readonly number[];
     readonly Error: number;
@@ -6,7 +6,7 @@ export interface Coordinate {
     readonly Height: number;
 }
 
-/** The estimated round-trip time between two nodes in milliseconds, as `praetor rtt` reckons it. Pure. */
+/** The estimated round-trip time between two nodes in milliseconds, computed as in `praetor rtt`. Pure. */
 export function roundTrip(a: Coordinate, b: Coordinate): number {
     const squares = a.Vec.reduce((sum, value, i) => sum + (value - (b.Vec[i] ?? 0)) ** 2, 0);
     const distance = Math.sqrt(squares) + a.Height + b.Height;
@@ -14,7 +14,7 @@ export function roundTrip(a: Coordinate, b: Coordinate): number {
     return 1000 * (adjusted > 0 ? adjusted : distance);
 }
 
-/** The value below which the given share of sorted values lies; 0 for none. */
+/** Returns a quantile of sorted values, or 0 if there are none. */
 export function quantile(sorted: readonly number[], share: number): number {
     return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? 0;
 }

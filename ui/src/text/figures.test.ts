@@ -10,11 +10,11 @@ it.each([
     [1234, '1.23k'],
     [2_500_000, '2.5M'],
     [3e9, '3G'],
-])('%d is written %s', (value, text) => {
+])('formats %d as %s', (value, text) => {
     expect(shortNumber(value)).toBe(text);
 });
 
-it('writes short and long times', () => {
+it('formats short and long durations', () => {
     expect(shortTime(12.34)).toBe('12.3 ms');
     expect(shortTime(1500)).toBe('1.5 s');
 });

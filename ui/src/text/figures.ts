@@ -1,6 +1,9 @@
 const WHOLE = new Intl.NumberFormat('en');
 
-/** A whole number with its thousands apart: `12,345`. Many times as quick as `toLocaleString`, which lists would call for each row they draw. Pure. */
+/**
+ * Formats an integer with thousands separators: `12,345`. Much faster than `toLocaleString`, which matters because
+ * lists call it for every row. Pure.
+ */
 export function count(value: number): string {
     return WHOLE.format(value);
 }
@@ -12,19 +15,22 @@ const SIZES = [
     [1e3, 'k'],
 ] as const;
 
-/** A number in at most three digits, such as `1.23k`. Pure. */
+/** Formats a number with at most three significant digits, such as `1.23k`. Pure. */
 export function shortNumber(value: number): string {
     const [size, letter] = SIZES.find(([each]) => Math.abs(value) >= each) ?? [1, ''];
     const scaled = value / size;
     return `${Number(scaled.toPrecision(3)).toLocaleString('en', { maximumFractionDigits: 2 })}${letter}`;
 }
 
-/** Milliseconds as one reads them: `250 ms`, `1.5 s`. Pure. */
+/** Formats milliseconds as `250 ms` or `1.5 s`. Pure. */
 export function shortTime(milliseconds: number): string {
     return milliseconds < 1000 ? `${shortNumber(milliseconds)} ms` : `${shortNumber(milliseconds / 1000)} s`;
 }
 
-/** A number with its unit: `1.23 kbit/s`. A unit that begins with a space, such as ` rps`, stays apart from the letter: `1.23k rps`. Pure. */
+/**
+ * Formats a number with a unit: `1.23 kbit/s`. A unit that starts with a space is kept apart from the SI prefix: `1.23k
+ * rps`. Pure.
+ */
 export function withUnit(value: number, unit: string): string {
     const short = shortNumber(value);
     return unit === '' || unit.startsWith(' ')

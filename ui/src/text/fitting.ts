@@ -1,8 +1,8 @@
-/** A tag takes so much more than its letters, and never more than it may show of a long one. */
+/** A tag's padding and the maximum length shown, in characters. */
 const FRAME = 3;
 const LONGEST = 24;
 
-/** How many of the tags have room on a line of so many letters, at least one. Pure. */
+/** Returns how many tags fit in the given number of characters. The first always fits. Pure. */
 export function fitting(tags: readonly string[], room: number): number {
     let used = 0;
     for (const [index, tag] of tags.entries()) {

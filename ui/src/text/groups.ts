@@ -1,4 +1,4 @@
-/** Puts values with the same key together, in the order in which they come. Pure. */
+/** Groups values by key, preserving their order. Pure. */
 export function groupBy<Value>(values: Iterable<Value>, keyOf: (value: Value) => string): Map<string, Value[]> {
     const groups = new Map<string, Value[]>();
     for (const value of values) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { guessFormat } from './guessFormat';
 
-describe('the format of a value', () => {
+describe('guessFormat', () => {
     it.each([
         ['app.json', '', 'json'],
         ['APP.YML', '{}', 'yaml'],
@@ -25,7 +25,7 @@ describe('the format of a value', () => {
         ['', '[[rule]]\nname = "a"\nage = 3', 'toml'],
         ['', '[client]\nport=3306\nuser=a', 'ini'],
         ['', 'a.b.c=1\na.b.d=x y', 'ini'],
-    ])('of %j with %j is known', (key, text, format) => {
+    ])('detects the format of key %j with value %j', (key, text, format) => {
         expect(guessFormat(key, text)).toBe(format);
     });
 });

@@ -1,6 +1,6 @@
 import type { Format } from './languages';
 
-/** Tells the format of a value by the name of its key, and by the text when the name says nothing. Pure. */
+/** Guesses a value's format from the key's file extension, or else from the text. Pure. */
 
 const ENDINGS: Readonly<Record<string, Format>> = {
     json: 'json',
@@ -26,7 +26,7 @@ const ENDINGS: Readonly<Record<string, Format>> = {
     txt: 'text',
 };
 
-/** Kinds of lines that tell a format. */
+/** Line patterns that indicate a format. */
 const SIGNS: readonly (readonly [Format, RegExp])[] = [
     ['hcl', /^\s*[\w-]+(?:\s+(?:"[^"]*"|[\w-]+))*\s*\{\s*$|^\s*\}\s*$/],
     ['toml', /^\s*(?:[\w-]+\.?)+\s+=\s+(?:["'[{\d-]|true\b|false\b)|^\s*\[\[[\w.-]+\]\]\s*$/],
@@ -40,7 +40,7 @@ const INTERPRETERS: readonly (readonly [Format, RegExp])[] = [
     ['shell', /sh\b/],
 ];
 
-/** Enough of a text to tell its format. */
+/** The number of lines to examine. */
 const LINES = 60;
 
 export function guessFormat(key: string, text: string): Format {
@@ -67,7 +67,7 @@ function formatOfText(text: string): Format {
         return 'json';
     }
     const lines = start.split('\n', LINES).filter((line) => !/^\s*(?:[#;].*|\/\/.*)?$/.test(line));
-    // One line such as `localhost: 80` is too little to go by.
+    // A single line such as `localhost: 80` is too ambiguous.
     if (lines.length < 2) {
         return 'text';
     }

@@ -1,11 +1,11 @@
-/** Reads HCL, the language of rules and configuration, and JSON in its place, as far as an editor needs that: for colours, and to say where a fault is. Pure. */
+/** Parses HCL and its JSON form, with enough detail for an editor to highlight text and locate errors. Pure. */
 
 export type TokenKind = 'comment' | 'text' | 'number' | 'word' | 'sign' | 'broken';
 
 export interface Token {
     readonly kind: TokenKind;
     readonly text: string;
-    /** Where it begins. */
+    /** The start offset. */
     readonly at: number;
 }
 
@@ -21,19 +21,19 @@ export interface List {
 
 export type Value = Token | Braces | List;
 
-/** `key "a" { … }` has two keys, `acl = "read"` has one and is assigned. */
+/** `key "a" { … }` has two keys. `acl = "read"` has one key and is an assignment. */
 export interface Item {
     readonly keys: readonly [Token, ...Token[]];
     readonly value: Value;
     readonly isAssigned: boolean;
 }
 
-/** Something that is wrong, from one place of the text to another. */
+/** A problem in a range of the text. */
 export interface Fault {
     readonly at: number;
     readonly end: number;
     readonly message: string;
-    /** Whether servers take the text all the same. */
+    /** Whether this is only a warning, because servers accept the text. */
     readonly isHint: boolean;
 }
 
@@ -52,7 +52,7 @@ const TOKEN = new RegExp(
 
 const KINDS: readonly TokenKind[] = ['comment', 'text', 'number', 'word', 'sign', 'broken'];
 
-/** Cuts a text into tokens; what lies between them is blank. */
+/** Splits text into tokens, skipping whitespace. */
 export function tokensOf(text: string): readonly Token[] {
     return [...text.matchAll(TOKEN)].map((match) => ({
         kind: KINDS.find((kind) => match.groups?.[kind] !== undefined) ?? 'broken',
@@ -61,12 +61,12 @@ export function tokensOf(text: string): readonly Token[] {
     }));
 }
 
-/** The text that a token in quotes stands for, else the token as it is. */
+/** Returns the unquoted value of a string token, or the text of any other token. */
 export function textOf({ kind, text }: Token): string {
     return kind === 'text' && text.startsWith('"') ? text.slice(1, -1).replace(/\\(["\\])/g, '$1') : text;
 }
 
-/** What stops the reading. */
+/** A syntax error. */
 export class HclFault extends Error {
     constructor(
         readonly token: Token,
@@ -76,7 +76,7 @@ export class HclFault extends Error {
     }
 }
 
-/** Reads the items of a text. Throws an HclFault at the first thing that is out of place. */
+/** Parses the top-level items. Throws an HclError at the first syntax error. */
 export function parseHcl(text: string): readonly Item[] {
     return new Reader(text).all();
 }
@@ -96,16 +96,16 @@ class Reader {
     all(): readonly Item[] {
         const broken = this.tokens.find((token) => token.kind === 'broken');
         if (broken !== undefined) {
-            throw new HclFault(broken, BROKEN[broken.text[0] ?? ''] ?? `${broken.text} means nothing here.`);
+            throw new HclFault(broken, BROKEN[broken.text[0] ?? ''] ?? `Unexpected character ${broken.text}.`);
         }
         const items = this.isJson ? this.braces(this.take()).items : this.items();
-        // Servers pass over these behind an object.
+        // Servers ignore these characters after an object.
         while (this.isJson && (this.skip('}') || this.skip(','))) {}
         const rest = this.peek();
         if (rest !== this.end) {
             throw new HclFault(
                 rest,
-                rest.text === '}' ? 'This brace closes nothing.' : 'Nothing may follow the object.',
+                rest.text === '}' ? 'Unexpected closing brace.' : 'Unexpected text after the object.',
             );
         }
         return items;
@@ -127,14 +127,14 @@ class Reader {
         return isThere;
     }
 
-    /** Up to a closing brace or the end. */
+    /** Parses up to a closing brace or the end of the input. */
     private items(): readonly Item[] {
         const items: Item[] = [];
         while (this.peek() !== this.end && this.peek().text !== '}') {
             items.push(this.item());
             const isApart = this.skip(',');
             if (this.isJson && !isApart && this.peek() !== this.end && this.peek().text !== '}') {
-                throw new HclFault(this.peek(), 'A comma is missing before this.');
+                throw new HclFault(this.peek(), 'Missing comma.');
             }
         }
         return items;
@@ -143,7 +143,7 @@ class Reader {
     private item(): Item {
         const first = this.take();
         if (!this.isKey(first)) {
-            throw new HclFault(first, 'A name should stand here.');
+            throw new HclFault(first, 'Expected a name.');
         }
         const keys: [Token, ...Token[]] = [first];
         while (this.isKey(this.peek())) {
@@ -151,14 +151,14 @@ class Reader {
         }
         if (this.skip(this.isJson ? ':' : '=')) {
             if (keys.length > 1) {
-                throw new HclFault(first, `A rule with a name needs braces: ${nameOf(keys)} { … }`);
+                throw new HclFault(first, `A named rule needs braces: ${nameOf(keys)} { … }`);
             }
             return { keys, value: this.value(first), isAssigned: true };
         }
         const open = this.take();
         if (open.text !== '{' || this.isJson) {
             const sign = this.isJson ? 'a colon' : keys.length > 1 ? 'an opening brace' : '= or an opening brace';
-            throw new HclFault(open === this.end ? first : open, `After ${nameOf(keys)} there should be ${sign}.`);
+            throw new HclFault(open === this.end ? first : open, `Expected ${sign} after ${nameOf(keys)}.`);
         }
         return { keys, value: this.braces(open), isAssigned: false };
     }
@@ -170,7 +170,7 @@ class Reader {
     private braces(open: Token): Braces {
         const items = this.items();
         if (!this.skip('}')) {
-            throw new HclFault(open, 'This brace is not closed.');
+            throw new HclFault(open, 'Unclosed brace.');
         }
         return { items, at: open };
     }
@@ -184,10 +184,10 @@ class Reader {
             return this.list(token);
         }
         if (token.kind === 'word' && !isLiteral(token)) {
-            throw new HclFault(token, `Text needs double quotes: "${token.text}"`);
+            throw new HclFault(token, `Strings need double quotes: "${token.text}"`);
         }
         if (token.kind === 'sign') {
-            throw new HclFault(before, `A value is missing behind ${before.text}.`);
+            throw new HclFault(before, `Expected a value after ${before.text}.`);
         }
         return token;
     }
@@ -196,11 +196,11 @@ class Reader {
         const values: Value[] = [];
         while (!this.skip(']')) {
             if (this.peek() === this.end) {
-                throw new HclFault(open, 'This bracket is not closed.');
+                throw new HclFault(open, 'Unclosed bracket.');
             }
             values.push(this.value(open));
             if (!this.skip(',') && this.peek().text !== ']') {
-                throw new HclFault(this.peek() === this.end ? open : this.peek(), 'A comma or ] should stand here.');
+                throw new HclFault(this.peek() === this.end ? open : this.peek(), 'Expected a comma or ].');
             }
         }
         return { values, at: open };
@@ -208,8 +208,8 @@ class Reader {
 }
 
 const BROKEN: Readonly<Record<string, string>> = {
-    '"': 'This text is not closed on its line, or holds a backslash that means nothing.',
-    '/': 'This comment is not closed.',
+    '"': 'Unterminated string or invalid escape sequence.',
+    '/': 'Unterminated comment.',
 };
 
 function isLiteral({ text }: Token): boolean {

@@ -5,7 +5,7 @@ const MAINTENANCE_OF_SERVICE = '_service_maintenance:';
 
 const RANK: Record<Health, number> = { passing: 0, warning: 1, critical: 2, maintenance: 3 };
 
-/** What a check says; one that maintenance mode has set is told apart from a failure. */
+/** Returns a check's health, distinguishing maintenance mode from a failure. */
 export function healthOf(check: Pick<Check, 'CheckID' | 'Status'>): Health {
     if (check.CheckID === MAINTENANCE_OF_NODE || check.CheckID.startsWith(MAINTENANCE_OF_SERVICE)) {
         return 'maintenance';
@@ -13,7 +13,7 @@ export function healthOf(check: Pick<Check, 'CheckID' | 'Status'>): Health {
     return check.Status === 'passing' || check.Status === 'warning' ? check.Status : 'critical';
 }
 
-/** The worst of all, as servers reckon it when they are asked for healthy instances. */
+/** Returns the worst health, ranked as servers do when filtering for healthy instances. */
 export function worst(healths: Iterable<Health>): Health {
     let result: Health = 'passing';
     for (const each of healths) {
@@ -34,7 +34,7 @@ export function compareHealth(a: Health, b: Health): number {
 
 const URGENCY: Record<Health, number> = { passing: 0, maintenance: 1, warning: 2, critical: 3 };
 
-/** Orders by how soon a person has to look: the most urgent first. Somebody has asked for maintenance, so it can wait. */
+/** Sorts the most urgent first. Maintenance is intentional, so it ranks below warnings. */
 export function byUrgency(a: Health, b: Health): number {
     return URGENCY[b] - URGENCY[a];
 }

@@ -1,6 +1,6 @@
-/** Bytes as one reads them: their place, their numbers and the characters they stand for. Pure. */
+/** Formats a hex dump with offsets, byte values and characters. Pure. */
 
-/** One line for every `width` bytes, from the line `start` up to `end`. */
+/** Returns lines `start` to `end` (exclusive), with `width` bytes per line. */
 export function hexLines(bytes: Uint8Array, width: number, start: number, end: number): string {
     const lines: string[] = [];
     const last = Math.min(end, Math.ceil(bytes.length / width));

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { markLines } from './highlight';
 import { FORMATS, type Format } from './languages';
 
-/** The marked words of a text with what they are, such as `name:port`. */
+/** Returns the highlighted tokens with their kinds, such as `name:port`. */
 function marked(text: string, format: Format): string[] {
     return markLines(text.split('\n'), format).flatMap(({ tokens }) =>
         tokens.filter(({ kind }) => kind).map(({ text, kind }) => `${kind}:${text.trim()}`),
@@ -22,7 +22,7 @@ const SAMPLES: Record<Format, string> = {
     ini: '; a\n[b]\nc.d = e # f\ng: true',
 };
 
-describe('marked words', () => {
+describe('syntax highlighting', () => {
     it.each<[Format, string]>([
         ['text', ''],
         ['json', 'name:"a\\"b" number:1 number:-2.5e3 word:true name:"c" text:"d:e" name:"f" word:null'],
@@ -49,11 +49,11 @@ describe('marked words', () => {
         ],
         ['python', 'name:@once word:def text:"""b text:c""" word:return text:f"{d}" comment:# e'],
         ['ini', 'comment:; a word:[b] name:c.d name:g'],
-    ])('of %s', (format, expected) => {
+    ])('tokenizes %s', (format, expected) => {
         expect(marked(SAMPLES[format], format).join(' ')).toBe(expected);
     });
 
-    it.each(FORMATS)('lose nothing of a text in %s', (format) => {
+    it.each(FORMATS)('preserves all text in %s', (format) => {
         const all = [...Object.values(SAMPLES), '"\\', "'''", '<<', '\t "a', '😀 # ', '"'.repeat(40), '<'.repeat(300)];
         for (const text of all) {
             const lines = text.split('\n');

@@ -1,22 +1,22 @@
 import { type Format, type Kind, type Rule, rulesOf } from './languages';
 
 /**
- * Marks the words of a text line by line. Each line needs only what the one before it has left open, so that a change costs no more than the lines that it
- * touches. Pure.
+ * Highlights text line by line. Each line depends only on the state left by the previous line, so an edit costs only
+ * the lines it affects. Pure.
  */
 
 export interface Token {
     readonly text: string;
-    /** None for plain text. */
+    /** Absent for plain text. */
     readonly kind?: Kind | undefined;
 }
 
-/** What a line leaves open for the next one. */
+/** A construct that continues on the next line. */
 export interface Open {
     readonly kind: Kind | undefined;
-    /** Equal for two that end alike. */
+    /** Equal for constructs that end in the same way. */
     readonly id: string;
-    /** The place in a line behind its end; -1 when the whole line still belongs to it. */
+    /** Returns the offset just past the construct's end, or -1 if it covers the whole line. */
     readonly endIn: (line: string) => number;
 }
 
@@ -25,10 +25,10 @@ export interface Line {
     readonly open: Open | undefined;
 }
 
-/** A longer line is one word: nobody reads it, and it would cost too much. */
+/** Longer lines are not highlighted. It would be slow, and they are rarely read. */
 const LONGEST_LINE = 2_000;
 
-/** All rules of a format in one expression, each in a group of its own. */
+/** One regular expression per format, with a capture group for each rule. */
 const expressions = new Map<Format, RegExp>();
 
 function expressionOf(format: Format): RegExp {
@@ -42,7 +42,7 @@ function expressionOf(format: Format): RegExp {
     return expression;
 }
 
-/** Marks one line; `open` is what the line before it has left. */
+/** Highlights one line. `open` is the state left by the previous line. */
 export function markLine(line: string, format: Format, open: Open | undefined): Line {
     const tokens: Token[] = [];
     const add = (text: string, kind: Kind | undefined) => {
@@ -104,7 +104,7 @@ function openUntil(end: RegExp, kind: Kind | undefined): Open {
     return { kind, id: end.source, endIn: (line) => placeBehind(end, line, 0) };
 }
 
-/** What begins with the next line. */
+/** Returns the construct that starts on the next line, if any. */
 function openAfterLine({ kind, isHeredoc, isIndented }: Rule, match: string, line: string): Open | undefined {
     if (isHeredoc) {
         const word = /\w+/.exec(match)?.[0] ?? '';
@@ -121,7 +121,6 @@ function indentOf(line: string): number {
     return line.length - line.trimStart().length;
 }
 
-/** Marks all lines. */
 export function markLines(lines: readonly string[], format: Format): readonly Line[] {
     let open: Open | undefined;
     return lines.map((text) => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { breakLine, type Edit, shiftLines, stepOf } from './indent';
 
-/** A text whose selection stands between bars; one bar is a place. */
+/** Parses text whose selection is marked by two bars, or whose caret is marked by one. */
 function read(marked: string): [string, number, number] {
     const start = marked.indexOf('|');
     const end = marked.lastIndexOf('|');
@@ -14,7 +14,7 @@ function show(text: string, { from, to, text: inserted, start, end }: Edit): str
     return `${result.slice(0, start)}|${result.slice(start, end)}${bar}${result.slice(end)}`;
 }
 
-describe('the tab key', () => {
+describe('the Tab key', () => {
     it.each([
         ['a|b', 'a  |b', 'a|b'],
         ['a:\n    |b', 'a:\n        |b', 'a:\n|b'],
@@ -22,32 +22,32 @@ describe('the tab key', () => {
         ['|a\nb|', '  |a\n  b|', '|a\nb|'],
         ['  a\n|  b\n|  c', '  a\n  |  b\n|  c', '  a\n|b\n|  c'],
         ['  |a\n\n    b|', '    |a\n\n      b|', '|a\n\n  b|'],
-    ])('moves %j', (marked, right, left) => {
+    ])('indents and outdents %j', (marked, right, left) => {
         const [text, start, end] = read(marked);
         expect(show(text, shiftLines(text, start, end, false))).toBe(right);
         expect(show(text, shiftLines(text, start, end, true))).toBe(left);
     });
 });
 
-describe('the enter key', () => {
+describe('the Enter key', () => {
     it.each([
         ['a|', 'a\n|'],
         ['  a|b', '  a\n  |b'],
         ['  {|', '  {\n    |'],
         ['    a:|', '    a:\n        |'],
         ['  a |x| b', '  a \n  | b'],
-    ])('goes on below %j', (marked, expected) => {
+    ])('keeps the indentation of %j', (marked, expected) => {
         const [text, start, end] = read(marked);
         expect(show(text, breakLine(text, start, end))).toBe(expected);
     });
 });
 
-describe('one step', () => {
+describe('the indent unit', () => {
     it.each([
         ['', '  '],
         ['a\n\tb', '\t'],
         ['a\n        b\n    c', '    '],
-    ])('in %j is %j', (text, step) => {
+    ])('of %j is %j', (text, step) => {
         expect(stepOf(text)).toBe(step);
     });
 });

@@ -1,6 +1,6 @@
-/** What the tab and the enter key do in a text that has an order of its lines. Pure. */
+/** Indentation behavior of the Tab and Enter keys. Pure. */
 
-/** A part of a text gives way to another one; afterwards the characters from `start` to `end` are selected. */
+/** Replaces a range of the text, then selects from `start` to `end`. */
 export interface Edit {
     readonly from: number;
     readonly to: number;
@@ -9,7 +9,7 @@ export interface Edit {
     readonly end: number;
 }
 
-/** One step of indentation as the text has it: a tab, or the least number of spaces before a line. */
+/** Detects the indent unit: a tab, or the smallest run of leading spaces. */
 export function stepOf(text: string): string {
     const steps = text.slice(0, 20_000).match(/^(?:\t| {2,8}(?=\S))/gm) ?? [];
     return (
@@ -20,14 +20,14 @@ export function stepOf(text: string): string {
     );
 }
 
-/** Moves the selected lines one step to the right or to the left; without a selection the tab key inserts a step. */
+/** Indents or outdents the selected lines. Without a selection, Tab inserts one indent unit. */
 export function shiftLines(text: string, start: number, end: number, isLeft: boolean): Edit {
     const step = stepOf(text);
     if (start === end && !isLeft) {
         return { from: start, to: end, text: step, start: start + step.length, end: start + step.length };
     }
     const from = text.lastIndexOf('\n', start - 1) + 1;
-    // A selection that ends at the beginning of a line does not mean that line.
+    // A selection that ends at the start of a line does not include that line.
     const lines = text.slice(from, end > from && text[end - 1] === '\n' && end > start ? end - 1 : end).split('\n');
     const to = from + lines.join('\n').length;
     const shifted = lines.map((line) => {
@@ -49,7 +49,7 @@ export function shiftLines(text: string, start: number, end: number, isLeft: boo
     };
 }
 
-/** A new line begins below the one before it, one step further after an opening bracket or a colon. */
+/** Inserts a newline with the current indentation, plus one level after an opening bracket or a colon. */
 export function breakLine(text: string, start: number, end: number): Edit {
     const line = text.slice(text.lastIndexOf('\n', start - 1) + 1, start);
     const indent = /^[ \t]*/.exec(line)?.[0] ?? '';

@@ -1,17 +1,17 @@
-/** Finds what is wrong in a JSON text, and lays one out without changing what it says: numbers and the order of names stay as they are written. Pure. */
+/** Locates errors in JSON, and formats JSON without changing its numbers or property order. Pure. */
 
 export interface Fault {
-    /** Both begin with 1. */
+    /** The line and column are 1-based. */
     readonly line: number;
     readonly column: number;
     readonly text: string;
 }
 
-/** A bracket, comma or colon, a string, or another word; with the blanks before it. */
+/** Leading whitespace followed by punctuation, a string or a bare word. */
 const PART = /([ \t\r\n]*)(?:([{}[\],:])|"([^"\\]*(?:\\.[^"\\]*)*)"|([^\s{}[\],:"]+))/suy;
 const WORD = /^(?:true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?)$/;
 const STRING = /^[^\\]*(?:\\(?:["\\/bfnrt]|u[\dA-Fa-f]{4})[^\\]*)*$/u;
-/** Those that have to be escaped in a string. */
+/** Characters that must be escaped in a string. */
 const CONTROL = /[^\P{Cc}\u{7f}-\u{9f}]/u;
 
 interface Part {
@@ -38,7 +38,7 @@ function* partsOf(text: string): Generator<Part> {
 
 type Expected = 'value' | 'value or ]' | 'name' | 'name or }' | ':' | 'more' | 'end';
 
-/** The first fault of a text; undefined when it is right. */
+/** Returns the first syntax error, or undefined if the text is valid JSON. */
 export function faultOf(text: string): Fault | undefined {
     try {
         JSON.parse(text);
@@ -64,25 +64,25 @@ function search(text: string): [number, string] | undefined {
     }
     const rest = text.slice(end).trimStart();
     if (rest.startsWith('"')) {
-        return [text.length - rest.length, 'This text has no closing quote.'];
+        return [text.length - rest.length, 'Unterminated string.'];
     }
     const last = open.at(-1);
-    return [end, last === undefined ? 'There is no value.' : `The closing ${last === '{' ? '}' : ']'} is missing.`];
+    return [end, last === undefined ? 'The input is empty.' : `Missing closing ${last === '{' ? '}' : ']'}.`];
 }
 
 function wrongIn({ kind, text }: Part): string | undefined {
     if (kind === 'string') {
         const inner = text.slice(1, -1);
         if (CONTROL.test(inner)) {
-            return 'Line ends and tabs in a text have to be written as \\n and \\t.';
+            return 'Newlines and tabs in a string must be escaped as \\n and \\t.';
         }
-        return STRING.test(inner) ? undefined : 'This text has a backslash that JSON does not know.';
+        return STRING.test(inner) ? undefined : 'Invalid escape sequence in string.';
     }
     if (kind === 'word' && !WORD.test(text)) {
         if (/^(?:\/[/*]|#)/.test(text)) {
-            return 'JSON has no comments.';
+            return 'JSON does not allow comments.';
         }
-        return /^[-+.\d]/.test(text) ? 'JSON does not write numbers so.' : 'Texts need double quotes.';
+        return /^[-+.\d]/.test(text) ? 'Invalid number.' : 'Strings need double quotes.';
     }
     return undefined;
 }
@@ -92,27 +92,27 @@ function misplaced(part: Part, expected: Expected, open: string | undefined): st
     const closes = part.text === (open === '{' ? '}' : ']') && part.kind === 'sign' && open !== undefined;
     switch (expected) {
         case 'end':
-            return 'Nothing may follow the value.';
+            return 'Unexpected text after the value.';
         case 'more':
             return closes || part.text === ','
                 ? undefined
                 : isValue
-                  ? 'A comma is missing before this.'
-                  : `A comma or ${open === '{' ? '}' : ']'} belongs here.`;
+                  ? 'Missing comma.'
+                  : `Expected a comma or ${open === '{' ? '}' : ']'}.`;
         case ':':
-            return part.text === ':' ? undefined : 'A colon belongs here.';
+            return part.text === ':' ? undefined : 'Expected a colon.';
         case 'name':
         case 'name or }':
             if (part.kind === 'string' || (closes && expected === 'name or }')) {
                 return undefined;
             }
-            return closes ? 'The comma before this is one too many.' : 'A name in double quotes belongs here.';
+            return closes ? 'Trailing commas are not allowed.' : 'Expected a property name in double quotes.';
         case 'value':
         case 'value or ]':
             if (isValue || (closes && expected === 'value or ]')) {
                 return undefined;
             }
-            return closes && open === '[' ? 'The comma before this is one too many.' : 'A value belongs here.';
+            return closes && open === '[' ? 'Trailing commas are not allowed.' : 'Expected a value.';
     }
 }
 
@@ -138,7 +138,7 @@ function next(part: Part, expected: Expected, open: string[]): Expected {
     return open.length > 0 ? 'more' : 'end';
 }
 
-/** Lays a right text out with one value a line. */
+/** Formats valid JSON with one value per line. */
 export function layOutJson(text: string, indent = '  '): string {
     let result = '';
     let depth = 0;

@@ -12,8 +12,8 @@ const pair = (Key: string, Value: string | null, Flags: number | string): KeyPai
     ModifyIndex: 2,
 });
 
-describe('a file of keys', () => {
-    it('is written as the command line writes it', () => {
+describe('an export file', () => {
+    it('matches the output of the CLI', () => {
         expect(fileOf([pair('a', 'eA==', '18446744073709551615'), pair('"flags": "1"', null, 0)])).toBe(
             '[\n\t{\n\t\t"key": "a",\n\t\t"flags": 18446744073709551615,\n\t\t"value": "eA=="\n\t},\n' +
                 '\t{\n\t\t"key": "\\"flags\\": \\"1\\"",\n\t\t"flags": 0,\n\t\t"value": ""\n\t}\n]\n',
@@ -21,7 +21,7 @@ describe('a file of keys', () => {
         expect(fileOf([])).toBe('[]\n');
     });
 
-    it('comes back as it was', () => {
+    it('round-trips', () => {
         const file = fileOf([pair('a/ü', 'eA==', '18446744073709551615'), pair('b', null, 7)]);
         const wishes = [
             { key: 'a/ü', flags: '18446744073709551615', value: 'eA==' },
@@ -32,7 +32,7 @@ describe('a file of keys', () => {
         expect(wishesIn(utf16)).toEqual(wishes);
     });
 
-    it('may have its names in any case, and a key twice', () => {
+    it('accepts field names in any case and duplicate keys', () => {
         expect(wishesIn(bytesOf('[{"Key":"a","VALUE":"eA=="},{"key":"a","value":"eQ=="}]'))).toEqual([
             { key: 'a', flags: '0', value: 'eQ==' },
         ]);
@@ -56,7 +56,7 @@ describe('a file of keys', () => {
         ['[{"key":"a","value":true}]', 'The value of "a" must be a base64 string, not true.'],
         ['[{"key":"a","value":"on"}]', 'The value of "a" is not valid base64.'],
         ['[{"key":"a","value":"?"}]', 'The value of "a" is not valid base64.'],
-    ])('%s says what is wrong', (text, fault) => {
+    ])('reports the error in %s', (text, fault) => {
         expect(() => wishesIn(bytesOf(text))).toThrow(fault);
     });
 });

@@ -3,15 +3,15 @@ import { bytesOf, fromBase64, toBase64 } from './bytes';
 import { faultOf } from './json';
 import type { Wish } from './keyTransactions';
 
-/** The files that `kv export` writes and `kv import` reads: docs/reference/cli.md. Pure. */
+/** Reads and writes the file format of `kv export` and `kv import` (docs/reference/cli.md). Pure. */
 
 export function fileOf(pairs: readonly KeyPair[]): string {
     const entries = pairs.map(({ Key, Flags, Value }) => ({ key: Key, flags: String(Flags), value: Value ?? '' }));
-    // Flags are numbers in the file, of more digits than one of JavaScript holds.
+    // Flags are numbers in the file, but can have more digits than a JavaScript number holds.
     return `${JSON.stringify(entries, null, '\t').replace(/^(\t\t"flags": )"(\d+)"/gm, '$1$2')}\n`;
 }
 
-/** What a file wants to be there; throws an error that says what is wrong with it. Shells of Windows write UTF-16. */
+/** Parses an export file, or throws an error that describes the problem. Accepts UTF-16, which Windows shells write. */
 export function wishesIn(bytes: Uint8Array): readonly Wish[] {
     const entries: unknown = parse(decode(bytes));
     if (!Array.isArray(entries)) {
@@ -20,7 +20,7 @@ export function wishesIn(bytes: Uint8Array): readonly Wish[] {
     const wishes = new Map<string, Wish>();
     entries.forEach((entry: unknown, index) => {
         const wish = wishOf(entry, index + 1);
-        // The last one counts, as it does when they are written one after the other.
+        // The last duplicate wins, as it would if the entries were written in order.
         wishes.set(wish.key, wish);
     });
     return [...wishes.values()];
@@ -77,7 +77,7 @@ function wishOf(entry: unknown, place: number): Wish {
         if (value.replace(/[\r\n]/g, '').length % 4 !== 0 || /[ \t\f]/.test(value)) {
             throw new SyntaxError();
         }
-        // Servers answer the same value in the same letters.
+        // Re-encode to the canonical base64 that servers return, so that values compare equal.
         return { key, flags: String(flags), value: toBase64(fromBase64(value)) };
     } catch {
         throw new Error(`The value of ${JSON.stringify(key)} is not valid base64.`);

@@ -9,7 +9,7 @@ function write(key: string, size: number): Change {
     return { write: { key, value: 'A'.repeat(size), flags: 0, index: 0 } };
 }
 
-/** Operations and bytes of what a request would carry if it had no limits. */
+/** The operation count and size of a request with these changes, ignoring limits. */
 function costOf(changes: readonly Change[]): [number, number] {
     const operations = changes.flatMap(({ write, remove }) => [
         ...(write
@@ -20,7 +20,7 @@ function costOf(changes: readonly Change[]): [number, number] {
     return [operations.length, bytesOf(JSON.stringify(operations)).length];
 }
 
-/** Numbers from 0 to 1 that are the same in each run. */
+/** A seeded generator of numbers between 0 and 1. */
 function random(seed: number): () => number {
     let state = seed;
     return () => {
@@ -29,11 +29,11 @@ function random(seed: number): () => number {
     };
 }
 
-describe('changes of keys', () => {
-    it('fill transactions up to both limits and not beyond', () => {
+describe('key changes', () => {
+    it('fill transactions up to both limits without exceeding them', () => {
         const next = random(1);
         for (let round = 0; round < 4; round++) {
-            // Few rounds with large values, where bytes are the limit; else the number of operations is.
+            // Large values hit the byte limit, and small values hit the operation limit.
             const largest = round % 2 === 0 ? 20 : 140_000;
             const changes = Array.from({ length: 300 }, (_, index): Change => {
                 const change = write(`grün/"${index}"`, Math.floor(next() ** 12 * largest) * 4);
@@ -61,7 +61,7 @@ describe('changes of keys', () => {
         }
     });
 
-    it('fit exactly', () => {
+    it('can fill the byte limit exactly', () => {
         const [, empty] = costOf([write('a', 0)]);
         expect(stepsFor([write('a', MOST_BYTES - empty)])[0]?.body).toHaveLength(MOST_BYTES);
         expect(stepsFor([write('a', MOST_BYTES - empty + 1)])[0]?.body).toBeUndefined();
@@ -72,12 +72,12 @@ describe('changes of keys', () => {
         expect(step?.body).toBe('[{"KV":{"Verb":"cas","Key":"a","Value":"","Flags":18446744073709551615,"Index":7}}]');
     });
 
-    it('are none for nothing', () => {
+    it('need no requests when there are none', () => {
         expect(stepsFor([])).toEqual([]);
     });
 });
 
-describe('wishes beside what is there', () => {
+describe('compare', () => {
     const pair = (Key: string, Value: string | null, Flags: number | string = 0): [string, KeyPair] => [
         Key,
         { Key, Value, Flags, LockIndex: 0, CreateIndex: 1, ModifyIndex: 9 },
@@ -90,7 +90,7 @@ describe('wishes beside what is there', () => {
     ]);
     const from = { key: 'old', index: 4 };
 
-    it('are new, the same or different', () => {
+    it('classifies keys as added, differing or equal', () => {
         const wish = (key: string, value = 'QQ==') => ({ key, value, flags: 0 });
         const { added, differing, equal } = compare(
             [wish('new'), wish('same'), wish('empty', ''), wish('other', 'Qg=='), wish('flag')],
@@ -104,32 +104,32 @@ describe('wishes beside what is there', () => {
         expect(equal).toEqual([{}, {}]);
     });
 
-    it('take a key that moves away even when its copy is there', () => {
+    it('removes a moved key even if the target already matches', () => {
         expect(compare([{ key: 'same', value: 'QQ==', flags: 0, from }], existing).equal).toEqual([{ remove: from }]);
         expect(compare([{ key: 'new', value: '', flags: 0, from }], existing).added[0]?.remove).toBe(from);
     });
 });
 
-describe('reads of keys', () => {
-    it('ask for 128 at most', () => {
+describe('key reads', () => {
+    it('request at most 128 keys each', () => {
         const bodies = readsFor(Array.from({ length: 130 }, (_, index) => `k${index}`));
         expect(bodies.map((body) => JSON.parse(body).length)).toEqual([128, 2]);
     });
 });
 
-describe('a refused transaction', () => {
-    it('names the keys that somebody else has changed', () => {
+describe('a failed transaction', () => {
+    it('names the keys that were changed concurrently', () => {
         const Errors = [
             { OpIndex: 0, What: 'failed to set key "a", index is stale' },
             { OpIndex: 1, What: 'failed to delete key "b", index is stale' },
             { OpIndex: 2, What: 'Permission denied: no' },
         ];
         expect(refusalText(JSON.stringify({ Results: null, Errors }))).toBe(
-            '"a" has changed meanwhile.\n"b" has changed meanwhile.\nPermission denied: no',
+            '"a" was changed by someone else.\n"b" was changed by someone else.\nPermission denied: no',
         );
     });
 
-    it('is told as it stands otherwise', () => {
+    it('passes other errors through unchanged', () => {
         expect(refusalText('rpc error')).toBe('rpc error');
         expect(refusalText('{}')).toBe('{}');
     });

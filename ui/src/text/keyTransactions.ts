@@ -2,39 +2,39 @@ import type { KeyPair } from '../api/records';
 import { bytesOf } from './bytes';
 
 /**
- * Turns "copy, move, import or delete these keys" into transactions. Each one changes only what is still as it was when it was read, and each stays within what
- * servers take: docs/reference/http-api.md, section 1.6. Pure.
+ * Turns a copy, move, import or delete into transactions. Each transaction changes only keys that are unchanged since
+ * they were read, and stays within the server limits (docs/reference/http-api.md, section 1.6). Pure.
  */
 
 const MOST_OPERATIONS = 128;
-/** Of the body of a request, in bytes. */
+/** The maximum size of a request body, in bytes. */
 const MOST_BYTES = 524_288;
 
-/** A key as somebody wants it to be. */
+/** The desired state of a key. */
 export interface Wish {
     readonly key: string;
-    /** In base64. */
+    /** Base64. */
     readonly value: string;
     readonly flags: number | string;
-    /** The key that goes when this one is there: it moves. */
+    /** For a move, the source key to delete. */
     readonly from?: Removal;
 }
 
 export interface Removal {
     readonly key: string;
-    /** Its ModifyIndex: a key that has changed since then stays. */
+    /** The expected ModifyIndex. A key that has changed since is not deleted. */
     readonly index: number;
-    /** A lock goes with its key, it does not move. */
+    /** The lock is deleted with its key and does not move. */
     readonly isLocked?: true;
 }
 
-/** What happens at once: a key is written, another one goes, or both. */
+/** An atomic change: a write, a deletion or both. */
 export interface Change {
     readonly write?: {
         readonly key: string;
         readonly value: string;
         readonly flags: number | string;
-        /** The ModifyIndex of what it replaces; 0 when there must be nothing. */
+        /** The ModifyIndex of the key to replace, or 0 if the key must not exist. */
         readonly index: number;
     };
     readonly remove?: Removal;
@@ -45,12 +45,12 @@ export interface Difference {
     readonly before: KeyPair;
 }
 
-/** What wishes mean beside what is there. */
+/** The desired keys compared with the stored ones. */
 export interface Comparison {
     readonly added: readonly Change[];
-    /** These would take the place of something else. */
+    /** Keys that would overwrite a different value. */
     readonly differing: readonly Difference[];
-    /** These are there already; a key that moves still has to go. */
+    /** Keys that already match. For a move, the source must still be deleted. */
     readonly equal: readonly Change[];
 }
 
@@ -76,11 +76,14 @@ export function compare(wishes: readonly Wish[], existing: ReadonlyMap<string, K
 /** One request. */
 export interface Step {
     readonly changes: readonly Change[];
-    /** The body of a transaction; undefined for one change that is too large for any and has to be made by itself. */
+    /**
+     * The transaction body. Undefined for a single change that is too large for a transaction and must be applied on
+     * its own.
+     */
     readonly body: string | undefined;
 }
 
-/** Divides changes into as few requests as their order allows. What belongs to one change stays together. */
+/** Packs changes into as few requests as their order allows, without splitting a change. */
 export function stepsFor(changes: readonly Change[]): readonly Step[] {
     const steps: Step[] = [];
     let gathered: Change[] = [];
@@ -96,7 +99,7 @@ export function stepsFor(changes: readonly Change[]): readonly Step[] {
     };
     for (const change of changes) {
         const own = operationsOf(change);
-        // Each operation has a comma or a bracket before it, and the last bracket comes at the end.
+        // Each operation is preceded by a comma or bracket, and one more bracket closes the array.
         const ownSize = own.reduce((sum, each) => sum + bytesOf(each).length + 1, 0);
         if (ownSize + 1 > MOST_BYTES) {
             close();
@@ -118,7 +121,7 @@ function operationsOf({ write, remove }: Change): readonly string[] {
     const operations: string[] = [];
     if (write) {
         const { key, value, flags, index } = write;
-        // Flags may have more digits than a number of JavaScript.
+        // Flags can have more digits than a JavaScript number holds.
         operations.push(
             `{"KV":{"Verb":"cas","Key":${JSON.stringify(key)},"Value":"${value}","Flags":${flags},"Index":${index}}}`,
         );
@@ -129,7 +132,7 @@ function operationsOf({ write, remove }: Change): readonly string[] {
     return operations;
 }
 
-/** The bodies that read keys, as many at once as servers take. */
+/** Returns transaction bodies that read the keys, each within the operation limit. */
 export function readsFor(keys: readonly string[], most = MOST_OPERATIONS): readonly string[] {
     const bodies: string[] = [];
     for (let start = 0; start < keys.length; start += most) {
@@ -143,12 +146,12 @@ interface Refusal {
     readonly Errors: readonly { readonly OpIndex: number; readonly What: string }[] | null;
 }
 
-/** Why a transaction was refused: the texts for each key; the answer as it stands when it is something else. */
+/** Returns the per-key errors of a failed transaction, or the body unchanged if it has another format. */
 export function refusalText(answer: string): string {
     try {
         const { Errors } = JSON.parse(answer) as Refusal;
         const texts = (Errors ?? []).map(({ What }) =>
-            What.replace(/^failed to (?:set|delete) key (".*"), index is stale$/s, '$1 has changed meanwhile.'),
+            What.replace(/^failed to (?:set|delete) key (".*"), index is stale$/s, '$1 was changed by someone else.'),
         );
         return [...new Set(texts)].join('\n') || answer;
     } catch {

@@ -1,18 +1,18 @@
-/** How the languages of values are marked: what each kind of word looks like. Pure. */
+/** Syntax highlighting rules for each value format. Pure. */
 
 export type Kind = 'word' | 'name' | 'text' | 'number' | 'comment';
 
-/** Something in a line, and what it is. The first rule that fits at a place counts. */
+/** A token pattern and its kind. The first rule that matches at a position wins. */
 export interface Rule {
-    /** Without groups that capture, and without flags. */
+    /** Must have no capture groups or flags. */
     readonly match: RegExp;
-    /** None for plain text. */
+    /** Absent for plain text. */
     readonly kind?: Kind;
-    /** For what may go on over several lines: what ends it. */
+    /** The end pattern of a construct that can span lines. */
     readonly end?: RegExp;
-    /** What goes on until a line that has only the word at the end of the match. */
+    /** Continues until a line that contains only the word at the end of the match. */
     readonly isHeredoc?: true;
-    /** What goes on as long as lines are further to the right than this one. */
+    /** Continues while lines are indented more than this one. */
     readonly isIndented?: true;
 }
 
@@ -137,7 +137,7 @@ export function rulesOf(format: Format): readonly Rule[] {
     return RULES[format];
 }
 
-/** The formats with their names, in the order in which one chooses. */
+/** The formats and their labels, in menu order. */
 export const FORMATS: readonly (readonly [Format, string])[] = [
     ['text', 'Plain text'],
     ['json', 'JSON'],

@@ -3,7 +3,7 @@ import { filterOf } from './match';
 
 const WEB = { name: ['web'], tag: ['blue', 'v2'], address: ['10.0.0.7:8080'], 'meta.team': ['shop'] };
 
-describe('the filter of lists', () => {
+describe('the list filter', () => {
     it.each([
         ['', true],
         ['web', true],

@@ -1,20 +1,21 @@
 /**
- * The filter above lists. Words have to be there all, in any place and case: `web blue`. `tag:blue`, `node:web1`, `status:critical` and `meta.team:shop` look at
- * one property, `-blue` leaves out what has the word, `/^web-[0-9]+$/` is a regular expression. Pure.
+ * The list filter. Every word must match, in any property and ignoring case: `web blue`. `tag:blue`, `node:web1`,
+ * `status:critical` and `meta.team:shop` match one property, `-blue` excludes rows, and `/^web-[0-9]+$/` is a regular
+ * expression. Pure.
  */
 
-/** What a row offers to the filter: the texts of each property. Those of `meta` are called `meta.NAME`. */
+/** A row's searchable strings by property. Metadata properties are named `meta.NAME`. */
 export type Properties = Readonly<Record<string, readonly string[]>>;
 
 interface Term {
     readonly property: string | undefined;
-    /** The whole term in lower case, for one whose colon means nothing: `10.0.0.1:8080`. */
+    /** The whole term in lowercase, for terms whose colon does not name a property: `10.0.0.1:8080`. */
     readonly whole: string;
     readonly matches: (text: string) => boolean;
     readonly isExcluded: boolean;
 }
 
-/** One term: minus, property, then the regular expression, the text in quotes or the word. */
+/** A term: an optional minus and property, then a regular expression, quoted phrase or word. */
 export const TERM = /(-?)(?:([a-z]+(?:\.[^\s:]+)?):)?(?:\/((?:[^/\\]|\\.)+)\/(?=\s|$)|"([^"]*)"|(\S+))/gi;
 
 function termsOf(filter: string): readonly Term[] {
@@ -32,14 +33,14 @@ function matcher(expression: string | undefined, word: string): (text: string) =
             const pattern = new RegExp(expression, 'i');
             return (text) => pattern.test(text);
         } catch {
-            // Half typed: it matches as the text that it is.
+            // An incomplete regular expression matches literally.
             return (text) => text.toLowerCase().includes(expression.toLowerCase());
         }
     }
     return (text) => text.toLowerCase().includes(word);
 }
 
-/** Makes the test for a filter; an empty one lets everything through. */
+/** Compiles a filter to a predicate. An empty filter matches everything. */
 export function filterOf(filter: string): (properties: Properties) => boolean {
     const terms = termsOf(filter);
     return (properties) => terms.every((term) => isFound(term, properties) !== term.isExcluded);

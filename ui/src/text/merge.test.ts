@@ -7,7 +7,7 @@ function parts(base: string, theirs: string, mine: string): string[] {
     );
 }
 
-describe('two versions of a text', () => {
+describe('a three-way merge', () => {
     it.each([
         ['abc', 'abc', 'abc', ['nobody abc|abc']],
         ['abc', 'aXc', 'abc', ['nobody a|a', 'theirs X|b', 'nobody c|c']],
@@ -19,11 +19,11 @@ describe('two versions of a text', () => {
         ['abcd', 'aXd', 'abYd', ['nobody a|a', 'both X|bY', 'nobody d|d']],
         ['', 'X', '', ['theirs X|']],
         ['abc', '', 'abc', ['theirs |abc']],
-    ])('that began with %j: %j and %j', (base, theirs, mine, expected) => {
+    ])('of base %j with %j and %j', (base, theirs, mine, expected) => {
         expect(parts(base, theirs, mine)).toEqual(expected);
     });
 
-    it('come back whole out of their parts, and changes of one alone are never lost', () => {
+    it('can reconstruct both versions and never loses a one-sided change', () => {
         let state = 7;
         const random = (limit: number) => {
             state = (state * 48_271) % 2_147_483_647;

@@ -1,8 +1,8 @@
 import { type Change, diff } from './diff';
 
-/** Brings two versions of a text together that both began with a third one. Pure. */
+/** A three-way merge of two versions with a common base. Pure. */
 
-/** Who changed a part of the text; `both` for two changes of the same lines that differ. */
+/** The side that changed a part of the text. `both` means conflicting changes to the same lines. */
 export type Author = 'nobody' | 'theirs' | 'mine' | 'both';
 
 export interface Part {
@@ -11,7 +11,7 @@ export interface Part {
     readonly mine: readonly string[];
 }
 
-/** Divides the text into parts that nobody, one or both have changed, in order. */
+/** Splits the text into ordered parts that neither, one or both sides changed. */
 export function compareVersions(
     base: readonly string[],
     theirs: readonly string[],
@@ -30,7 +30,7 @@ export function compareVersions(
         if (left.next === undefined && right.next === undefined) {
             break;
         }
-        // Changes that touch each other belong together: nobody can tell which of them comes first.
+        // Adjacent changes are merged into one part, because their order is ambiguous.
         let end = start;
         for (let before = -1; end > before; ) {
             before = end;
@@ -57,7 +57,7 @@ function authorOf(theirs: Side, mine: Side): Author {
     return mine.isUntouched ? 'theirs' : 'both';
 }
 
-/** One version, and how far its changes have been looked at. */
+/** One version and a cursor into its changes. */
 class Side {
     private index = 0;
     private first = 0;
@@ -75,7 +75,7 @@ class Side {
         return this.index === this.first;
     }
 
-    /** Takes the changes that begin up to a place in the base; answers where they end. */
+    /** Consumes the changes that start at or before a position in the base. Returns where they end. */
     takeUntil(place: number): number {
         let end = place;
         while (this.next !== undefined && this.next.oldStart <= end) {
@@ -85,7 +85,7 @@ class Side {
         return end;
     }
 
-    /** The lines of this version that stand for a range of the base whose changes were taken. */
+    /** Returns this version's lines for a base range whose changes have been consumed. */
     taken(start: number, end: number): readonly string[] {
         return this.lines.slice(start + this.shiftBefore(this.first), end + this.shiftBefore(this.index));
     }
@@ -94,14 +94,14 @@ class Side {
         this.first = this.index;
     }
 
-    /** How many lines more than the base this version has before one of its changes. */
+    /** The number of lines that this version has gained over the base before a given change. */
     private shiftBefore(index: number): number {
         const before = this.changes[index - 1];
         return before === undefined ? 0 : before.newEnd - before.oldEnd;
     }
 }
 
-/** The text that comes of a choice for each part. */
+/** Builds the merged text from the side chosen for each part. */
 export function mergedText(parts: readonly Part[], takesTheirs: (part: Part, index: number) => boolean): string {
     return parts.flatMap((part, index) => (takesTheirs(part, index) ? part.theirs : part.mine)).join('\n');
 }

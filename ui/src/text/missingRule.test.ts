@@ -11,15 +11,15 @@ describe('the missing rule', () => {
         [`${token} 'node:read' on "any node"`, 'node_prefix "" {\n  policy = "read"\n}'],
         [`${token} 'intention:write' on "web"`, 'service "web" {\n  policy = "read"\n  intentions = "write"\n}'],
         ['Permission denied', undefined],
-    ])('of %s', (refusal, rule) => {
+    ])('for %s', (refusal, rule) => {
         expect(missingRule(refusal)).toBe(rule);
     });
-    it.each(['app/colour', 'a"b', 'a\\b', 'ü\n', ''])('holds the name %s and gives it back', (name) => {
+    it.each(['app/colour', 'a"b', 'a\\b', 'ü\n', ''])('round-trips the name %s', (name) => {
         expect(unescapeName(escapeName(name))).toBe(name);
     });
 });
 
-describe('the kind of a refusal', () => {
+describe('the kind of an ACL error', () => {
     it.each([
         ['ACL not found', 'token-lost'],
         ['rpc error making call: ACL not found', 'token-lost'],

@@ -1,18 +1,18 @@
-/** The texts of servers: "… lacks permission 'key:write' on "app/colour"". */
+/** Matches server messages such as "… lacks permission 'key:write' on "app/colour"". */
 const REFUSAL = /lacks permission '([a-z-]+):([a-z-]+)'(?: on "((?:[^"\\]|\\.)*)")?/;
 
-/** Resources whose rules have a name in quotes; the others are one word for the whole cluster. */
+/** Resources whose rules take a quoted name. The others apply to the whole cluster. */
 const NAMED = new Set(['agent', 'event', 'key', 'node', 'query', 'service', 'session']);
 
-/** What a server has refused. */
+/** A permission that a server denied. */
 export interface Refused {
     readonly resource: string;
     readonly access: string;
-    /** The name it was about, escaped as in rules; empty for none and for all. */
+    /** The resource name, escaped as in rules. Empty if there is none or it applies to all names. */
     readonly name: string;
 }
 
-/** Reads a refusal; undefined when it does not say what was asked for. */
+/** Parses a permission error. Returns undefined if it does not name a permission. */
 export function refusedBy(refusal: string): Refused | undefined {
     const [, resource, access, name = ''] = REFUSAL.exec(refusal) ?? [];
     if (resource === undefined || access === undefined) {
@@ -21,7 +21,7 @@ export function refusedBy(refusal: string): Refused | undefined {
     return { resource, access, name: name.startsWith('all ') || name.startsWith('any ') ? '' : name };
 }
 
-/** The smallest rule that allows something, as it stands in a policy; without a name for all names. */
+/** Returns the narrowest policy rule that grants a permission. An empty name covers all names. */
 export function ruleFor({ resource, access, name }: Refused): string {
     const isIntention = resource === 'intention';
     if (!isIntention && !NAMED.has(resource)) {
@@ -29,23 +29,23 @@ export function ruleFor({ resource, access, name }: Refused): string {
     }
     const kind = isIntention ? 'service' : resource;
     const block = name === '' ? `${kind}_prefix ""` : `${kind} "${name}"`;
-    // A rule for intentions alone is refused: the service needs a level too.
+    // Servers reject a service rule that has only intentions, so it also needs a policy.
     const levels = isIntention ? `policy = "read"\n  intentions = "${access}"` : `policy = "${access}"`;
     return `${block} {\n  ${levels}\n}`;
 }
 
-/** The rule that would allow what a server has refused; undefined when the refusal names none. */
+/** Returns the rule that would allow a denied request, or undefined if the error names no permission. */
 export function missingRule(refusal: string): string | undefined {
     const refused = refusedBy(refusal);
     return refused && ruleFor(refused);
 }
 
-/** Writes a name as it stands between the quotes of a rule. */
+/** Escapes a name for use between the quotes of a rule. */
 export function escapeName(name: string): string {
     return JSON.stringify(name).slice(1, -1);
 }
 
-/** The inverse of `escapeName`, also for what servers write. */
+/** The inverse of `escapeName`. Also accepts names from server messages. */
 export function unescapeName(name: string): string {
     try {
         return JSON.parse(`"${name}"`) as string;
@@ -54,11 +54,14 @@ export function unescapeName(name: string): string {
     }
 }
 
-/** Why a server refuses: access control is off, the cluster has no tokens yet, the token is not valid any more, or it may not do this. */
+/**
+ * The reason for a denial: ACLs are disabled, ACLs are not bootstrapped, the token is no longer valid, or it lacks
+ * permission.
+ */
 export type RefusalKind = 'off' | 'no-tokens-yet' | 'token-lost' | 'denied';
 
 export function refusalKind(message: string): RefusalKind {
-    // A client agent puts words before what a server has said.
+    // A client agent adds a prefix to the server's message.
     const text = message.replace(/^(?:rpc error making call: )+/, '');
     if (text.startsWith('ACL support disabled')) {
         return 'off';

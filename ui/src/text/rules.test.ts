@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkRules, placeOf } from './rules';
 
-/** Each fault as line:column and what is marked; hints begin with a question mark. */
+/** Formats each diagnostic as line:column and the marked text. Warnings start with a question mark. */
 function faults(text: string): readonly string[] {
     return checkRules(text).map((fault) => {
         const { line, column } = placeOf(text, fault.at);
@@ -9,7 +9,7 @@ function faults(text: string): readonly string[] {
     });
 }
 
-describe('the check of rules', () => {
+describe('checkRules', () => {
     it.each([
         '',
         'key "x" { policy = "list" }',
@@ -24,7 +24,7 @@ describe('the check of rules', () => {
         '{"key": {"x": {"policy": "read"}}, "acl": "read"}',
         '{"key": [{"x": [{"policy": "read"}]}]}',
         '{}',
-    ])('finds nothing in %j', (text) => {
+    ])('accepts %j', (text) => {
         expect(faults(text)).toEqual([]);
     });
     it.each([
@@ -43,7 +43,7 @@ describe('the check of rules', () => {
         ['service "web" { intentions = "write" }', '1:1 service'],
         ['key "x" { policy = "read" policy = "write" }', '1:27 policy'],
         ['{"key": {"x": {"policy": "read"} "y": 1}}', '1:34 "y"'],
-    ])('finds the fault in %j', (text, fault) => {
+    ])('finds the error in %j', (text, fault) => {
         expect(faults(text)).toEqual([fault]);
     });
     it.each([
@@ -52,7 +52,7 @@ describe('the check of rules', () => {
         ['acl = "READ"', '?1:7 "READ"'],
         ['key { policy = "read" }', '?1:1 key'],
         ['node "n" { policy = "read" intentions = "read" }', '?1:28 intentions'],
-    ])('tells what does nothing in %j', (text, hint) => {
+    ])('warns about the ineffective rule in %j', (text, hint) => {
         expect(faults(text)).toEqual([hint]);
     });
 });

@@ -1,8 +1,8 @@
 import { type Braces, type Fault, HclFault, type Item, parseHcl, type Token, textOf, type Value } from './hcl';
 
 /**
- * Checks the rules of a policy while somebody writes them. What this refuses the servers refuse too; hints are about rules that they take and that do nothing.
- * Pure.
+ * Validates policy rules during editing. Servers also reject every error reported here. Warnings cover rules that
+ * servers accept but that have no effect. Pure.
  */
 
 const WHOLE = ['acl', 'keyring', 'mesh', 'operator', 'peering'];
@@ -45,13 +45,13 @@ function span({ at, text }: Token): { at: number; end: number } {
     return { at, end: at + Math.max(1, text.length) };
 }
 
-/** A key may have a value once in the same braces; blocks may repeat. */
+/** A key can be assigned only once per block, but blocks can repeat. */
 function checkRepeats(items: readonly Item[], report: Report): void {
     const seen = new Set<string>();
     for (const { keys, value, isAssigned } of items) {
         const [first] = keys;
         if (isAssigned && seen.has(first.text)) {
-            report(first, `${first.text} has a value already.`);
+            report(first, `${first.text} is already set.`);
         }
         if (isAssigned) {
             seen.add(first.text);
@@ -72,7 +72,7 @@ function checkRule({ keys, value }: Item, report: Report): void {
     const resource = word.replace(/_prefix$/, '');
     if (WHOLE.includes(word)) {
         if (names.length > 0 || 'items' in value || 'values' in value) {
-            report(first, `This rule has no names: ${word} = "read"`);
+            report(first, `This rule does not take a name: ${word} = "read"`);
         } else if (textOf(value) !== '' && value.text !== 'null') {
             checkLevel(value, LEVELS, report);
         }
@@ -81,26 +81,26 @@ function checkRule({ keys, value }: Item, report: Report): void {
     } else {
         const known = [...WHOLE, ...NAMED].sort().join(', ');
         const message = PAID.includes(word)
-            ? `Only a paid edition of Consul knows ${word}: this does nothing.`
-            : `No rule is called ${word}, so this does nothing. There are ${known}.`;
+            ? `${word} is a Consul Enterprise feature and has no effect.`
+            : `Unknown rule ${word} has no effect. Valid rules: ${known}.`;
         report(first, message, true);
     }
 }
 
-/** Names may also stand in braces or brackets, which JSON needs: `key { "a" { … } }`. */
+/** Names can also be nested in braces or brackets, as JSON requires: `key { "a" { … } }`. */
 function checkNamed(resource: string, first: Token, names: readonly Token[], value: Value, report: Report): void {
     if (names.length === 0) {
         if (!('items' in value || 'values' in value)) {
-            report(first, `A name and braces are missing: ${first.text} "a" { policy = "read" }`);
+            report(first, `Expected a name and braces: ${first.text} "a" { policy = "read" }`);
             return;
         }
         for (const braces of allBraces(value)) {
             for (const item of braces.items) {
                 const [name, ...more] = item.keys;
                 if (more.length === 0 && !('items' in item.value || 'values' in item.value)) {
-                    // Servers take this as a rule about something that is called "policy".
+                    // Servers accept this as a rule for a resource named "policy".
                     const isTaken = textOf(name).toLowerCase() === 'policy';
-                    report(first, `The name is missing: ${first.text} "a" { policy = "read" }`, isTaken);
+                    report(first, `Missing name: ${first.text} "a" { policy = "read" }`, isTaken);
                     if (isTaken) {
                         checkLevel(item.value, levelsOf(resource), report);
                     }
@@ -113,7 +113,7 @@ function checkNamed(resource: string, first: Token, names: readonly Token[], val
     }
     const [, second] = names;
     if (second !== undefined) {
-        report(second, 'A rule has one name.');
+        report(second, 'A rule takes only one name.');
         return;
     }
     for (const braces of allBraces(value)) {
@@ -130,11 +130,11 @@ function checkBody(resource: string, first: Token, { items }: Braces, report: Re
             checkLevel(value, word === 'policy' ? levelsOf(resource) : LEVELS, report);
             hasPolicy ||= word === 'policy';
         } else {
-            report(key, `Rules for a ${resource} know no ${word}: this does nothing.`, true);
+            report(key, `${word} has no effect in ${resource} rules.`, true);
         }
     }
     if (!hasPolicy) {
-        report(first, `This rule lacks its level: policy = "read"`);
+        report(first, `Missing access level, such as policy = "read"`);
     }
 }
 
@@ -145,18 +145,18 @@ function levelsOf(resource: string): readonly string[] {
 function checkLevel(value: Value, levels: readonly string[], report: Report): void {
     const choices = levels.map((level) => `"${level}"`).join(', ');
     if ('items' in value || 'values' in value) {
-        report(value.at, `This should be one of ${choices}.`);
+        report(value.at, `Expected one of ${choices}.`);
         return;
     }
     const level = textOf(value);
     if (!levels.includes(level.toLowerCase())) {
-        report(value, `This should be one of ${choices}.`);
+        report(value, `Expected one of ${choices}.`);
     } else if (level !== level.toLowerCase()) {
-        report(value, `Write it in small letters: else it may do nothing.`, true);
+        report(value, `Use lowercase, or the rule may have no effect.`, true);
     }
 }
 
-/** Line and column of a place, from 1, as servers count them. */
+/** Returns the 1-based line and column of an offset, counted as servers do. */
 export function placeOf(text: string, at: number): { line: number; column: number } {
     const before = text.slice(0, at);
     const start = before.lastIndexOf('\n') + 1;

@@ -4,7 +4,7 @@ import { quote, splitFilter } from './serverFilter';
 const has = (name: string, pattern: string) =>
     `Service.Meta contains ${name} and Service.Meta[${name}] matches "(?i)${pattern}"`;
 
-describe('what the server is asked', () => {
+describe('server-side filters', () => {
     it.each([
         ['web tag:blue', undefined, 'web tag:blue'],
         ['meta.team:shop', `(${has('"team"', 'shop')})`, ''],
@@ -18,7 +18,7 @@ describe('what the server is asked', () => {
         expect(splitFilter(filter, 'Service.Meta')).toEqual({ asked, rest });
     });
 
-    it('writes quotes so that they do not end the value', () => {
+    it('escape quotes inside values', () => {
         expect(quote('a"b\\c\n')).toBe('"a\\x22b\\\\c\\n"');
     });
 });

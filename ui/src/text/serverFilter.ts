@@ -1,8 +1,8 @@
 import { TERM } from './match';
 
-/** What of a filter only the server can answer, in its language, and the terms that stay with the page. */
+/** A filter split into an expression for the server and the terms that the UI evaluates. */
 export interface SplitFilter {
-    /** An expression for the parameter `filter`; undefined when nothing is asked. */
+    /** The expression for the `filter` parameter. Undefined if the server has nothing to evaluate. */
     readonly asked: string | undefined;
     readonly rest: string;
 }
@@ -10,7 +10,8 @@ export interface SplitFilter {
 const META = 'meta.';
 
 /**
- * Splits the filter above a list whose rows hold no metadata: `meta.team:shop` becomes a question about `selector`, such as `Service.Meta`. Pure.
+ * Splits the filter of a list whose rows have no metadata. `meta.team:shop` becomes a condition on `selector`, such as
+ * `Service.Meta`. Pure.
  */
 export function splitFilter(filter: string, selector: string): SplitFilter {
     const asked: string[] = [];
@@ -20,7 +21,7 @@ export function splitFilter(filter: string, selector: string): SplitFilter {
         }
         const name = quote(property.slice(META.length));
         const pattern = isExpression(expression) ? expression : escaped(expression ?? quoted ?? word ?? '');
-        // Servers hold a pattern for true where the name is missing, so the name is asked too.
+        // Servers treat a pattern as matching if the key is missing, so also require the key.
         const found = `${selector} contains ${name} and ${selector}[${name}] matches ${quote(`(?i)${pattern}`)}`;
         asked.push(minus === '-' ? `not (${found})` : `(${found})`);
         return '';
@@ -28,17 +29,20 @@ export function splitFilter(filter: string, selector: string): SplitFilter {
     return { asked: asked.length === 0 ? undefined : asked.join(' and '), rest: rest.trim() };
 }
 
-/** Both conditions; one that is undefined asks nothing. */
+/** Combines two conditions with `and`. The first is optional. */
 export function both(first: string | undefined, second: string): string {
     return first === undefined ? second : `${first} and ${second}`;
 }
 
-/** A text as a value of the server's language. A quote inside ends the value there even behind a backslash, so it is written by its number. */
+/**
+ * Quotes a string for a filter expression. A quote ends the value even after a backslash, so it is written as a hex
+ * escape.
+ */
 export function quote(text: string): string {
     return `"${JSON.stringify(text).slice(1, -1).replaceAll('\\"', '\\x22')}"`;
 }
 
-/** One that is half typed is a text. */
+/** An incomplete regular expression is treated as literal text. */
 function isExpression(expression: string | undefined): expression is string {
     try {
         new RegExp(expression ?? '(');

@@ -10,7 +10,7 @@ it.each([
     [11_520_000, '3 h 12 min'],
     [86_400_000 + 60_000, '1 d'],
     [90_000_000, '1 d 1 h'],
-])('%d ms last %s', (milliseconds, text) => {
+])('formats %d ms as %s', (milliseconds, text) => {
     expect(lengthOf(milliseconds)).toBe(text);
 });
 

@@ -1,4 +1,4 @@
-/** Times as people read them at a glance. Pure. */
+/** Formats times and durations for display. Pure. */
 
 const UNITS = [
     ['d', 86_400],
@@ -6,7 +6,7 @@ const UNITS = [
     ['min', 60],
 ] as const;
 
-/** A length of time in its two largest units, such as `3 h 12 min` or `40 s`. */
+/** Formats a duration in its two largest units, such as `3 h 12 min` or `40 s`. */
 export function lengthOf(milliseconds: number): string {
     let seconds = Math.max(0, Math.floor(milliseconds / 1000));
     const parts: string[] = [];
@@ -16,7 +16,7 @@ export function lengthOf(milliseconds: number): string {
             parts.push(`${count} ${unit}`);
             seconds -= count * size;
         }
-        // Nobody needs the minutes of something that lasts since days, nor seconds beside minutes.
+        // Omit minutes after days. Seconds appear only for durations under a minute.
         if (parts.length === 2) {
             break;
         }
@@ -27,7 +27,7 @@ export function lengthOf(milliseconds: number): string {
     return parts.filter((part) => !part.startsWith('0 ')).join(' ');
 }
 
-/** A time of the server's (RFC 3339) as the reader's clock shows it. */
+/** Formats an RFC 3339 time in the user's locale and time zone. */
 export function clockTime(time: string): string {
     return new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
 }
@@ -42,7 +42,7 @@ const GO_UNITS: Readonly<Record<string, number>> = {
     ns: 0.000001,
 };
 
-/** A duration as servers write it, such as `1m30s`, in milliseconds; 0 for none. */
+/** Parses a Go duration such as `1m30s` to milliseconds. Returns 0 for an empty string. */
 export function millisecondsOf(duration: string): number {
     let sum = 0;
     for (const [, number, unit = ''] of duration.matchAll(/([\d.]+)(h|ms|m|s|us|µs|ns)/g)) {

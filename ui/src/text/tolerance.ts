@@ -1,13 +1,13 @@
-/** What the loss of servers would do, in a sentence. Pure. */
+/** Describes the cluster's failure tolerance in a sentence. Pure. */
 export function toleranceText(servers: number, tolerance: number): string {
     if (tolerance > 1) {
-        return `${tolerance} servers may fail, and the cluster goes on.`;
+        return `The cluster can tolerate ${tolerance} server failures.`;
     }
     if (tolerance === 1) {
-        return 'One server may fail, and the cluster goes on.';
+        return 'The cluster can tolerate one server failure.';
     }
     if (servers === 1) {
-        return 'This is the only server: when it fails, nothing can be changed. Three servers survive the loss of one.';
+        return 'This is the only server. If it fails, writes stop. Three servers can tolerate one failure.';
     }
-    return 'No further server may fail: without a majority nothing can be changed. Bring back what has failed, or add servers.';
+    return 'One more server failure will lose quorum and stop writes. Restore failed servers or add new ones.';
 }

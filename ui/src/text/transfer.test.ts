@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { obstacle, targetOf, wishesFor } from './transfer';
 
-describe('the place where something goes', () => {
+describe('the destination', () => {
     it.each([
         ['a/b', 'c', 'c'],
         ['a/b', 'c/', 'c/b'],
         ['a/b/', 'c', 'c/'],
         ['a/b/', 'c/', 'c/'],
         ['a/b/', '', ''],
-    ])('of %j is, when one types %j, %j', (from, typed, to) => {
+    ])('of %j with input %j is %j', (from, typed, to) => {
         expect(targetOf(from, typed)).toBe(to);
     });
 
     it.each([
         ['a', 'b', undefined],
-        ['a', '', 'It needs a name.'],
-        ['a', 'a', 'It is there already.'],
-        ['a/', 'a/b/', 'A folder cannot go into itself.'],
+        ['a', '', 'Enter a name.'],
+        ['a', 'a', 'The new name must be different.'],
+        ['a/', 'a/b/', 'The destination cannot be inside the source folder.'],
         ['a/', 'ab/', undefined],
         ['a/b/', 'a/', undefined],
     ])('from %j to %j: %s', (from, to, expected) => {
@@ -24,7 +24,7 @@ describe('the place where something goes', () => {
     });
 });
 
-describe('keys that go elsewhere', () => {
+describe('copied or moved keys', () => {
     const pair = (Key: string) => ({ Key, Value: 'eA==', Flags: 3, LockIndex: 0, CreateIndex: 1, ModifyIndex: 5 });
 
     it('keep their value and flags', () => {
@@ -37,7 +37,7 @@ describe('keys that go elsewhere', () => {
         ]);
     });
 
-    it('do not take the places of each other', () => {
+    it('cannot overwrite each other', () => {
         expect(() => wishesFor([pair('a/b/x'), pair('a/b/b/x')], 'a/b/', 'a/', true)).toThrow('"a/b/x"');
     });
 });

@@ -1,9 +1,9 @@
 import type { KeyPair } from '../api/records';
 import type { Wish } from './keyTransactions';
 
-/** Where keys go when they, or a folder of them, are copied or moved. Pure. */
+/** Computes the destinations of copied or moved keys and folders. Pure. */
 
-/** The whole name that comes of what was typed: a key put into a folder keeps its name, and a folder stays one. */
+/** Resolves the typed destination. A key moved into a folder keeps its name, and a folder stays a folder. */
 export function targetOf(from: string, typed: string): string {
     if (from.endsWith('/')) {
         return typed === '' ? '' : typed.replace(/\/?$/, '/');
@@ -11,28 +11,28 @@ export function targetOf(from: string, typed: string): string {
     return typed.endsWith('/') ? typed + from.slice(from.lastIndexOf('/') + 1) : typed;
 }
 
-/** Why something cannot go there; undefined when it can. */
+/** Returns the reason that a destination is invalid, or undefined if it is valid. */
 export function obstacle(from: string, to: string): string | undefined {
     if (to === '') {
-        return 'It needs a name.';
+        return 'Enter a name.';
     }
     if (to === from) {
-        return 'It is there already.';
+        return 'The new name must be different.';
     }
     if (from.endsWith('/') && to.startsWith(from)) {
-        return 'A folder cannot go into itself.';
+        return 'The destination cannot be inside the source folder.';
     }
     return undefined;
 }
 
-/** What there is to be afterwards. */
+/** Returns the desired state of the keys after the transfer. */
 export function wishesFor(pairs: readonly KeyPair[], from: string, to: string, isMove: boolean): readonly Wish[] {
     const targets = new Set(pairs.map(({ Key }) => to + Key.slice(from.length)));
     return pairs.map(({ Key, Value, Flags, ModifyIndex, Session }) => {
         if (targets.has(Key)) {
-            // Each would have to wait for the other, and a failure in between would mix them up.
+            // The two moves would depend on each other, and a failure between them would mix up the values.
             throw new Error(
-                `${JSON.stringify(Key)} would give way to another key that moves. Choose a folder of another name first.`,
+                `${JSON.stringify(Key)} would be overwritten by another key from the same folder. Use a different destination first.`,
             );
         }
         const wish = { key: to + Key.slice(from.length), value: Value ?? '', flags: Flags };

@@ -1,4 +1,4 @@
-/** Orders versions such as 1.9.3 and 1.21.0-rc1 by their numbers; one that is missing comes first. Pure. */
+/** Compares versions such as 1.9.3 and 1.21.0-rc1 numerically. A missing version sorts first. Pure. */
 export function compareVersions(a: string, b: string): number {
     const ofA = numbersOf(a);
     const ofB = numbersOf(b);
@@ -8,7 +8,7 @@ export function compareVersions(a: string, b: string): number {
             return difference;
         }
     }
-    // What comes before a release has a word behind the numbers.
+    // A pre-release has a suffix and sorts before its release.
     return Number(b.includes('-')) - Number(a.includes('-')) || (a < b ? -1 : a > b ? 1 : 0);
 }
 

@@ -1,22 +1,22 @@
 /**
- * Names of users can hold characters that nobody sees, or that turn the direction of the text beside them. Two keys that look equal are then not the same.
- * Pure.
+ * User-supplied names can contain invisible or bidirectional control characters, which make different keys look the
+ * same. This module reveals them. Pure.
  */
 
 export interface Part {
     readonly text: string;
-    /** What the character is called, such as `U+202E`; undefined for plain text. */
+    /** The character's name, such as `U+202E`. Undefined for plain text. */
     readonly code?: string;
 }
 
-/** Control characters, those that have no width or turn the direction, spaces other than the usual one, and usual ones at an end or in a row. */
+/** Control, zero-width and bidirectional characters, unusual spaces, and leading, trailing or repeated plain spaces. */
 const UNSEEN =
     /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\u{a0}\u{1680}\u{2000}-\u{200a}\u{202f}\u{205f}\u{3000}\u{115f}\u{1160}\u{3164}\u{ffa0}]|^ +| +$| {2,}/gu;
 
-/** The same for texts of several lines, whose ends, tabs and spaces show by themselves. */
+/** The equivalent for multiline text, where line breaks, tabs and spaces are already visible. */
 const UNSEEN_IN_LINES = /[\p{Cf}\p{Zl}\p{Zp}]|(?!\r?\n|\t)\p{Cc}/gu;
 
-/** Divides a name, or a text of several lines, into plain text and signs that stand for what cannot be seen. */
+/** Splits a name or multiline text into plain text and symbols for invisible characters. */
 export function visibleParts(name: string, hasLines = false): readonly Part[] {
     const parts: Part[] = [];
     let end = 0;
@@ -30,7 +30,7 @@ export function visibleParts(name: string, hasLines = false): readonly Part[] {
     return end < name.length ? [...parts, { text: name.slice(end) }] : parts;
 }
 
-/** Escapes that everybody knows. */
+/** Well-known escape sequences. */
 const ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t', '\0': '\\0' };
 
 function signFor(characters: string): Part {
@@ -44,7 +44,7 @@ function signFor(characters: string): Part {
     return { text: ESCAPES[characters] ?? code, code };
 }
 
-/** The same as one plain text, for places that take no markup. */
+/** Like `visibleParts`, but returns a plain string for places that cannot show markup. */
 export function visible(name: string): string {
     return visibleParts(name)
         .map(({ text }) => text)

@@ -13,27 +13,27 @@ import { AccessPage, type AccessTab } from './AccessPage';
 
 interface AccessListProps<Row> {
     readonly tab: AccessTab;
-    /** The endpoint that lists all. */
+    /** The list endpoint. */
     readonly path: string;
     readonly columns: readonly Column<Row>[];
     readonly keyOf: (row: Row) => string;
     readonly to: (row: Row) => string;
     readonly propertiesOf: (row: Row) => Properties;
-    /** Rising orders by their names in the address's `sort`; the first is in force unless the address says otherwise. */
+    /** Ascending comparators by their name in the `sort` parameter. The first is the default. */
     readonly orders: Readonly<Record<string, (a: Row, b: Row) => number>>;
-    /** What one may search for. */
+    /** The hint in the search field. */
     readonly hint: string;
-    /** What the button says that leads to a new one; none where the page makes none. */
+    /** The label of the create button. Omit it if the UI cannot create this kind of object. */
     readonly create?: string;
-    /** What else a row has to be; the caller keeps it the same between drawings. */
+    /** An additional row filter. Must be stable across renders. */
     readonly isWanted?: (row: Row) => boolean;
-    /** Choices beside the search. */
+    /** Filter controls next to the search field. */
     readonly choices?: ComponentChildren;
-    /** Says what these things are for, when there are none. */
+    /** Explains this kind of object when the list is empty. */
     readonly children: ComponentChildren;
 }
 
-/** All objects of one kind of access control. */
+/** Lists all ACL objects of one kind. */
 export function AccessList<Row>(props: AccessListProps<Row>): JSX.Element {
     const { tab, path, propertiesOf, orders, isWanted, create, children } = props;
     const datacenter = useDatacenter();
@@ -62,8 +62,8 @@ export function AccessList<Row>(props: AccessListProps<Row>): JSX.Element {
                 </Search>
             )}
             {value === undefined && !error && <Loading />}
-            {value?.length === 0 && <Empty title="None yet">{children}</Empty>}
-            {value !== undefined && value.length > 0 && rows.length === 0 && <Empty title="Nothing matches" />}
+            {value?.length === 0 && <Empty title="Nothing here yet">{children}</Empty>}
+            {value !== undefined && value.length > 0 && rows.length === 0 && <Empty title="No matches" />}
             {rows.length > 0 && (
                 <List label={tab} rows={rows} columns={props.columns} keyOf={props.keyOf} to={props.to} sort={sort} />
             )}

@@ -9,27 +9,27 @@ const FILE = `acl {
   enable_token_persistence = true
 }`;
 
-/** Says that there is no access control, and how to get it. */
+/** Explains that ACLs are disabled and how to enable them. */
 export function AccessOff(): JSX.Element {
     return (
-        <Empty title="Access control is off">
+        <Empty title="ACLs are disabled">
             <div class="stack">
-                <p>Whoever reaches an agent may read and write everything. To switch access control on:</p>
+                <p>Anyone who can reach an agent can read and write everything. To enable ACLs:</p>
                 <ol class="steps stack">
                     <li>
-                        Give each agent this configuration, then restart one after another, the servers first. Nothing
-                        is denied yet.
+                        Add this configuration to every agent, then restart the agents one at a time, servers first. No
+                        requests are denied yet.
                         <div class="row">
                             <RulesText text={FILE} />
-                            <Copy text={FILE} what="the configuration" />
+                            <Copy text={FILE} what="configuration" />
                         </div>
                     </li>
                     <li>
-                        Make the first token, here by “Log in” or by <code>praetor acl bootstrap</code>.
+                        Create the bootstrap token with “Log in” or <code>praetor acl bootstrap</code>.
                     </li>
-                    <li>Make tokens for agents and programs, and give them those.</li>
+                    <li>Create tokens for your agents and applications, and configure them to use those tokens.</li>
                     <li>
-                        Change <code>default_policy</code> to <code>"deny"</code> and restart the agents once more.
+                        Change <code>default_policy</code> to <code>"deny"</code> and restart the agents again.
                     </li>
                 </ol>
             </div>

@@ -11,7 +11,7 @@ const TABS = [
     { path: 'policies', name: 'Policies' },
     { path: 'roles', name: 'Roles' },
     { path: 'auth-methods', name: 'Auth methods' },
-    { path: 'why', name: 'Who may what' },
+    { path: 'why', name: 'Check access' },
 ] as const;
 
 export type AccessTab = (typeof TABS)[number]['path'];
@@ -19,12 +19,11 @@ export type AccessTab = (typeof TABS)[number]['path'];
 interface AccessPageProps {
     readonly tab: AccessTab;
     readonly actions?: ComponentChildren;
-    /** Why the page has nothing to show. */
     readonly error?: ApiError | undefined;
     readonly children: ComponentChildren;
 }
 
-/** What surrounds the lists of access control. */
+/** The shared layout of the ACL lists. */
 export function AccessPage({ tab, actions, error, children }: AccessPageProps): JSX.Element {
     const isOff = error !== undefined && refusalKind(error.message) === 'off';
     return (

@@ -11,14 +11,14 @@ interface AddGrantProps {
 }
 
 const HINTS: Readonly<Record<GrantKind, string>> = {
-    policy: 'Rules that you have written down.',
-    role: 'Several rights under one name.',
-    service: 'To register this service and its proxy, and to find all others.',
-    node: 'To register this node, and to find all services. Agents need one.',
-    template: 'Rules that come with the program.',
+    policy: 'A set of ACL rules.',
+    role: 'A named group of policies and identities.',
+    service: 'Allows registering this service and its proxy, and discovering all services.',
+    node: 'Allows registering this node and discovering all services. Each agent needs one.',
+    template: 'A built-in templated policy.',
 };
 
-/** The line that adds a right. What was typed and not added keeps the form from being sent. */
+/** The row for adding a permission. Text that was typed but not added blocks form submission. */
 export function AddGrant({ kinds, onAdd }: AddGrantProps): JSX.Element {
     const own = useDatacenter();
     const all = useLive<readonly string[]>('/v1/catalog/datacenters').value ?? [own];
@@ -35,7 +35,7 @@ export function AddGrant({ kinds, onAdd }: AddGrantProps): JSX.Element {
     const isReady = name.trim() !== '' && (!needsAbout || about.trim() !== '');
 
     useEffect(() => {
-        field.current?.setCustomValidity(name.trim() === '' ? '' : 'Press Add, or empty this field.');
+        field.current?.setCustomValidity(name.trim() === '' ? '' : 'Click Add or clear this field.');
     }, [name]);
 
     const add = () => {
@@ -65,7 +65,7 @@ export function AddGrant({ kinds, onAdd }: AddGrantProps): JSX.Element {
             <div class="row">
                 <select
                     class="input"
-                    aria-label="Kind of right"
+                    aria-label="Permission type"
                     value={kind}
                     onChange={(event) => setKind(event.currentTarget.value as GrantKind)}
                 >
@@ -78,7 +78,7 @@ export function AddGrant({ kinds, onAdd }: AddGrantProps): JSX.Element {
                 <input
                     ref={field}
                     class="input"
-                    aria-label={`Name of the ${KINDS[kind].toLowerCase()}`}
+                    aria-label={`${KINDS[kind]} name`}
                     placeholder="Name"
                     list={id}
                     autocomplete="off"
@@ -95,8 +95,8 @@ export function AddGrant({ kinds, onAdd }: AddGrantProps): JSX.Element {
                 {needsAbout && (
                     <input
                         class="input"
-                        aria-label="What the template is for"
-                        placeholder="For which one"
+                        aria-label="Template variable"
+                        placeholder="Name variable"
                         spellcheck={false}
                         value={about}
                         onInput={(event) => setAbout(event.currentTarget.value)}
@@ -106,7 +106,7 @@ export function AddGrant({ kinds, onAdd }: AddGrantProps): JSX.Element {
                 {hasPlace && (
                     <select
                         class="input"
-                        aria-label="Where it counts"
+                        aria-label="Datacenter"
                         value={datacenter}
                         onChange={(event) => setDatacenter(event.currentTarget.value)}
                     >

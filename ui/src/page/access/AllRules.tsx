@@ -7,7 +7,7 @@ import { pathOf } from '../../route/address';
 import { Link, useDatacenter } from '../../route/router';
 import { RulesText } from './RulesText';
 
-/** All rules that count for a token, those of its roles and identities too. `version` reads them again when it changes. */
+/** A token's effective rules, including those from its roles and identities. Reloads when `version` changes. */
 export function AllRules({ id, version }: { id: string; version: number }): JSX.Element {
     const datacenter = useDatacenter();
     const [isOpen, setOpen] = useState(false);
@@ -21,7 +21,7 @@ export function AllRules({ id, version }: { id: string; version: number }): JSX.
     }, [id, version, datacenter, isOpen]);
     return (
         <details class="card access-rules" onToggle={(event) => setOpen(event.currentTarget.open)}>
-            <summary>All rules that count for it</summary>
+            <summary>Effective rules</summary>
             <Fault fault={fault} />
             {policies?.length === 0 && <p class="soft">None.</p>}
             {policies?.map((policy) => (
@@ -37,7 +37,9 @@ export function AllRules({ id, version }: { id: string; version: number }): JSX.
     );
 }
 
-/** Identities and templates have policies that stand nowhere else; their names are made of their rules. */
+/**
+ * Identities and templates have synthetic policies, which have no page and whose names are derived from their rules.
+ */
 function PolicyName({ policy }: { policy: Policy }): JSX.Element {
     const template = /^synthetic policy generated from templated policy: (.+)$/.exec(policy.Description)?.[1];
     if (template !== undefined) {

@@ -6,7 +6,7 @@ import { Link } from '../../route/router';
 import { useMay } from '../../session/useMay';
 import type { Explanation } from './explain';
 
-/** For each level whether it is allowed, and by which rule; else the rule that is missing. */
+/** Shows whether each access level is allowed, with the deciding rule or the missing one. */
 export function Answers({
     levels,
     answers,
@@ -21,7 +21,7 @@ export function Answers({
                     <h2>{levels[index]}</h2>
                     <span class={answer.Allowed ? 'answer yes' : 'answer no'}>
                         <Icon name={answer.Allowed ? 'check' : 'close'} size={16} />
-                        {answer.Allowed ? 'Yes' : 'No'}
+                        {answer.Allowed ? 'Allowed' : 'Denied'}
                     </span>
                     <Because answer={answer} />
                 </li>
@@ -39,18 +39,18 @@ function Because({ answer }: { answer: Explanation }): JSX.Element {
             {Rule && <pre class="text">{Rule}</pre>}
             {Policy && (
                 <p>
-                    <Link to={pathOf('acls', 'policies', Policy)}>The policy {Policy}</Link>
+                    <Link to={pathOf('acls', 'policies', Policy)}>Policy {Policy}</Link>
                 </p>
             )}
             {Missing && (
                 <>
-                    <p class="soft">A policy of the token would have to say:</p>
+                    <p class="soft">To allow this, add the following rule to one of the token’s policies:</p>
                     <div class="row">
                         <pre class="text">{Missing}</pre>
-                        <Copy text={Missing} what="the rule" />
+                        <Copy text={Missing} what="rule" />
                         {mayWrite && (
                             <Link to={`acls/policies/create?rules=${encodeURIComponent(Missing)}`}>
-                                New policy with it
+                                Create a policy with this rule
                             </Link>
                         )}
                     </div>

@@ -13,7 +13,7 @@ import { RulesText } from './RulesText';
 
 const PARENT = { to: 'acls/auth-methods', name: 'Auth methods' };
 
-/** One way to log in, and what each login is worth. */
+/** An auth method and the permissions that its logins receive. */
 export function AuthMethodPage({ id }: { id: string }): JSX.Element {
     const datacenter = useDatacenter();
     const { value: method, error } = useLive<AuthMethod>(
@@ -35,7 +35,7 @@ export function AuthMethodPage({ id }: { id: string }): JSX.Element {
             parent={PARENT}
             actions={
                 <Link to={`acls/tokens?filter=${encodeURIComponent(`method:"${method.Name}"`)}`} class="button">
-                    Its tokens
+                    View tokens
                 </Link>
             }
         >
@@ -45,8 +45,8 @@ export function AuthMethodPage({ id }: { id: string }): JSX.Element {
                         ['Name', method.Name],
                         ['Type', method.Type],
                         ['Description', method.Description || undefined],
-                        ['Tokens expire after', lifeOf(method)],
-                        ['Tokens count in', method.TokenLocality === 'global' ? 'All datacenters' : 'Their datacenter'],
+                        ['Token TTL', lifeOf(method)],
+                        ['Token scope', method.TokenLocality === 'global' ? 'Global' : 'Local'],
                     ]}
                 />
                 <h2>Configuration</h2>

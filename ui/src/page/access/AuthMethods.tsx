@@ -19,13 +19,13 @@ const COLUMNS: readonly Column<AuthMethodStub>[] = [
             <span class="text soft">{[method.DisplayName, method.Description].filter(Boolean).join(' · ')}</span>
         ),
     },
-    { name: 'Tokens expire after', width: '150px', cell: lifeOf },
+    { name: 'Token TTL', width: '150px', cell: lifeOf },
 ];
 
-/** How long the tokens of a method live; servers write zeros behind and for none. */
+/** The token TTL of an auth method. Servers append zero units and use `0s` for no TTL. */
 export function lifeOf({ MaxTokenTTL = '' }: AuthMethodStub): string {
     return MaxTokenTTL === '' || MaxTokenTTL === '0s'
-        ? 'Never'
+        ? 'None'
         : MaxTokenTTL.replace(/(?<=\D)0s$/, '').replace(/(?<=\D)0m$/, '');
 }
 
@@ -42,7 +42,6 @@ const propertiesOf = (method: AuthMethodStub) => ({
     description: [method.Description ?? ''],
 });
 
-/** All ways to log in. */
 export function AuthMethods(): JSX.Element {
     return (
         <AccessList
@@ -56,8 +55,8 @@ export function AuthMethods(): JSX.Element {
             propertiesOf={propertiesOf}
         >
             <p>
-                By an auth method programs and people trade a JWT, or an identity of Kubernetes or AWS, for a token that
-                expires. Make one by <code>praetor acl auth-method create</code>.
+                An auth method lets users and applications exchange a JWT or a Kubernetes or AWS identity for an
+                expiring token. Create one with <code>praetor acl auth-method create</code>.
             </p>
         </AccessList>
     );

@@ -11,22 +11,23 @@ const GIVES: Readonly<Record<string, string>> = {
     'templated-policy': 'Template',
 };
 
-/** What a login gets, and on which condition. */
+/** The permissions that a login receives, and under which conditions. */
 export function BindingRules({ rules }: { rules: readonly BindingRule[] }): JSX.Element {
     return (
         <section class="card access-facts stack">
             <h2>Binding rules</h2>
             {rules.length === 0 ? (
                 <p class="soft">
-                    None, so no login works. Make one by <code>praetor acl binding-rule create</code>.
+                    There are no binding rules, so all logins fail. Create one with{' '}
+                    <code>praetor acl binding-rule create</code>.
                 </p>
             ) : (
                 <div class="access-table">
                     <table>
                         <thead>
                             <tr>
-                                <th scope="col">A login gets</th>
-                                <th scope="col">When</th>
+                                <th scope="col">Grants</th>
+                                <th scope="col">Selector</th>
                                 <th scope="col">Description</th>
                             </tr>
                         </thead>
@@ -42,7 +43,7 @@ export function BindingRules({ rules }: { rules: readonly BindingRule[] }): JSX.
                                             </>
                                         )}
                                     </td>
-                                    <td class="text">{rule.Selector ? <code>{rule.Selector}</code> : 'Always'}</td>
+                                    <td class="text">{rule.Selector ? <code>{rule.Selector}</code> : 'All logins'}</td>
                                     <td class="text soft">{rule.Description}</td>
                                 </tr>
                             ))}
@@ -54,7 +55,7 @@ export function BindingRules({ rules }: { rules: readonly BindingRule[] }): JSX.
     );
 }
 
-/** Roles and policies have pages, unless the login fills in their names. */
+/** Links to the role or policy unless its name is interpolated at login. */
 function BindName({ rule: { BindType, BindName } }: { rule: BindingRule }): JSX.Element {
     const page = BindType === 'role' ? 'roles' : BindType === 'policy' ? 'policies' : undefined;
     const name = <code>{BindName}</code>;

@@ -3,12 +3,15 @@ import { useLive } from '../../api/live';
 import { useDatacenter } from '../../route/router';
 
 interface DatacentersProps {
-    /** Empty for all. */
+    /** Empty means all datacenters. */
     readonly value: readonly string[];
     readonly onChange: (value: readonly string[]) => void;
 }
 
-/** Where a policy counts. A cluster of one datacenter is not asked, unless the policy names one already. */
+/**
+ * Selects the datacenters in which a policy applies. Hidden if there is only one, unless the policy already names a
+ * datacenter.
+ */
 export function Datacenters({ value, onChange }: DatacentersProps): JSX.Element | null {
     const own = useDatacenter();
     const known = useLive<readonly string[]>('/v1/catalog/datacenters').value ?? [own];
@@ -34,7 +37,9 @@ export function Datacenters({ value, onChange }: DatacentersProps): JSX.Element 
                 ))}
             </div>
             <span class="hint">
-                {value.length === 0 ? 'Without a choice it counts in all.' : 'It counts only there.'}
+                {value.length === 0
+                    ? 'Applies in all datacenters if none is selected.'
+                    : 'Applies only in the selected datacenters.'}
             </span>
         </fieldset>
     );

@@ -7,18 +7,18 @@ import { useMay } from '../../session/useMay';
 import { useReplace } from './useReplace';
 
 interface DeleteButtonProps {
-    /** What is deleted: "policy". */
+    /** The kind of object, such as "policy". */
     readonly what: string;
     readonly name: string;
-    /** The endpoint that deletes it. */
+    /** The endpoint for the DELETE request. */
     readonly path: string;
-    /** Where the list is. */
+    /** The path of the list to return to. */
     readonly back: string;
-    /** Says what will happen, from what the servers know now. */
+    /** Describes the consequences, based on current server data. */
     readonly warning: () => Promise<string>;
 }
 
-/** Deletes an object of access control, after a question; not there for who may not do it. */
+/** Deletes an ACL object after confirmation. Hidden if the token lacks permission. */
 export function DeleteButton({ what, name, path, back, warning }: DeleteButtonProps): JSX.Element | null {
     const go = useReplace();
     if (useMay('acl', 'write') === false) {
@@ -26,9 +26,9 @@ export function DeleteButton({ what, name, path, back, warning }: DeleteButtonPr
     }
     const remove = async () => {
         const isSure = await confirm({
-            title: `Delete the ${what} ${name}?`,
+            title: `Delete ${what} ${name}?`,
             text: await warning(),
-            action: `Delete the ${what}`,
+            action: `Delete ${what}`,
             danger: true,
         });
         if (!isSure) {

@@ -9,20 +9,19 @@ import { useMay } from '../../session/useMay';
 import './EditForm.css';
 
 interface EditFormProps {
-    /** What is changed: "token". */
+    /** The kind of object, such as "token". */
     readonly what: string;
     readonly isChanged: boolean;
     readonly isOutdated?: boolean;
-    /** Sends it. */
     readonly onSave: () => Promise<unknown>;
-    /** Takes back what was written; none for something new. */
+    /** Discards the edits. Omit it for a new object. */
     readonly onDiscard?: () => void;
-    /** Whether it is made by this. */
+    /** Whether saving creates the object. */
     readonly isNew?: boolean;
     readonly children: ComponentChildren;
 }
 
-/** A form for something of access control: who may not change it sees it and the missing rule. */
+/** A form for an ACL object. Without write permission, it is read-only and shows the missing rule. */
 export function EditForm(props: EditFormProps): JSX.Element {
     const { what, isChanged, isOutdated = false, onSave, onDiscard, isNew = false, children } = props;
     const mayWrite = useMay('acl', 'write') !== false;
@@ -32,9 +31,9 @@ export function EditForm(props: EditFormProps): JSX.Element {
         const isSure =
             !isOutdated ||
             (await confirm({
-                title: 'Save over the change of somebody else?',
-                text: `Somebody has changed this ${what} while you were writing. What you save takes the place of that.`,
-                action: 'Save mine',
+                title: 'Overwrite the other changes?',
+                text: `Someone else changed this ${what} while you were editing. Saving will overwrite their changes.`,
+                action: 'Overwrite',
                 danger: true,
             }));
         if (isSure && (await run(onSave))) {
@@ -56,21 +55,21 @@ export function EditForm(props: EditFormProps): JSX.Element {
             <fieldset class="stack" disabled={!mayWrite}>
                 {children}
             </fieldset>
-            {!mayWrite && <Missing resource="acl" access="write" what={`change this ${what}`} />}
+            {!mayWrite && <Missing resource="acl" access="write" what={`edit this ${what}`} />}
             <Fault fault={fault} />
             {isOutdated && (
                 <p class="edit-form-news" role="status">
-                    Somebody has changed this {what} while you were writing.
+                    Someone else changed this {what} while you were editing.
                 </p>
             )}
             {mayWrite && (
                 <footer class="row no-print">
                     <button type="submit" class="button main" disabled={!isChanged || isBusy}>
-                        {isNew ? `Create the ${what}` : 'Save'}
+                        {isNew ? `Create ${what}` : 'Save'}
                     </button>
                     {isChanged && onDiscard && (
                         <button type="button" class="button" onClick={discard}>
-                            {isOutdated ? 'Show what is there now' : 'Discard'}
+                            {isOutdated ? 'Discard and reload' : 'Discard'}
                         </button>
                     )}
                 </footer>

@@ -4,14 +4,14 @@ import { Empty, Problem } from '../../part/Problem';
 import { refusalKind } from '../../text/missingRule';
 import { AccessOff } from './AccessOff';
 
-/** Why one object of access control cannot be shown. */
+/** Explains why an ACL object cannot be shown. */
 export function Gone({ error, what }: { error: ApiError; what: string }): JSX.Element {
     if (refusalKind(error.message) === 'off') {
         return <AccessOff />;
     }
-    // Servers say of a token that is not there that it is refused.
+    // Servers report a missing token as a permission error.
     if (error.status === 404 || error.message.includes('token does not exist')) {
-        return <Empty title={`There is no such ${what}`}>Perhaps somebody has deleted it.</Empty>;
+        return <Empty title={`This ${what} does not exist`}>It may have been deleted.</Empty>;
     }
     return <Problem error={error} />;
 }

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { Tags } from '../../part/Tags';
 import { type Grant, grantText } from './grants';
 
-/** What somebody is given, on one line. */
+/** A one-line summary of grants. */
 export function GrantTags({ grants }: { grants: readonly Grant[] }): JSX.Element {
     return grants.length === 0 ? <span class="soft">None</span> : <Tags tags={grants.map(grantText)} room={40} />;
 }

@@ -10,17 +10,17 @@ import './GrantsField.css';
 interface GrantsFieldProps {
     readonly grants: readonly Grant[];
     readonly onChange: (grants: readonly Grant[]) => void;
-    /** A role has no roles itself. */
+    /** The kinds on offer. A role cannot contain roles. */
     readonly kinds: readonly GrantKind[];
 }
 
-/** What a token or a role may do, line by line. */
+/** Edits the permissions of a token or role, one per line. */
 export function GrantsField({ grants, onChange, kinds }: GrantsFieldProps): JSX.Element {
     const mayWrite = useMay('acl', 'write') === true;
     const add = (grant: Grant) => onChange([...grants.filter((each) => !isSameGrant(each, grant)), grant]);
     return (
         <fieldset class="field grants">
-            <legend class="name">Rights</legend>
+            <legend class="name">Permissions</legend>
             {grants.length > 0 && (
                 <ul class="grants-list">
                     {grants.map((grant) => (
@@ -37,7 +37,7 @@ export function GrantsField({ grants, onChange, kinds }: GrantsFieldProps): JSX.
                             <button
                                 type="button"
                                 class="button bare"
-                                aria-label={`Take away ${grant.name}`}
+                                aria-label={`Remove ${grant.name}`}
                                 onClick={() => onChange(grants.filter((each) => each !== grant))}
                             >
                                 <Icon name="close" size={14} />

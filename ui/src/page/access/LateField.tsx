@@ -6,15 +6,15 @@ interface LateFieldProps {
     readonly value: string;
     readonly placeholder: string;
     readonly hint?: string;
-    /** Values to choose from and what they mean. */
+    /** Suggested values and their descriptions. */
     readonly options?: readonly (readonly [string, string])[];
     readonly onChange: (value: string) => void;
 }
 
-/** Typing settles for so long before it counts, in milliseconds. */
+/** The debounce delay, in milliseconds. */
 const SETTLE = 250;
 
-/** A field whose text counts when one stops typing. */
+/** A text field that reports its value once the user stops typing. */
 export function LateField({ name, value, placeholder, hint, options = [], onChange }: LateFieldProps): JSX.Element {
     const [text, setText] = useState(value);
     const timer = useRef<ReturnType<typeof setTimeout>>(undefined);

@@ -5,7 +5,7 @@ interface Named {
     readonly Description: string;
 }
 
-/** Name and description of a policy or a role. Servers take only some characters in names. */
+/** The name and description of a policy or role. Servers restrict the characters in names. */
 export function NameFields({
     value,
     onChange,
@@ -22,7 +22,7 @@ export function NameFields({
                     required
                     maxLength={128}
                     pattern="[A-Za-z0-9_\-]+(/[A-Za-z0-9_\-]+)?"
-                    title="Letters, digits, - and _"
+                    title="Use letters, digits, hyphens and underscores"
                     spellcheck={false}
                     autocomplete="off"
                     value={value.Name}

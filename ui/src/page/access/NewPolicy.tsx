@@ -11,7 +11,7 @@ const EMPTY: PolicyText = { Name: '', Description: '', Rules: '' };
 
 import { useReplace } from './useReplace';
 
-/** The form for a new policy. A rule that is missing somewhere may come with the address. */
+/** The form for a new policy. The `rules` parameter prefills a missing rule. */
 export function NewPolicy(): JSX.Element {
     const datacenter = useDatacenter();
     const go = useReplace();

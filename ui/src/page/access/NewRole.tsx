@@ -8,7 +8,6 @@ import { EditForm } from './EditForm';
 import { RoleFields, type RoleText } from './RoleFields';
 import { useReplace } from './useReplace';
 
-/** The form for a new role. */
 export function NewRole(): JSX.Element {
     const datacenter = useDatacenter();
     const go = useReplace();

@@ -13,7 +13,6 @@ import { useReplace } from './useReplace';
 
 const LIVES = ['1h', '8h', '1d', '7d', '30d', '365d'];
 
-/** The form for a new token. */
 export function NewToken(): JSX.Element {
     const datacenter = useDatacenter();
     const go = useReplace();
@@ -42,7 +41,7 @@ export function NewToken(): JSX.Element {
                     <input
                         class="input"
                         required
-                        placeholder="Who or what uses it"
+                        placeholder="The user or application that will use it"
                         value={description}
                         onInput={(event) => setDescription(event.currentTarget.value)}
                     />
@@ -59,7 +58,7 @@ export function NewToken(): JSX.Element {
                         list="token-lives"
                         placeholder="Never"
                         pattern="(\s*[0-9.]+\s*[dhms])+\s*"
-                        title="A time such as 8h or 30d"
+                        title="A duration such as 8h or 30d"
                         autocomplete="off"
                         value={life}
                         onInput={(event) => setLife(event.currentTarget.value)}
@@ -69,7 +68,9 @@ export function NewToken(): JSX.Element {
                             <option key={each} value={each} />
                         ))}
                     </datalist>
-                    <span class="hint">Such as 8h or 30d, one minute at least. It cannot be changed later.</span>
+                    <span class="hint">
+                        For example, 8h or 30d. The minimum is one minute. You cannot change it later.
+                    </span>
                 </label>
                 <label class="row">
                     <input
@@ -77,7 +78,7 @@ export function NewToken(): JSX.Element {
                         checked={isLocal}
                         onChange={(event) => setLocal(event.currentTarget.checked)}
                     />
-                    Counts in the datacenter {datacenter} only
+                    Local token (valid only in {datacenter})
                 </label>
             </EditForm>
         </Page>

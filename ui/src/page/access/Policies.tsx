@@ -18,7 +18,7 @@ const COLUMNS: readonly Column<PolicyStub>[] = [
         onPhone: true,
         cell: (policy) => <Visible text={policy.Description} />,
     },
-    { name: 'Counts in', width: 'minmax(0, 1fr)', cell: (policy) => policy.Datacenters?.join(', ') || 'All' },
+    { name: 'Datacenters', width: 'minmax(0, 1fr)', cell: (policy) => policy.Datacenters?.join(', ') || 'All' },
 ];
 
 const ORDERS = { Name: (a: PolicyStub, b: PolicyStub) => (a.Name < b.Name ? -1 : a.Name > b.Name ? 1 : 0) };
@@ -31,21 +31,20 @@ const propertiesOf = (policy: PolicyStub) => ({
     id: [policy.ID],
 });
 
-/** All policies. */
 export function Policies(): JSX.Element {
     return (
         <AccessList
             tab="policies"
             path="/v1/acl/policies"
             create="New policy"
-            hint="by name and description"
+            hint="by name or description"
             columns={COLUMNS}
             orders={ORDERS}
             keyOf={keyOf}
             to={to}
             propertiesOf={propertiesOf}
         >
-            Policies hold the rules that tokens and roles are given.
+            A policy is a set of rules that you attach to tokens and roles.
         </AccessList>
     );
 }

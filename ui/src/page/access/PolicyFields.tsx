@@ -11,7 +11,7 @@ export type PolicyText = Pick<Policy, 'Name' | 'Description' | 'Rules' | 'Datace
 interface PolicyFieldsProps {
     readonly policy: PolicyText;
     readonly onChange: (part: Partial<PolicyText>) => void;
-    /** Servers refuse other rules for the policy that allows everything. */
+    /** Servers reject changes to the rules of the global management policy. */
     readonly hasFixedRules?: boolean;
 }
 

@@ -17,7 +17,7 @@ import { lossText, usesOf, useUses } from './useUses';
 
 const PARENT = { to: 'acls/policies', name: 'Policies' };
 
-/** One policy with its rules, by its ID or its name. */
+/** A policy and its rules, looked up by ID or name. */
 export function PolicyPage({ id }: { id: string }): JSX.Element {
     const datacenter = useDatacenter();
     const { value: current, error } = useLive<Policy>(objectPath('policy', id, datacenter));
@@ -42,7 +42,7 @@ export function PolicyPage({ id }: { id: string }): JSX.Element {
         <Page
             title={name}
             parent={PARENT}
-            beside={isBuiltin && <span class="tag">always there</span>}
+            beside={isBuiltin && <span class="tag">built-in</span>}
             actions={
                 !isBuiltin && (
                     <DeleteButton

@@ -16,7 +16,7 @@ import { lossText, usesOf, useUses } from './useUses';
 
 const PARENT = { to: 'acls/roles', name: 'Roles' };
 
-/** One role, by its ID or its name: the rights that it gives. */
+/** A role and its permissions, looked up by ID or name. */
 export function RolePage({ id }: { id: string }): JSX.Element {
     const datacenter = useDatacenter();
     const { value: current, error } = useLive<Role>(objectPath('role', id, datacenter));

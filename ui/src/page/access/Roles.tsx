@@ -9,7 +9,12 @@ import { grantsOf, grantText } from './grants';
 
 const COLUMNS: readonly Column<Role>[] = [
     { name: 'Role', width: 'minmax(0, 2fr)', sort: 'Name', cell: (role) => <span class="text">{role.Name}</span> },
-    { name: 'Rights', width: 'minmax(0, 3fr)', onPhone: true, cell: (role) => <GrantTags grants={grantsOf(role)} /> },
+    {
+        name: 'Permissions',
+        width: 'minmax(0, 3fr)',
+        onPhone: true,
+        cell: (role) => <GrantTags grants={grantsOf(role)} />,
+    },
     {
         name: 'Description',
         width: 'minmax(0, 3fr)',
@@ -27,7 +32,6 @@ const propertiesOf = (role: Role) => ({
     rights: grantsOf(role).map(grantText),
 });
 
-/** All roles. */
 export function Roles(): JSX.Element {
     return (
         <AccessList
@@ -41,7 +45,7 @@ export function Roles(): JSX.Element {
             to={to}
             propertiesOf={propertiesOf}
         >
-            A role gives several policies and identities to many tokens at once.
+            A role groups policies and identities so that many tokens can share them.
         </AccessList>
     );
 }

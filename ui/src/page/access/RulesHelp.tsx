@@ -1,36 +1,36 @@
 import type { JSX } from 'preact';
 
-/** A rule, and what `read` and `write` allow by it. */
+/** Each rule with the operations that `read` and `write` allow. */
 const RULES: readonly (readonly [string, string, string])[] = [
     ['key "a"', 'read the key', 'write, delete and lock it'],
-    ['service "a"', 'find it, with instances and checks', 'register and deregister it'],
-    ['node "a"', 'see it in the catalog and among the members', 'register and deregister it'],
-    ['session "a"', 'see sessions on the node', 'create, renew and end them'],
-    ['event "a"', 'list the events', 'fire them'],
-    ['agent "a"', "see the agent's settings, metrics and log", 'let it join, leave and reload'],
-    ['query "a"', 'see the prepared query', 'create, change and delete it'],
-    ['acl = …', 'see tokens without secrets, policies, roles', 'change them; save and restore archives'],
-    ['operator = …', 'see the state of Raft and autopilot', 'change them, remove members'],
-    ['keyring = …', 'list the gossip keys', 'change them'],
+    ['service "a"', 'discover it, with its instances and checks', 'register and deregister it'],
+    ['node "a"', 'see it in the catalog and the member list', 'register and deregister it'],
+    ['session "a"', 'list the node’s sessions', 'create, renew and destroy them'],
+    ['event "a"', 'list events with this name', 'fire them'],
+    ['agent "a"', "read the agent's configuration, metrics and logs", 'make it join, leave or reload'],
+    ['query "a"', 'read the prepared query', 'create, update and delete it'],
+    ['acl = …', 'read policies, roles and tokens (without secrets)', 'change them; save and restore snapshots'],
+    ['operator = …', 'read Raft and autopilot state', 'change their configuration; remove members'],
+    ['keyring = …', 'list gossip keys', 'install, use and remove them'],
 ];
 
-/** What one can write in a policy, beside the place where one writes it. */
+/** A rule reference shown next to the policy editor. */
 export function RulesHelp(): JSX.Element {
     return (
         <details class="rules-help">
-            <summary>What rules there are</summary>
+            <summary>Rule reference</summary>
             <p>
-                <code>{'key "a" { policy = "read" }'}</code> is about the one name, <code>key_prefix "a"</code> about
-                all that begin with it, <code>key_prefix ""</code> about all. The exact name counts before a prefix, a
-                longer prefix before a shorter one. Where policies of a token name the same, <code>deny</code> wins,
-                then <code>write</code>.
+                <code>{'key "a" { policy = "read" }'}</code> matches one exact name, <code>key_prefix "a"</code> matches
+                every name with that prefix, and <code>key_prefix ""</code> matches all names. An exact match takes
+                precedence over a prefix, and a longer prefix over a shorter one. If a token’s policies have rules for
+                the same name, <code>deny</code> wins, followed by <code>write</code>.
             </p>
             <table>
                 <thead>
                     <tr>
                         <th scope="col">Rule</th>
                         <th scope="col">read</th>
-                        <th scope="col">write, also</th>
+                        <th scope="col">write (includes read)</th>
                     </tr>
                 </thead>
                 <tbody>

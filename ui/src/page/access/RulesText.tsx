@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { CodeView } from '../../part/code/CodeView';
 
-/** Rules and configuration that one reads and does not change. */
+/** A read-only view of rules or configuration. */
 export function RulesText({ text, isJson = false }: { text: string; isJson?: boolean }): JSX.Element {
     return (
         <div class="rules-text">

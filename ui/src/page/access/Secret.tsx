@@ -2,16 +2,16 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Copy } from '../../part/Copy';
 
-/** What servers say to who may not know it. */
+/** The placeholder that servers return to callers who may not see the secret. */
 const HIDDEN = '<hidden>';
 
-/** The secret of a token: others may look over one's shoulder, so it takes a click. */
+/** A token's secret, masked until clicked in case someone else can see the screen. */
 export function Secret({ secret }: { secret: string }): JSX.Element {
     const [isShown, setShown] = useState(false);
     if (secret === HIDDEN) {
         return (
             <span class="soft">
-                Only who may change tokens sees it (<code>acl = "write"</code>).
+                Hidden. Viewing it requires permission to edit tokens (<code>acl = "write"</code>).
             </span>
         );
     }
@@ -21,7 +21,7 @@ export function Secret({ secret }: { secret: string }): JSX.Element {
             <button type="button" class="button bare" onClick={() => setShown(!isShown)}>
                 {isShown ? 'Hide' : 'Show'}
             </button>
-            <Copy text={secret} what="the secret" />
+            <Copy text={secret} what="secret" />
         </span>
     );
 }

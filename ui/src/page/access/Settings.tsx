@@ -15,19 +15,19 @@ import { settings } from '../../settings';
 import './Settings.css';
 
 const THEMES: readonly (readonly [Theme, string])[] = [
-    ['system', 'As the system'],
+    ['system', 'System'],
     ['light', 'Light'],
     ['dark', 'Dark'],
 ];
 
-/** What one chooses for oneself; it stays in this browser. */
+/** User preferences, stored in this browser. */
 export function Settings(): JSX.Element {
     const [theme, setTheme] = useTheme();
     return (
         <Page title="Settings">
-            <p class="soft">These choices stay in this browser.</p>
-            <Part title="Colours">
-                <Segments label="Colours" options={THEMES} value={theme} onChoose={setTheme} />
+            <p class="soft">These settings are stored in this browser.</p>
+            <Part title="Theme">
+                <Segments label="Theme" options={THEMES} value={theme} onChoose={setTheme} />
             </Part>
             {settings.aclsEnabled && (
                 <Part title="Login">
@@ -69,7 +69,7 @@ function OwnLogin(): JSX.Element {
         <>
             <div class="row">
                 <span class="text">
-                    You are{' '}
+                    Logged in as{' '}
                     <strong>
                         <Visible text={session.name || session.accessor} />
                     </strong>
@@ -89,8 +89,8 @@ function OwnLogin(): JSX.Element {
             </label>
             <p class="soft">
                 {isKept()
-                    ? 'Whoever uses this browser has your rights until you log out.'
-                    : 'Your token goes when you close this tab.'}
+                    ? 'Anyone who uses this browser has your permissions until you log out.'
+                    : 'You will be logged out when you close this tab.'}
             </p>
         </>
     );
@@ -103,7 +103,7 @@ function Keyboard(): JSX.Element {
             <ShortcutList />
             <label class="row">
                 <input type="checkbox" checked={isOn} onChange={(event) => setOn(event.currentTarget.checked)} />
-                Use shortcuts of plain letters and signs
+                Enable single-key shortcuts
             </label>
         </>
     );
@@ -114,12 +114,12 @@ function Dashboards(): JSX.Element {
     if (dashboards.length === 0) {
         return (
             <p class="soft">
-                None. Agents show a link on each service when their configuration has{' '}
+                None configured. To show a dashboard link on each service, add this to the agent configuration:{' '}
                 <code>{'ui_config { dashboard_url_templates { service = "https://…" } }'}</code>.
             </p>
         );
     }
     return (
-        <Facts facts={dashboards.map(([kind, address]) => [`Of each ${kind}`, <code key={kind}>{address}</code>])} />
+        <Facts facts={dashboards.map(([kind, address]) => [`For each ${kind}`, <code key={kind}>{address}</code>])} />
     );
 }

@@ -13,11 +13,11 @@ import { tokenName } from './tokenName';
 
 interface TokenActionsProps {
     readonly token: Token;
-    /** Its endpoint. */
+    /** The token's API path. */
     readonly path: string;
 }
 
-/** What one can do with a token, beside changing it. */
+/** Actions on a token other than editing. */
 export function TokenActions({ token, path }: TokenActionsProps): JSX.Element {
     const own = useSession();
     const go = useNavigate();
@@ -35,7 +35,7 @@ export function TokenActions({ token, path }: TokenActionsProps): JSX.Element {
     return (
         <>
             <Link to={`acls/why?accessor=${token.AccessorID}`} class="button">
-                What may it do?
+                Check access
             </Link>
             {!isOwn && token.AccessorID !== ANONYMOUS && isReadable(token.SecretID) && (
                 <button
@@ -48,7 +48,7 @@ export function TokenActions({ token, path }: TokenActionsProps): JSX.Element {
             )}
             {mayWrite && !token.AuthMethod && (
                 <button type="button" class="button" onClick={copyToken}>
-                    Copy
+                    Duplicate
                 </button>
             )}
             {!isOwn && token.AccessorID !== ANONYMOUS && (
@@ -57,7 +57,7 @@ export function TokenActions({ token, path }: TokenActionsProps): JSX.Element {
                     name={name}
                     path={path}
                     back="acls/tokens"
-                    warning={async () => 'Who uses it is refused from then on.'}
+                    warning={async () => 'Requests that use this token will be denied.'}
                 />
             )}
         </>

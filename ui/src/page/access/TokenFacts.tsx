@@ -6,34 +6,34 @@ import { Link } from '../../route/router';
 import { clockTime, lengthOf } from '../../text/time';
 import { Secret } from './Secret';
 
-/** What of a token does not change. */
+/** A token's immutable properties. */
 export function TokenFacts({ token }: { token: Token }): JSX.Element {
     const accessor = (
         <span class="row">
             <code>{token.AccessorID}</code>
-            <Copy text={token.AccessorID} what="the accessor" />
+            <Copy text={token.AccessorID} what="accessor ID" />
         </span>
     );
     const left = token.ExpirationTime && Date.parse(token.ExpirationTime) - Date.now();
     return (
         <Facts
             facts={[
-                ['Accessor', accessor],
+                ['Accessor ID', accessor],
                 [
                     'Secret',
                     token.AccessorID === ANONYMOUS ? (
-                        'None: it counts for all who send no token.'
+                        'None. This token applies to requests that have no token.'
                     ) : (
                         <Secret secret={token.SecretID} />
                     ),
                 ],
-                ['Counts in', token.Local ? 'Its own datacenter' : 'All datacenters'],
+                ['Scope', token.Local ? 'Local' : 'Global'],
                 ['Created', clockTime(token.CreateTime)],
                 [
-                    'Came by',
+                    'Origin',
                     token.AuthMethod ? (
                         <>
-                            A login by{' '}
+                            Login with{' '}
                             <Link to={`acls/auth-methods/${encodeURIComponent(token.AuthMethod)}`}>
                                 {token.AuthMethod}
                             </Link>

@@ -19,11 +19,11 @@ import { useDraft } from './useDraft';
 
 const PARENT = { to: 'acls/tokens', name: 'Tokens' };
 
-/** One token: what it may do, and its secret. */
+/** A token with its permissions and secret. */
 export function TokenPage({ id }: { id: string }): JSX.Element {
     const datacenter = useDatacenter();
     const path = withQuery(`/v1/acl/token/${encodeURIComponent(id)}`, { dc: datacenter });
-    // Everybody may see the own token, but only by this way.
+    // Any token can read itself, but only through the self endpoint.
     const isOwn = useSession()?.accessor === id;
     const { value: current, error } = useLive<Token>(
         isOwn ? withQuery('/v1/acl/token/self', { dc: datacenter }) : path,

@@ -19,7 +19,7 @@ const compare = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
 const ORDERS = {
     Name: compareTokens,
     CreateTime: (a: Token, b: Token) => compare(a.CreateTime, b.CreateTime) || compareTokens(a, b),
-    // Those that do not expire come last.
+    // Tokens that never expire sort last.
     ExpirationTime: (a: Token, b: Token) =>
         compare(a.ExpirationTime ?? '~', b.ExpirationTime ?? '~') || compareTokens(a, b),
 };
@@ -38,8 +38,13 @@ const COLUMNS: readonly Column<Token>[] = [
             </span>
         ),
     },
-    { name: 'Rights', width: 'minmax(0, 4fr)', onPhone: true, cell: (token) => <GrantTags grants={grantsOf(token)} /> },
-    { name: 'Counts in', width: '110px', cell: (token) => (token.Local ? 'Its datacenter' : 'All') },
+    {
+        name: 'Permissions',
+        width: 'minmax(0, 4fr)',
+        onPhone: true,
+        cell: (token) => <GrantTags grants={grantsOf(token)} />,
+    },
+    { name: 'Scope', width: '110px', cell: (token) => (token.Local ? 'Local' : 'Global') },
     { name: 'Expires', width: '90px', sort: 'ExpirationTime', cell: expiry },
     {
         name: 'Created',
@@ -71,7 +76,7 @@ function propertiesOf(token: Token): Properties {
     };
 }
 
-/** The values of `kind` in the address. */
+/** Filters by value of the `kind` parameter. */
 const KINDS: Readonly<Record<string, (token: Token) => boolean>> = {
     'global-management': (token) => (token.Policies ?? []).some((policy) => policy.ID === GLOBAL_MANAGEMENT),
     login: (token) => Boolean(token.AuthMethod),
@@ -82,17 +87,16 @@ const KINDS: Readonly<Record<string, (token: Token) => boolean>> = {
 
 const CHOICES = [
     ['', 'All tokens'],
-    ['global-management', 'May do everything'],
-    ['login', 'From a login'],
-    ['expiring', 'That expire'],
-    ['global', 'Count in all datacenters'],
-    ['local', 'Count in one datacenter'],
+    ['global-management', 'Global management'],
+    ['login', 'Created by login'],
+    ['expiring', 'Expiring'],
+    ['global', 'Global'],
+    ['local', 'Local'],
 ] as const;
 
 const keyOf = (token: Token) => token.AccessorID;
 const to = (token: Token) => pathOf('acls', 'tokens', token.AccessorID);
 
-/** All tokens. */
 export function Tokens(): JSX.Element {
     const [kind] = useParameter('kind');
     const isWanted = useMemo(() => KINDS[kind] ?? (() => true), [kind]);
@@ -108,9 +112,9 @@ export function Tokens(): JSX.Element {
             to={to}
             propertiesOf={propertiesOf}
             isWanted={isWanted}
-            choices={<Choice name="Kind" parameter="kind" options={CHOICES} />}
+            choices={<Choice name="Type" parameter="kind" options={CHOICES} />}
         >
-            Programs and people show a token with each request.
+            Users and applications send a token with each request.
         </AccessList>
     );
 }

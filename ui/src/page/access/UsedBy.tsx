@@ -5,17 +5,17 @@ import { Link } from '../../route/router';
 import { tokenName } from './tokenName';
 import type { Uses } from './useUses';
 
-/** More would hide the rest of the page; the list of tokens has them all. */
+/** The maximum number of tokens shown. The token list has the rest. */
 const SHOWN = 50;
 
-/** Who has a policy or a role. */
+/** Lists the users of a policy or role. */
 export function UsedBy({ uses, filter }: { uses: Uses; filter: string }): JSX.Element {
     const { tokens, roles, rules } = uses;
     const isUnused = tokens.length + roles.length + rules.length === 0;
     return (
         <section class="card access-facts stack">
             <h2>Used by</h2>
-            {isUnused && <p class="soft">Nothing.</p>}
+            {isUnused && <p class="soft">Not in use.</p>}
             <ul class="used-by">
                 {roles.map((role) => (
                     <li key={role.ID}>
@@ -27,7 +27,7 @@ export function UsedBy({ uses, filter }: { uses: Uses; filter: string }): JSX.El
                 ))}
                 {rules.map((rule) => (
                     <li key={rule.ID}>
-                        <span class="soft">Logins by</span>
+                        <span class="soft">Auth method</span>
                         <Link to={pathOf('acls', 'auth-methods', rule.AuthMethod)} class="text">
                             {rule.AuthMethod}
                         </Link>
@@ -44,7 +44,7 @@ export function UsedBy({ uses, filter }: { uses: Uses; filter: string }): JSX.El
             </ul>
             {tokens.length > SHOWN && (
                 <Link to={`acls/tokens?filter=${encodeURIComponent(filter)}`}>
-                    All {tokens.length.toLocaleString('en')} tokens
+                    View all {tokens.length.toLocaleString('en')} tokens
                 </Link>
             )}
         </section>

@@ -14,7 +14,7 @@ import { LateField } from './LateField';
 import { tokenName } from './tokenName';
 import './Why.css';
 
-/** Says what a token may do with something, and which rule decides that. */
+/** Shows what a token can do with a resource, and which rule decides that. */
 export function Why(): JSX.Element {
     const datacenter = useDatacenter();
     const own = useSession()?.accessor ?? '';
@@ -27,7 +27,7 @@ export function Why(): JSX.Element {
     const isAsked = resource !== undefined && (resource.named === undefined || segment !== '');
     const asked = accessor === own ? '' : accessor;
 
-    // biome-ignore lint/correctness/useExhaustiveDependencies: another token of one's own has other rights
+    // biome-ignore lint/correctness/useExhaustiveDependencies: switching tokens changes the permissions
     useEffect(() => {
         let isWanted = true;
         setAnswer(undefined);
@@ -46,15 +46,15 @@ export function Why(): JSX.Element {
         <AccessPage tab="why" error={isOff ? answer : undefined}>
             <div class="card why-question">
                 <LateField
-                    name="Who"
+                    name="Token"
                     value={accessor}
-                    placeholder={own === '' ? 'Who sends no token' : 'You'}
+                    placeholder={own === '' ? 'Anonymous token' : 'Your token'}
                     options={tokens.map((token) => [token.AccessorID, tokenName(token)])}
-                    hint={who ? tokenName(who) : 'The accessor of a token; empty for your own.'}
+                    hint={who ? tokenName(who) : 'An accessor ID. Leave empty to use your own token.'}
                     onChange={setAccessor}
                 />
                 <label class="field">
-                    <span class="name">What</span>
+                    <span class="name">Resource</span>
                     <select class="input" value={resource?.id} onChange={(event) => setId(event.currentTarget.value)}>
                         {RESOURCES.map((each) => (
                             <option key={each.id} value={each.id}>
@@ -64,12 +64,7 @@ export function Why(): JSX.Element {
                     </select>
                 </label>
                 {resource?.named && (
-                    <LateField
-                        name={resource.named}
-                        value={segment}
-                        placeholder="Its whole name"
-                        onChange={setSegment}
-                    />
+                    <LateField name={resource.named} value={segment} placeholder="Full name" onChange={setSegment} />
                 )}
             </div>
             {isAsked && answer === undefined && <Loading />}
@@ -79,7 +74,7 @@ export function Why(): JSX.Element {
     );
 }
 
-/** All tokens to choose from; none for who may not see them. */
+/** The tokens to suggest. Empty without permission to list them. */
 function useTokens(): readonly Token[] {
     const datacenter = useDatacenter();
     const isReadable = useMay('acl', 'read') === true;

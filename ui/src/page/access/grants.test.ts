@@ -13,15 +13,15 @@ const TOKEN: Pick<Token, 'Policies' | 'Roles' | 'ServiceIdentities' | 'NodeIdent
     ],
 };
 
-it('keeps all that a token is given', () => {
+it('round-trips all grants of a token', () => {
     expect(holderOf(grantsOf(TOKEN))).toEqual(TOKEN);
 });
 
-it('takes lists that are missing', () => {
+it('accepts missing lists', () => {
     expect(grantsOf({ Policies: null })).toEqual([]);
 });
 
-it('names each grant', () => {
+it('labels each grant', () => {
     expect(grantsOf(TOKEN).map(grantText)).toEqual([
         'web-keys',
         'ops',
@@ -33,6 +33,6 @@ it('names each grant', () => {
     ]);
 });
 
-it('links a new policy by its name', () => {
+it('links a new policy by name', () => {
     expect(holderOf([{ kind: 'policy', name: 'new', datacenters: [] }]).Policies).toEqual([{ Name: 'new' }]);
 });

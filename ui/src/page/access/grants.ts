@@ -1,6 +1,6 @@
 import type { AclLink, Grants, NodeIdentity, ServiceIdentity, TemplatedPolicy, Token } from '../../api/acl';
 
-/** The parts of a token or a role from which rights come, as one list. Pure. */
+/** Represents the permission sources of a token or role as a single list. Pure. */
 
 export type GrantKind = 'policy' | 'role' | 'service' | 'node' | 'template';
 
@@ -14,17 +14,17 @@ export const KINDS: Readonly<Record<GrantKind, string>> = {
 
 export interface Grant {
     readonly kind: GrantKind;
-    /** Of the policy, the role, the service, the node or the template. */
+    /** The name of the policy, role, service, node or template. */
     readonly name: string;
-    /** The ID of a policy or a role; a new link has none. */
+    /** The policy or role ID. Absent for a new link. */
     readonly id?: string;
-    /** What a template is filled with. */
+    /** The value of the template's name variable. */
     readonly about?: string;
-    /** Where it counts; empty for everywhere. */
+    /** The datacenters in which it applies. Empty means all. */
     readonly datacenters: readonly string[];
 }
 
-/** What holds grants: a role has no roles itself. */
+/** A token or role. Only tokens have roles. */
 export type Holder = Grants & Pick<Token, 'Roles'>;
 
 export function grantsOf(holder: Holder): readonly Grant[] {
@@ -54,7 +54,7 @@ function linked(kind: 'policy' | 'role', { ID, Name }: AclLink): Grant {
     return { kind, name: Name, id: ID, datacenters: [] };
 }
 
-/** The inverse of `grantsOf`, as the endpoints take it. */
+/** The inverse of `grantsOf`, in the format that the API accepts. */
 export function holderOf(grants: readonly Grant[]): Holder {
     const of = (kind: GrantKind) => grants.filter((grant) => grant.kind === kind);
     return {
@@ -79,12 +79,12 @@ export function holderOf(grants: readonly Grant[]): Holder {
     };
 }
 
-/** By its ID where it has one: a policy that was renamed meanwhile stays linked. */
+/** Links by ID when possible, so that the link survives a concurrent rename. */
 function linkOf({ id, name }: Grant): AclLink {
     return id === undefined ? ({ Name: name } as AclLink) : { ID: id, Name: name };
 }
 
-/** What a grant is called where there is no room for more. */
+/** A short label for a grant. */
 export function grantText({ kind, name, about }: Grant): string {
     return kind === 'service' || kind === 'node' ? `${kind} ${name}` : about ? `${name} ${about}` : name;
 }

@@ -18,11 +18,11 @@ import { TokenPage } from './TokenPage';
 import { Tokens } from './Tokens';
 import { Why } from './Why';
 
-/** The pages of one kind of object: all of them, one, and a new one. */
+/** Routes between the list, detail and create pages of one kind of object. */
 function pagesOf(List: ComponentType, One: ComponentType<{ id: string }>, New?: ComponentType): ComponentType {
     return function Pages(): JSX.Element {
         const id = useAddress().segments[2] ?? '';
-        // Another object is another page: nothing that was written for the last one stays.
+        // The key discards unsaved edits when the object changes.
         return id === '' ? <List /> : id === 'create' && New ? <New /> : <One key={id} id={id} />;
     };
 }
@@ -44,7 +44,7 @@ function Off(): JSX.Element {
     );
 }
 
-/** The pages of access control and of one's own settings: the component for an address; undefined when there is none. */
+/** Returns the ACL or settings page for a path, or undefined if there is none. */
 export function accessPage([section, kind = '']: readonly string[]): ComponentType | undefined {
     if (section === 'settings') {
         return Settings;
@@ -52,6 +52,6 @@ export function accessPage([section, kind = '']: readonly string[]): ComponentTy
     if (section !== 'acls') {
         return undefined;
     }
-    // Without access control there is nothing to ask for.
+    // With ACLs disabled there is nothing to load.
     return settings.aclsEnabled ? PAGES[kind] : Off;
 }

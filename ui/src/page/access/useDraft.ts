@@ -5,13 +5,13 @@ export interface Versioned {
 }
 
 export interface Draft<T> {
-    /** What the form shows: the newest from the servers until somebody writes. */
+    /** The value in the form: the latest from the servers until the user edits it. */
     readonly value: T | undefined;
     readonly change: (part: Partial<T>) => void;
     readonly isChanged: boolean;
-    /** Whether somebody else has changed it since one began to write. */
+    /** Whether someone else has changed the object since editing began. */
     readonly isOutdated: boolean;
-    /** Shows what the servers have, or what they answered to a write. */
+    /** Resets to the server's value, or to the result of a write. */
     readonly reset: (saved?: T) => void;
 }
 
@@ -20,7 +20,7 @@ interface State<T> {
     readonly value: T;
 }
 
-/** What one writes over something that others may change at the same time. */
+/** Tracks edits to an object that others may change concurrently. */
 export function useDraft<T extends Versioned>(current: T | undefined): Draft<T> {
     const [state, setState] = useState<State<T> | undefined>(undefined);
     const isChanged = state !== undefined && JSON.stringify(state.value) !== JSON.stringify(state.base);

@@ -4,11 +4,11 @@ import { read, withQuery } from '../../api/client';
 import { useDatacenter } from '../../route/router';
 import type { GrantKind } from './grants';
 
-/** A thing that a right may be about. */
+/** An object that a grant can refer to. */
 export interface Known {
     readonly name: string;
     readonly id?: string;
-    /** Whether a template has to be filled with a name. */
+    /** Whether a template requires a name variable. */
     readonly needsName?: boolean;
 }
 
@@ -29,7 +29,7 @@ const SOURCES: Readonly<Record<GrantKind, readonly [string, Reader]>> = {
     ],
 };
 
-/** What there is to choose from, read once for each kind; nothing when it cannot be read, as the name may be typed all the same. */
+/** Loads name suggestions once per kind. Returns none on error, because the user can still type a name. */
 export function useNames(kind: GrantKind): readonly Known[] {
     const datacenter = useDatacenter();
     const [names, setNames] = useState<{ kind: GrantKind; known: readonly Known[] }>();

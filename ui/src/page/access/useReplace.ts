@@ -1,7 +1,7 @@
 import { useCallback } from 'preact/hooks';
 import { useNavigate } from '../../route/router';
 
-/** Goes to another page in place of this one: nobody wants to step back to what was deleted, or to a form that was sent. */
+/** Navigates by replacing the history entry, so Back does not return to a deleted object or a submitted form. */
 export function useReplace(): (path: string) => void {
     const go = useNavigate();
     return useCallback(

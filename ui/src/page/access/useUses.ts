@@ -4,11 +4,11 @@ import { ApiError, read, withQuery } from '../../api/client';
 import { useDatacenter } from '../../route/router';
 import { compareTokens } from './tokenName';
 
-/** What would lose rights without a policy or a role. */
+/** The objects that depend on a policy or role. */
 export interface Uses {
     readonly tokens: readonly Token[];
     readonly roles: readonly Role[];
-    /** Logins by these rules get it. */
+    /** The binding rules that grant it at login. */
     readonly rules: readonly BindingRule[];
 }
 
@@ -29,7 +29,7 @@ export async function usesOf(kind: Kind, id: string, name: string, dc: string): 
     };
 }
 
-/** A datacenter that does not copy tokens has no logins, and its servers refuse to speak of them. */
+/** A datacenter without token replication has no logins, and its servers reject requests for binding rules. */
 function noLogins(fault: unknown): readonly BindingRule[] {
     if (fault instanceof ApiError && fault.message.includes('Token replication is required')) {
         return [];
@@ -37,7 +37,7 @@ function noLogins(fault: unknown): readonly BindingRule[] {
     throw fault;
 }
 
-/** Reads them once for each version of a policy or a role; undefined until they are known. */
+/** Loads the dependents once per version of a policy or role. Undefined until loaded. */
 export function useUses(kind: Kind, object: Versioned | undefined): Uses | undefined {
     const datacenter = useDatacenter();
     const [uses, setUses] = useState<Uses | undefined>(undefined);
@@ -56,18 +56,18 @@ interface Versioned {
     readonly ModifyIndex: number;
 }
 
-/** What happens to them when it is deleted: the servers take it away without a word. */
+/** Describes the effect of a deletion. Servers unlink a deleted object without warning. */
 export function lossText({ tokens, roles, rules }: Uses): string {
     const parts = [
         count(tokens.length, 'token'),
         count(roles.length, 'role'),
-        rules.length > 0 ? `the logins of ${count(rules.length, 'binding rule')}` : '',
+        rules.length > 0 ? `logins through ${count(rules.length, 'binding rule')}` : '',
     ].filter(Boolean);
     if (parts.length === 0) {
-        return 'Nothing uses it.';
+        return 'It is not in use.';
     }
     const all = parts.length === 1 ? parts[0] : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
-    return `The rights that it gives are taken at once from ${all}.`;
+    return `Its permissions will be revoked immediately from ${all}.`;
 }
 
 function count(number: number, name: string): string {

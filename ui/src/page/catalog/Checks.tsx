@@ -14,16 +14,16 @@ import './Checks.css';
 interface ChecksProps {
     readonly checks: readonly Check[] | null;
     readonly causes: Causes;
-    /** Whether checks of the node say so, because they stand among those of an instance. */
+    /** Whether to label node checks, for lists that mix them with instance checks. */
     readonly marksNode?: boolean;
 }
 
-/** Checks with all that they say, the most urgent first. */
+/** Shows checks in full detail, most urgent first. */
 export function Checks({ checks, causes, marksNode = false }: ChecksProps): JSX.Element {
     if (!checks?.length) {
         return (
             <Empty title="No health checks">
-                Without a check it counts as passing as long as it is registered, whether it works or not.
+                Without a health check, it is reported as passing for as long as it is registered, even if it is down.
             </Empty>
         );
     }
@@ -47,7 +47,7 @@ interface OneCheckProps {
 function OneCheck({ check, causes, isOfNode }: OneCheckProps): JSX.Element {
     const cause = causes(check);
     const facts = [
-        isOfNode && 'of the node',
+        isOfNode && 'node check',
         check.Type,
         check.Interval && `every ${check.Interval}`,
         check.Timeout && `timeout ${check.Timeout}`,
@@ -78,16 +78,16 @@ function OneCheck({ check, causes, isOfNode }: OneCheckProps): JSX.Element {
             )}
             {check.Output === '' && check.Status !== 'passing' && (
                 <p class="soft">
-                    No output yet. While the status stays the same, agents send new output only every few minutes.
+                    No output yet. While the status is unchanged, agents sync check output only every few minutes.
                 </p>
             )}
             {check.Output && (
                 <div class="check-output">
-                    {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long output scrolls, by keyboard too */}
+                    {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long output must be scrollable by keyboard */}
                     <pre role="group" tabIndex={0} aria-label={`Output of ${check.Name || check.CheckID}`}>
                         <Visible text={check.Output} hasLines />
                     </pre>
-                    <Copy text={check.Output} what="the output" />
+                    <Copy text={check.Output} what="output" />
                 </div>
             )}
         </>

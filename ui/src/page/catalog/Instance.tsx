@@ -28,7 +28,7 @@ import { nameOf } from './serviceRows';
 const OF_MESH = ['upstreams', 'exposed-paths'];
 const TABS = ['health-checks', 'addresses', 'metadata'];
 
-/** One instance of a service: its checks, addresses and metadata. */
+/** A service instance with its checks, addresses and metadata. */
 export function Instance(): JSX.Element {
     const dc = useDatacenter();
     const [, service = '', , node = '', id = '', tab = ''] = useAddress().segments;
@@ -73,7 +73,7 @@ export function Instance(): JSX.Element {
                                 'Address',
                                 <>
                                     <span class="mono">{row.address}</span>
-                                    <Copy text={row.address} what="the address" />
+                                    <Copy text={row.address} what="address" />
                                 </>,
                             ],
                             ['Kind', nameOf(found.Service.Kind ?? '')],
@@ -121,10 +121,10 @@ function placesOf({ Service }: Registered): Readonly<Record<string, string>> {
 
 function Gone({ service, id, node }: { service: string; id: string; node: string }): JSX.Element {
     return (
-        <Empty title="This instance is not registered any more">
+        <Empty title="This instance is no longer registered">
             <p class="text">
-                There is no {id} of {service} on {node}.{' '}
-                <Link to={pathOf('services', service, 'instances')}>To the instances of {service}</Link>
+                {service} has no instance {id} on {node}.{' '}
+                <Link to={pathOf('services', service, 'instances')}>View instances of {service}</Link>
             </p>
         </Empty>
     );

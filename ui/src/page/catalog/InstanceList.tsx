@@ -22,11 +22,11 @@ import { HEALTHS, isAmong, useRows } from './useRows';
 interface InstanceListProps {
     readonly rows: readonly InstanceRow[];
     readonly causes: Causes;
-    /** Whether all are on one node, so that their services matter and not their nodes. */
+    /** Whether all instances are on one node, in which case the list shows services instead of nodes. */
     readonly isOfNode?: boolean;
 }
 
-/** Instances with the state of each, and with the cause where one is not passing. */
+/** Lists instances with their health and, if they are not passing, the cause. */
 export function InstanceList({ rows, causes, isOfNode = false }: InstanceListProps): JSX.Element {
     const [filter] = useParameter('filter');
     const [status] = useParameter('status');
@@ -50,7 +50,7 @@ export function InstanceList({ rows, causes, isOfNode = false }: InstanceListPro
             >
                 <Choice name="Health" parameter="status" options={HEALTHS} />
             </Search>
-            {shown.length === 0 && rows.length > 0 && <Empty title="No instance matches" />}
+            {shown.length === 0 && rows.length > 0 && <Empty title="No matching instances" />}
             {shown.length > 0 && (
                 <List
                     label="Instances"
@@ -110,7 +110,7 @@ function columnsOf(causes: Causes, isOfNode: boolean, isNarrow: boolean): readon
             cell: (row) => (
                 <span class="address">
                     <span class="text mono cut">{row.address}</span>
-                    <Copy text={row.address} what="the address" />
+                    <Copy text={row.address} what="address" />
                 </span>
             ),
         },
@@ -131,7 +131,10 @@ const NODE: Column<InstanceRow> = {
     ),
 };
 
-/** The health of the instance itself (on a phone, whose rows have no node, of both), for how long, and what its worst check says. */
+/**
+ * An instance's health, its duration, and the output of the worst check. On phones, where rows have no node column, it
+ * includes the node's health.
+ */
 function State({ row, health, causes }: { row: InstanceRow; health: Health; causes: Causes }): JSX.Element {
     const cause = row.worst && causes(row.worst);
     return (

@@ -6,10 +6,10 @@ import { Since } from '../../part/Since';
 import { useDatacenter } from '../../route/router';
 import './catalog.css';
 
-/** Rows that only pass by while one scrolls ask nothing: that takes so many milliseconds. */
+/** The delay in milliseconds before a row sends its request, so that rows scrolling past send none. */
 const PASSING_BY = 200;
 
-/** Why one check fails, for rows of lists whose checks belong to many services and nodes. */
+/** Loads the cause of one failing check, for lists that span many services and nodes. */
 export function useCause(check: Check | undefined): Cause | undefined {
     const dc = useDatacenter();
     const about = check?.ServiceID === '' ? { node: check.Node } : { service: check?.ServiceName };
@@ -18,7 +18,7 @@ export function useCause(check: Check | undefined): Cause | undefined {
     return check && causes(check);
 }
 
-/** For how long it is so; nothing while that is not known. */
+/** Shows how long a status has lasted, if known. */
 export function Lasting({ cause }: { cause: Cause | undefined }): JSX.Element | null {
     return cause === undefined ? null : (
         <span class="lasting soft">

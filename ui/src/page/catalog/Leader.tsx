@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { Icon } from '../../part/Icon';
 
-/** Marks the node whose server leads. */
+/** Marks the leader's node. */
 export function Leader(): JSX.Element {
     return (
         <span class="leader soft">

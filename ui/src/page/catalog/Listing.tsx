@@ -7,25 +7,25 @@ import { useDatacenter } from '../../route/router';
 import { clockTime, lengthOf, millisecondsOf } from '../../text/time';
 import './Listing.css';
 
-/** Why something is in the catalog: /v1/praetor/explain/listing. */
+/** The reason that an object is in the catalog: /v1/praetor/explain/listing. */
 interface Explanation {
     readonly Reason: string;
-    /** When the servers take it out by themselves, in RFC 3339; empty when they do not. */
+    /** When the servers will remove it, in RFC 3339. Empty if they will not. */
     readonly Until: string;
-    /** For how long it has to be critical until its agent takes it out; empty when that does not. */
+    /** How long it must be critical before its agent deregisters it. Empty if the agent will not. */
     readonly DeregisterAfter: string;
     readonly Removal: { readonly How: string; readonly Command: string };
 }
 
 interface ListingProps {
     readonly node: string;
-    /** Of an instance; undefined when the node itself is meant. */
+    /** The instance ID, or undefined for the node itself. */
     readonly id?: string;
-    /** Changes when the answer may be another one. */
+    /** A change of this value reloads the explanation. */
     readonly news: unknown;
 }
 
-/** Says of something that does not work why it is listed all the same, and what takes it out. */
+/** Explains why a failed node or instance is still listed and how to remove it. */
 export function Listing({ node, id, news }: ListingProps): JSX.Element | null {
     const dc = useDatacenter();
     const now = useNow();
@@ -40,7 +40,7 @@ export function Listing({ node, id, news }: ListingProps): JSX.Element | null {
             <p class="text">{Reason}</p>
             {Until && (
                 <p>
-                    The servers take it out by themselves in{' '}
+                    The servers will remove it automatically in{' '}
                     <time dateTime={Until} title={clockTime(Until)}>
                         {lengthOf(Date.parse(Until) - now)}
                     </time>
@@ -48,12 +48,15 @@ export function Listing({ node, id, news }: ListingProps): JSX.Element | null {
                 </p>
             )}
             {DeregisterAfter && (
-                <p>It goes by itself when it has been critical for {lengthOf(millisecondsOf(DeregisterAfter))}.</p>
+                <p>
+                    It is deregistered automatically after being critical for{' '}
+                    {lengthOf(millisecondsOf(DeregisterAfter))}.
+                </p>
             )}
-            <p class="soft">“Remove” above takes it out from here. In a shell: {Removal.How}</p>
+            <p class="soft">To remove it now, click “Remove” above or use the command below. {Removal.How}</p>
             <p class="listing-command">
                 <code class="text">{Removal.Command}</code>
-                <Copy text={Removal.Command} what="the command" />
+                <Copy text={Removal.Command} what="command" />
             </p>
         </section>
     );

@@ -36,7 +36,7 @@ interface Parts {
     readonly causes: Causes;
 }
 
-/** The parts of the page by the last segment of their addresses. */
+/** The tabs by the last segment of their path. */
 const PARTS: Readonly<Record<string, (parts: Parts) => JSX.Element>> = {
     'health-checks': ({ node, causes }) => {
         const own = (node.Checks ?? []).filter((check) => check.ServiceID === '');
@@ -64,7 +64,7 @@ const PARTS: Readonly<Record<string, (parts: Parts) => JSX.Element>> = {
     ),
 };
 
-/** One node: its checks, what runs on it, its distance from the others, its sessions. */
+/** A node with its checks, instances, round-trip times and sessions. */
 export function Node(): JSX.Element {
     const dc = useDatacenter();
     const [, name = '', tab = ''] = useAddress().segments;
@@ -104,7 +104,7 @@ export function Node(): JSX.Element {
                                 'Address',
                                 <>
                                     <span class="mono">{value.Address}</span>
-                                    <Copy text={value.Address} what="the address" />
+                                    <Copy text={value.Address} what="address" />
                                 </>,
                             ],
                             ['Version', versionOf(value)],
@@ -113,7 +113,7 @@ export function Node(): JSX.Element {
                                 value.ID && (
                                     <>
                                         <span class="mono">{value.ID}</span>
-                                        <Copy text={value.ID} what="the ID" />
+                                        <Copy text={value.ID} what="ID" />
                                     </>
                                 ),
                             ],
@@ -151,10 +151,10 @@ function rowsOf(node: NodeDetail): readonly InstanceRow[] {
 
 function Gone({ name }: { name: string }): JSX.Element {
     return (
-        <Empty title="This node is not registered">
+        <Empty title="Node not found">
             <p class="text">
-                There is no {name} in this datacenter, or your token may not read it.{' '}
-                <Link to="nodes">To the nodes</Link>
+                {name} is not registered in this datacenter, or your token does not have permission to read it.{' '}
+                <Link to="nodes">Go to Nodes</Link>
             </p>
         </Empty>
     );

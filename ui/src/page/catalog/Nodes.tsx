@@ -49,7 +49,7 @@ const COLUMNS: readonly Column<NodeRow>[] = [
         cell: (node) => (
             <span class="address">
                 <span class="text mono cut">{node.address}</span>
-                <Copy text={node.address} what="the address" />
+                <Copy text={node.address} what="address" />
             </span>
         ),
     },
@@ -91,7 +91,6 @@ function Failing({ failing }: NodeRow): JSX.Element {
 const keyOf = (node: NodeRow) => node.name;
 const addressOfNode = (node: NodeRow) => pathOf('nodes', node.name);
 
-/** All nodes of the datacenter. */
 export function Nodes(): JSX.Element {
     const { rows, error } = useNodes();
     const [filter] = useParameter('filter');
@@ -121,7 +120,7 @@ export function Nodes(): JSX.Element {
             {error && <Problem error={error} />}
             {rows === undefined && !error && <Loading />}
             {rows?.length === 0 && <Unseen what="nodes" rule={'node_prefix "" {\n  policy = "read"\n}'} />}
-            {rows !== undefined && rows.length > 0 && shown.length === 0 && <Empty title="No node matches" />}
+            {rows !== undefined && rows.length > 0 && shown.length === 0 && <Empty title="No matching nodes" />}
             {shown.length > 0 && (
                 <List label="Nodes" rows={shown} columns={COLUMNS} keyOf={keyOf} to={addressOfNode} sort={sort} />
             )}
@@ -129,7 +128,7 @@ export function Nodes(): JSX.Element {
     );
 }
 
-/** Offers the versions that are there, without their last number. */
+/** Offers the major.minor versions present in the list. */
 function Versions({ rows }: { rows: readonly NodeRow[] | undefined }): JSX.Element {
     const options = useMemo(() => {
         const versions = new Set((rows ?? []).map((row) => row.version.split('.', 2).join('.')));

@@ -18,7 +18,7 @@ interface Count {
     readonly Total: number;
 }
 
-/** Sampled by the servers every few seconds; all null before the first time. */
+/** Sampled by the servers every few seconds. All fields are null until the first sample. */
 interface Counts {
     readonly Nodes: readonly Count[] | null;
     readonly Services: readonly Count[] | null;
@@ -27,7 +27,7 @@ interface Counts {
 
 const sum = (counts: readonly Count[] | null) => (counts ?? []).reduce((total, { Total }) => total + Total, 0);
 
-/** What one looks at when the phone rings: all that is not passing, the worst first, and the servers themselves. */
+/** The page to open during an incident: everything that is not passing, worst first, and the servers. */
 export function Overview(): JSX.Element {
     const dc = useDatacenter();
     const checks = useLive<readonly Check[]>(withQuery('/v1/health/state/any', { dc, filter: 'Status != "passing"' }));
@@ -61,9 +61,11 @@ export function Overview(): JSX.Element {
             {troubles === undefined && !error && <Loading />}
             {troubles?.length === 0 && (
                 <Empty
-                    title={settings.aclsEnabled ? 'All checks that you may read are passing' : 'All checks are passing'}
+                    title={
+                        settings.aclsEnabled ? 'All checks visible to your token are passing' : 'All checks are passing'
+                    }
                 >
-                    Whatever turns warning or critical shows here at once.
+                    Checks appear here as soon as they turn warning or critical.
                 </Empty>
             )}
             {troubles !== undefined && troubles.length > 0 && <TroubleList troubles={troubles} />}

@@ -13,18 +13,18 @@ import type { InstanceRow } from './instanceRows';
 
 interface RemoveProps {
     readonly target: Removal;
-    /** What goes, for the question. */
+    /** The name shown in the confirmation. */
     readonly name: string;
-    /** What will happen. */
+    /** Describes the consequences. */
     readonly text: string;
     readonly action: string;
-    /** What this page reads of it, which ends before it goes: there would be nothing to read. */
+    /** The path prefix of this page's queries, which are paused before the object is removed. */
     readonly reading: string;
-    /** The page to go to when it is gone. */
+    /** The page to open after the removal. */
     readonly then: string;
 }
 
-/** Takes something out of the catalog after a question. */
+/** Removes an object from the catalog after confirmation. */
 function Remove({ target, name, text, action, reading, then }: RemoveProps): JSX.Element {
     const go = useNavigate();
     const work = async () => {
@@ -51,10 +51,10 @@ function Remove({ target, name, text, action, reading, then }: RemoveProps): JSX
     );
 }
 
-/** The end of a refusal which says that the same request can be forced. */
+/** The suffix of an error which says that the request can be forced. */
 const FORCE = / *\("Force": true[^)]*\)$/;
 
-/** Removes, and asks once more when the agent of an instance would bring it back. Undefined when nothing was removed. */
+/** Removes the target, confirming again if its agent would re-register it. Returns undefined if nothing was removed. */
 async function removeOrAsk(target: Removal): Promise<string | undefined> {
     try {
         return await remove(target);
@@ -63,7 +63,12 @@ async function removeOrAsk(target: Removal): Promise<string | undefined> {
             throw fault;
         }
         const text = fault.message.replace(FORCE, '');
-        const isSure = await confirm({ title: 'It would come back', text, action: 'Remove it for now', danger: true });
+        const isSure = await confirm({
+            title: 'The agent will register it again',
+            text,
+            action: 'Remove anyway',
+            danger: true,
+        });
         return isSure ? remove({ ...target, isForced: true }) : undefined;
     }
 }
@@ -74,28 +79,28 @@ export function RemoveInstance({ row }: { row: InstanceRow }): JSX.Element {
         <Remove
             target={{ datacenter, node: row.node, id: row.id }}
             name={visible(row.id)}
-            text={`Clients stop finding ${row.address} as ${visible(row.service)}. The program itself goes on running on ${visible(row.node)}.`}
-            action="Remove the instance"
+            text={`Clients will no longer discover ${row.address} as ${visible(row.service)}. The process itself keeps running on ${visible(row.node)}.`}
+            action="Remove instance"
             reading={`/v1/health/service/${encodeURIComponent(row.service)}`}
             then={pathOf('services', row.service, 'instances')}
         />
     );
 }
 
-/** Nothing for a node whose agent lives: that would bring it back at once. */
+/** Hidden for a node with a live agent, which would register it again immediately. */
 export function RemoveNode({ node }: { node: NodeDetail }): JSX.Element | null {
     const datacenter = useDatacenter();
     if (node.Checks?.some((check) => check.CheckID === 'serfHealth' && check.Status === 'passing')) {
         return null;
     }
     const instances = node.Services?.length ?? 0;
-    const on = instances === 1 ? 'the instance' : `the ${instances} instances`;
+    const on = instances === 1 ? 'its instance' : `its ${instances} instances`;
     return (
         <Remove
             target={{ datacenter, node: node.Node }}
             name={visible(node.Node)}
-            text={`The node goes out of the catalog${instances === 0 ? '' : `, with ${on} registered on it`}, its checks and its sessions. Locks of these sessions end.`}
-            action="Remove the node"
+            text={`This removes the node${instances === 0 ? '' : `, ${on}`}, its checks and its sessions from the catalog. Locks held by those sessions are released.`}
+            action="Remove node"
             reading={`/v1/internal/ui/node/${encodeURIComponent(node.Node)}`}
             then="nodes"
         />

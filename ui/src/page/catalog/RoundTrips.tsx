@@ -26,7 +26,7 @@ interface Distance {
 const byTime = (a: Distance, b: Distance) => a.milliseconds - b.milliseconds;
 const ORDERS = { Time: byTime, Name: (a: Distance, b: Distance) => (a.node < b.node ? -1 : 1) };
 
-/** Milliseconds with as many digits as an estimate is worth. */
+/** Formats milliseconds with a precision that suits an estimate. */
 const written = (milliseconds: number) => `${milliseconds.toFixed(milliseconds < 10 ? 2 : 1)} ms`;
 
 const COLUMNS: readonly Column<Distance>[] = [
@@ -40,7 +40,7 @@ const COLUMNS: readonly Column<Distance>[] = [
     },
 ];
 
-/** How far the other nodes are, as their agents estimate it all the time. */
+/** Shows the round-trip times to other nodes, estimated from network coordinates. */
 export function RoundTrips({ node }: { node: string }): JSX.Element | null {
     const dc = useDatacenter();
     const sort = useParameter('sort', 'Time:asc');
@@ -53,8 +53,8 @@ export function RoundTrips({ node }: { node: string }): JSX.Element | null {
     if (distances.length === 0) {
         return (
             <Empty title="No round-trip times">
-                Agents estimate them among each other. A node without an agent has none, and nodes that have just joined
-                need some seconds.
+                Agents estimate round-trip times to each other. A node without an agent has none, and a node that has
+                just joined needs a few seconds.
             </Empty>
         );
     }
@@ -63,10 +63,10 @@ export function RoundTrips({ node }: { node: string }): JSX.Element | null {
         <>
             <FactRow
                 facts={[
-                    ['Shortest', written(sorted[0] ?? 0)],
+                    ['Minimum', written(sorted[0] ?? 0)],
                     ['Median', written(quantile(sorted, 0.5))],
-                    ['95 of 100 below', written(quantile(sorted, 0.95))],
-                    ['Longest', written(sorted.at(-1) ?? 0)],
+                    ['95th percentile', written(quantile(sorted, 0.95))],
+                    ['Maximum', written(sorted.at(-1) ?? 0)],
                 ]}
             />
             {sorted.length > 2 && <Spread sorted={sorted} written={written} />}
@@ -87,7 +87,7 @@ const keyOf = ({ node }: Distance) => node;
 const to = ({ node }: Distance) => pathOf('nodes', node, 'round-trip-time');
 const propertiesOf = ({ node }: Distance) => ({ name: [node] });
 
-/** Nodes of other network segments have coordinates that do not compare. */
+/** Coordinates from different network segments are not comparable. */
 function distancesFrom(node: string, places: readonly Placed[]): readonly Distance[] {
     const own = places.find((place) => place.Node === node);
     return own === undefined

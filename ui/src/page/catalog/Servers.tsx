@@ -38,9 +38,7 @@ const COLUMNS: readonly Column<Server>[] = [
             <>
                 <Visible text={server.Name} />
                 {server.Status === 'leader' && <Leader />}
-                {server.Status !== 'leader' && server.Status !== 'voter' && (
-                    <span class="origin soft">does not vote</span>
-                )}
+                {server.Status !== 'leader' && server.Status !== 'voter' && <span class="origin soft">non-voter</span>}
             </>
         ),
     },
@@ -70,7 +68,7 @@ const COLUMNS: readonly Column<Server>[] = [
     { name: 'Version', width: '90px', cell: (server) => <span class="text">{server.Version}</span> },
 ];
 
-/** The servers of the datacenter, who leads them, and how many may fail. */
+/** The datacenter's servers, the leader and the failure tolerance. */
 export function Servers(): JSX.Element {
     const dc = useDatacenter();
     const { value, error } = useLive<Autopilot>(withQuery('/v1/operator/autopilot/state', { dc }));

@@ -22,12 +22,12 @@ import { Metrics } from './metrics/Metrics';
 import { NamedProblem } from './NamedProblem';
 import { ServiceTags, tagCounts } from './ServiceTags';
 
-/** Tabs of Consul's page that belong to the service mesh. */
+/** The service mesh tabs of Consul's UI. */
 const OF_MESH = ['topology', 'intentions', 'routing', 'services', 'upstreams'];
 
 const PARENT = { to: 'services', name: 'Services' };
 
-/** One service: its instances and their tags. */
+/** A service with its instances and tags. */
 export function Service(): JSX.Element {
     const dc = useDatacenter();
     const { segments } = useAddress();
@@ -86,9 +86,9 @@ export function Service(): JSX.Element {
 
 function Gone(): JSX.Element {
     return (
-        <Empty title="Nothing is registered under this name">
-            Its last instance may have gone a moment ago; a new one shows here at once.
-            {settings.aclsEnabled && ' Or your token may not read this service.'}
+        <Empty title="Service not found">
+            No instances are registered under this name. New instances appear here automatically.
+            {settings.aclsEnabled && ' Your token may also lack permission to read this service.'}
         </Empty>
     );
 }

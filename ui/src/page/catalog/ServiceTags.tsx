@@ -14,7 +14,7 @@ interface TagCount {
     readonly instances: number;
 }
 
-/** Each tag with the number of instances that have it. Pure. */
+/** Counts the instances that have each tag. Pure. */
 export function tagCounts(rows: readonly InstanceRow[]): readonly TagCount[] {
     const counts = new Map<string, number>();
     for (const tag of rows.flatMap((row) => [...new Set(row.tags)])) {
@@ -32,11 +32,11 @@ const ORDERS = {
 interface ServiceTagsProps {
     readonly service: string;
     readonly tags: readonly TagCount[];
-    /** The number of the service's instances. */
+    /** The service's instance count. */
     readonly total: number;
 }
 
-/** The tags of a service; each leads to the instances that have it. */
+/** Lists a service's tags, each linking to the instances that have it. */
 export function ServiceTags({ service, tags, total }: ServiceTagsProps): JSX.Element {
     const [filter] = useParameter('filter');
     const sort = useParameter('sort', 'Name:asc');
@@ -67,12 +67,12 @@ export function ServiceTags({ service, tags, total }: ServiceTagsProps): JSX.Ele
     const to = ({ tag }: TagCount) =>
         `${pathOf('services', service, 'instances')}?filter=${encodeURIComponent(tagFilter(tag, tags))}`;
     if (tags.length === 0) {
-        return <Empty title="No instance has a tag" />;
+        return <Empty title="No tags" />;
     }
     return (
         <>
             <Search hint="tags" shown={shown.length} total={tags.length} />
-            {shown.length === 0 && <Empty title="No tag matches" />}
+            {shown.length === 0 && <Empty title="No matching tags" />}
             {shown.length > 0 && (
                 <List label="Tags" rows={shown} columns={columns} keyOf={keyOf} to={to} sort={sort} height={38} />
             )}
@@ -80,7 +80,7 @@ export function ServiceTags({ service, tags, total }: ServiceTagsProps): JSX.Ele
     );
 }
 
-/** Finds just this tag, also when others contain it. */
+/** Returns a filter that matches exactly this tag, even if other tags contain it. */
 function tagFilter(tag: string, all: readonly TagCount[]): string {
     const isPart = all.some((other) => other.tag !== tag && other.tag.toLowerCase().includes(tag.toLowerCase()));
     const isWord = /^[\w.:=@-]+$/.test(tag);

@@ -54,7 +54,7 @@ const COLUMNS: readonly Column<ServiceRow>[] = [
     { name: 'Tags', width: 'minmax(0, 4fr)', cell: (service) => <Tags tags={service.tags} room={38} /> },
 ];
 
-/** Of which kind a service is and which program has registered it, when there is something to say. */
+/** Shows a service's kind and external source, if it has either. */
 function Origin({ service }: { service: ServiceRow }): JSX.Element | null {
     const words = [service.kind, ...service.sources].filter((word) => word !== '').map(nameOf);
     return words.length === 0 ? null : (
@@ -85,7 +85,7 @@ const propertiesOf = (service: ServiceRow) => ({
     kind: [service.kind],
 });
 
-/** All services, with their worst health and how many of their instances pass. */
+/** Lists all services with their worst health and the number of passing instances. */
 export function Services(): JSX.Element {
     const [filter] = useParameter('filter');
     const [status] = useParameter('status');
@@ -125,8 +125,8 @@ export function Services(): JSX.Element {
 function NoService({ isFiltered }: { isFiltered: boolean }): JSX.Element {
     if (isFiltered) {
         return (
-            <Empty title="No service matches">
-                Take words out of the search, or choose any health, kind and source.
+            <Empty title="No matching services">
+                Try fewer search terms, or reset the health, kind and source filters.
             </Empty>
         );
     }
@@ -138,7 +138,7 @@ function NoService({ isFiltered }: { isFiltered: boolean }): JSX.Element {
     );
 }
 
-/** Shows only when other programs have registered services. */
+/** Shown only if some services come from an external source. */
 function Sources({ rows }: { rows: readonly ServiceRow[] | undefined }): JSX.Element | null {
     const [chosen] = useParameter('source');
     const sources = useMemo(() => [...new Set((rows ?? []).flatMap((row) => row.sources))].sort(), [rows]);
@@ -148,7 +148,7 @@ function Sources({ rows }: { rows: readonly ServiceRow[] | undefined }): JSX.Ele
     const options = [
         ['', 'Any source'] as const,
         ...sources.map((source) => [source, `From ${nameOf(source)}`] as const),
-        ['consul', 'No other program'] as const,
+        ['consul', 'No external source'] as const,
     ];
     return <Choice name="Source" parameter="source" options={options} />;
 }

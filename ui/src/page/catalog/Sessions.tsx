@@ -11,7 +11,7 @@ import { Visible } from '../../part/Visible';
 import { useDatacenter } from '../../route/router';
 import { lengthOf, millisecondsOf } from '../../text/time';
 
-/** The sessions of a node, which hold locks on keys. */
+/** Lists a node's sessions. */
 export function Sessions({ node }: { node: string }): JSX.Element {
     const dc = useDatacenter();
     const { value, error } = useLive<readonly Session[]>(
@@ -26,7 +26,7 @@ export function Sessions({ node }: { node: string }): JSX.Element {
     if (value.length === 0) {
         return (
             <Empty title="No sessions on this node">
-                Programs make sessions to hold locks on keys, for example to choose a leader.
+                Applications use sessions to hold locks on keys, for example for leader election.
             </Empty>
         );
     }
@@ -35,7 +35,7 @@ export function Sessions({ node }: { node: string }): JSX.Element {
 
 const keyOf = (session: Session) => session.ID;
 
-/** Durations come in nanoseconds. */
+/** Nanoseconds per millisecond. The API returns durations in nanoseconds. */
 const NANOSECONDS = 1_000_000;
 
 function columnsOf(dc: string): readonly Column<Session>[] {
@@ -46,44 +46,44 @@ function columnsOf(dc: string): readonly Column<Session>[] {
             cell: (session) => (
                 <>
                     <strong>
-                        <Visible text={session.Name || 'without a name'} />
+                        <Visible text={session.Name || '(unnamed)'} />
                     </strong>
                     <span class="line soft address">
                         <span class="mono cut">{session.ID}</span>
-                        <Copy text={session.ID} what="the ID" />
+                        <Copy text={session.ID} what="ID" />
                     </span>
                 </>
             ),
         },
         {
-            name: 'Ends',
+            name: 'Expires',
             width: 'minmax(0, 2fr)',
             cell: (session) => (
                 <>
-                    {session.TTL ? `${lengthOf(millisecondsOf(session.TTL))} after its last renewal` : 'without a TTL'}
+                    {session.TTL ? `${lengthOf(millisecondsOf(session.TTL))} after last renewal` : 'no TTL'}
                     <span class="line soft">{endsWith(session)}</span>
                 </>
             ),
         },
         {
-            name: 'Its locks then',
+            name: 'On expiry',
             width: 'minmax(0, 2fr)',
             cell: (session) => (
                 <>
                     {session.Behavior === 'delete' ? 'keys are deleted' : 'keys are released'}
                     <span class="line soft">
-                        {session.LockDelay > 0 && `free again after ${lengthOf(session.LockDelay / NANOSECONDS)}`}
+                        {session.LockDelay > 0 && `lock delay ${lengthOf(session.LockDelay / NANOSECONDS)}`}
                     </span>
                 </>
             ),
         },
         {
             name: 'Action',
-            width: '64px',
+            width: '88px',
             onPhone: true,
             cell: (session) => (
                 <button type="button" class="button" onClick={() => void end(session, dc)}>
-                    End
+                    Destroy
                     <span class="unseen"> session {session.Name || session.ID}</span>
                 </button>
             ),
@@ -91,7 +91,7 @@ function columnsOf(dc: string): readonly Column<Session>[] {
     ];
 }
 
-/** The checks whose failure ends a session too. */
+/** Names the checks whose failure also invalidates the session. */
 function endsWith({ NodeChecks, ServiceChecks }: Session): string {
     const checks = [...(NodeChecks ?? []), ...(ServiceChecks ?? []).map((check) => check.ID)];
     return checks.length === 0 ? '' : `or when ${checks.join(' or ')} fails`;
@@ -99,13 +99,13 @@ function endsWith({ NodeChecks, ServiceChecks }: Session): string {
 
 async function end(session: Session, dc: string): Promise<void> {
     const isSure = await confirm({
-        title: 'End this session?',
-        text: `${session.Name || session.ID} loses its locks: their keys are ${session.Behavior === 'delete' ? 'deleted' : 'released, and another program may take them'}.`,
-        action: 'End the session',
+        title: 'Destroy this session?',
+        text: `${session.Name || session.ID} will lose its locks. The locked keys will be ${session.Behavior === 'delete' ? 'deleted' : 'released, and other applications can acquire them'}.`,
+        action: 'Destroy session',
         danger: true,
     });
     if (isSure) {
         const path = withQuery(`/v1/session/destroy/${session.ID}`, { dc });
-        await attempt(() => ask(path, { method: 'PUT' }), 'Ended the session.');
+        await attempt(() => ask(path, { method: 'PUT' }), 'Session destroyed.');
     }
 }

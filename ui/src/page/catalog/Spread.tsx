@@ -3,7 +3,7 @@ import { quantile } from '../../text/distance';
 import './Spread.css';
 
 interface SpreadProps {
-    /** The values in rising order. */
+    /** The values in ascending order. */
     readonly sorted: readonly number[];
     readonly written: (value: number) => string;
 }
@@ -11,7 +11,7 @@ interface SpreadProps {
 const BARS = 60;
 const HEIGHT = 72;
 
-/** How values are spread: a bar for each part of their range, as high as many fall into it, and a mark at the median. */
+/** A histogram with a mark at the median. */
 export function Spread({ sorted, written }: SpreadProps): JSX.Element {
     const end = (sorted.at(-1) ?? 0) || 1;
     const counts = new Array<number>(BARS).fill(0);

@@ -10,7 +10,7 @@ import { Lasting, useCause } from './Lasting';
 import type { Trouble } from './troubles';
 import './catalog.css';
 
-/** What is not passing, each with its cause. */
+/** Lists the services and nodes that are not passing, with their causes. */
 export function TroubleList({ troubles }: { troubles: readonly Trouble[] }): JSX.Element {
     const isNarrow = useNarrow();
     return (
@@ -35,7 +35,7 @@ function addressOfTrouble({ kind, name }: Trouble): string {
 function columnsOf(isNarrow: boolean): readonly Column<Trouble>[] {
     return [
         {
-            name: 'What',
+            name: 'Name',
             width: 'minmax(0, 2fr)',
             cell: (trouble) => (
                 <>
@@ -50,7 +50,7 @@ function columnsOf(isNarrow: boolean): readonly Column<Trouble>[] {
             ),
         },
         {
-            name: 'Why',
+            name: 'Cause',
             width: isNarrow ? '124px' : 'minmax(0, 3fr)',
             onPhone: true,
             cell: (trouble) => <Why trouble={trouble} />,
@@ -75,18 +75,18 @@ function textOf({ kind, cause }: Trouble, cure?: string): string {
     return cause === undefined ? '' : kind === 'node' ? gistOf(cause) : causeOf(cause, cure);
 }
 
-/** How much it concerns, in words. */
+/** Describes the impact. */
 function extentOf({ kind, concerned, total }: Trouble): string {
     if (kind === 'node') {
-        const services = concerned === 1 ? 'one service' : `${count(concerned)} services`;
-        return concerned === 0 ? 'Node' : `Node with instances of ${services}`;
+        const services = concerned === 1 ? '1 service' : `${count(concerned)} services`;
+        return concerned === 0 ? 'Node' : `Node running ${services}`;
     }
     if (total === undefined) {
-        return `Service, ${concerned === 1 ? 'one instance does' : `${count(concerned)} instances do`} not pass`;
+        return `Service, ${concerned === 1 ? '1 instance' : `${count(concerned)} instances`} not passing`;
     }
     if (total === 1) {
-        return 'Service, its only instance does not pass';
+        return 'Service, 0 of 1 instance passing';
     }
     const passing = Math.max(0, total - concerned);
-    return `Service, ${passing === 0 ? 'none' : count(passing)} of ${count(total)} instances ${passing < 2 ? 'passes' : 'pass'}`;
+    return `Service, ${count(passing)} of ${count(total)} instances passing`;
 }

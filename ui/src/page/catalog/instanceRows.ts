@@ -3,23 +3,21 @@ import { mostPressing } from '../../text/checks';
 import { byUrgency, compareHealth, worstOf } from '../../text/health';
 import { placeOf } from '../../text/place';
 
-/** An instance as lists show it. */
 export interface InstanceRow {
     readonly id: string;
     readonly service: string;
     readonly node: string;
-    /** Of the instance's own checks; those of its node stand apart. */
+    /** The health of the instance's own checks, excluding node checks. */
     readonly health: Health;
     readonly nodeHealth: Health;
-    /** The check that one should look at first; undefined when all pass. */
+    /** The most urgent check, or undefined if all pass. */
     readonly worst: Check | undefined;
-    /** Where clients reach it. */
+    /** The address that clients connect to. */
     readonly address: string;
     readonly tags: readonly string[];
     readonly meta: Readonly<Record<string, string>>;
 }
 
-/** Pure. */
 export function instanceRow({ Node, Service, Checks }: Instance): InstanceRow {
     const own = (Checks ?? []).filter((check) => check.ServiceID !== '');
     const ofNode = (Checks ?? []).filter((check) => check.ServiceID === '');
@@ -36,7 +34,7 @@ export function instanceRow({ Node, Service, Checks }: Instance): InstanceRow {
     };
 }
 
-/** The health that clients go by: that of the instance and of its node together. */
+/** The health that clients see: the worse of the instance's and its node's. */
 export function wholeHealth(row: InstanceRow): Health {
     return compareHealth(row.health, row.nodeHealth) < 0 ? row.nodeHealth : row.health;
 }
@@ -45,7 +43,7 @@ const by = (text: (row: InstanceRow) => string) => (a: InstanceRow, b: InstanceR
     text(a) < text(b) ? -1 : text(a) > text(b) ? 1 : 0;
 const byName = by((row) => `${row.id}\n${row.node}`);
 
-/** Orders by the name in the address's `sort`. */
+/** Comparators by their name in the `sort` parameter. */
 export const INSTANCE_ORDERS: Readonly<Record<string, (a: InstanceRow, b: InstanceRow) => number>> = {
     Name: byName,
     Status: (a, b) => byUrgency(wholeHealth(a), wholeHealth(b)) || byName(a, b),
@@ -53,7 +51,7 @@ export const INSTANCE_ORDERS: Readonly<Record<string, (a: InstanceRow, b: Instan
     Address: by((row) => row.address),
 };
 
-/** What the filter above a list of instances looks at. */
+/** The properties that the instance filter searches. */
 export function propertiesOfInstance(row: InstanceRow): Record<string, readonly string[]> {
     const properties: Record<string, readonly string[]> = {
         name: [row.id],

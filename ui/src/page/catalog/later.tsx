@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { MeshLater } from '../../part/MeshLater';
 import { Page } from '../../part/Page';
 
-/** Pages of Consul's whose features come with the service mesh. */
+/** Placeholders for Consul UI pages that need the service mesh. */
 export function Intentions(): JSX.Element {
     return (
         <Page title="Intentions">

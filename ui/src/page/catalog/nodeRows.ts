@@ -4,34 +4,32 @@ import { groupBy } from '../../text/groups';
 import { byUrgency, worstOf } from '../../text/health';
 import { compareVersions } from '../../text/version';
 
-/** A node as the list shows it. */
 export interface NodeRow {
     readonly name: string;
     readonly address: string;
     readonly version: string;
     readonly health: Health;
-    /** The check of the node that one should look at first; undefined when all pass. */
+    /** The node's most urgent check, or undefined if all pass. */
     readonly worst: Check | undefined;
-    /** How many services run on it; undefined while that is not known. */
+    /** The number of services on the node, or undefined until known. */
     readonly services: number | undefined;
-    /** How many of them have a check that is not passing there. */
+    /** The number of those services with a check that is not passing on this node. */
     readonly failing: number;
     readonly isLeader: boolean;
     readonly meta: Readonly<Record<string, string>>;
 }
 
-/** What is read apart, because the answer that holds it all is far too large to follow. */
+/** Data loaded separately, because the combined response is too large to watch. */
 export interface NodeSources {
     readonly nodes: readonly Node[];
-    /** The checks that are not passing, of nodes and of instances. */
+    /** The node and instance checks that are not passing. */
     readonly failing: readonly Check[];
     readonly services: readonly ServiceSummary[] | undefined;
     readonly leader: string | undefined;
-    /** The versions of agents that do not write theirs into their node's metadata, by the name of the node. */
+    /** Versions by node name, for agents that do not record theirs in node metadata. */
     readonly versions: ReadonlyMap<string, string>;
 }
 
-/** Pure. */
 export function nodeRows({ nodes, failing, services, leader, versions }: NodeSources): readonly NodeRow[] {
     const checks = groupBy(failing, (check) => check.Node);
     const counts = new Map<string, number>();
@@ -61,7 +59,7 @@ export function versionOf(node: Node): string {
 
 const byName = (a: NodeRow, b: NodeRow) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0);
 
-/** Orders by the name in the address's `sort`; Consul's pages call the name `Node`. */
+/** Comparators by their name in the `sort` parameter. Consul's UI uses `Node` for the name. */
 export const NODE_ORDERS: Readonly<Record<string, (a: NodeRow, b: NodeRow) => number>> = {
     Name: byName,
     Node: byName,
@@ -70,7 +68,7 @@ export const NODE_ORDERS: Readonly<Record<string, (a: NodeRow, b: NodeRow) => nu
     Version: (a, b) => compareVersions(a.version, b.version) || byName(a, b),
 };
 
-/** What the filter above the list of nodes looks at. */
+/** The properties that the node filter searches. */
 export function propertiesOfNode(row: NodeRow): Record<string, readonly string[]> {
     const properties: Record<string, readonly string[]> = {
         name: [row.name],

@@ -7,7 +7,7 @@ import { Overview } from './Overview';
 import { Service } from './Service';
 import { Services } from './Services';
 
-/** The pages of services and nodes: the component for an address; undefined when there is none. */
+/** Returns the service or node page for a path, or undefined if there is none. */
 export function catalogPage([section, name = '', part, node = '']: readonly string[]): ComponentType | undefined {
     switch (section) {
         case 'overview':

@@ -5,7 +5,7 @@ import { isFrom, isOfKind, serviceRows } from './serviceRows';
 const service = (Name: string, InstanceCount: number, more: Partial<ServiceSummary> = {}) =>
     ({ Name, InstanceCount, ChecksCritical: 0, ChecksWarning: 0, ...more }) as ServiceSummary;
 
-it('counts instances that pass', () => {
+it('counts passing instances', () => {
     const all = [service('web', 5), service('db', 2), service('old', 1)];
     const failing = [
         service('web', 2, { ChecksCritical: 9 }),
@@ -14,14 +14,14 @@ it('counts instances that pass', () => {
     ];
     expect(serviceRows(all, failing).map((row) => [row.name, row.health, row.passing, row.instances])).toEqual([
         ['web', 'critical', 3, 5],
-        // The newer summary knows of an instance that the older one does not.
+        // The newer summary includes an instance that the older one lacks.
         ['db', 'warning', 0, 3],
         ['old', 'passing', 1, 1],
         ['new', 'critical', 0, 1],
     ]);
 });
 
-it('knows the kinds and sources of addresses', () => {
+it('filters by the kind and source parameters', () => {
     const all = [
         service('web', 1, { ConnectedWithProxy: true }),
         service('job', 1, { ExternalSources: ['nomad'] }),

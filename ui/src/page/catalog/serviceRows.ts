@@ -1,7 +1,6 @@
 import type { Health, ServiceSummary } from '../../api/records';
 import { byUrgency } from '../../text/health';
 
-/** A service as the list shows it. */
 export interface ServiceRow {
     readonly name: string;
     readonly kind: string;
@@ -17,8 +16,8 @@ export interface ServiceRow {
 const PROXY = 'connect-proxy';
 
 /**
- * Joins the summary of all services with the newer one over those instances that are not passing: only that one tells how many these are, and it knows first when
- * health changes. Pure.
+ * Joins the summary of all services with the more recent summary of instances that are not passing. Only the latter
+ * counts those instances, and it reflects health changes first. Pure.
  */
 export function serviceRows(all: readonly ServiceSummary[], failing: readonly ServiceSummary[]): readonly ServiceRow[] {
     const failed = new Map(failing.map((service) => [service.Name, service]));
@@ -44,7 +43,7 @@ function rowOf(service: ServiceSummary, failed: ServiceSummary | undefined): Ser
     };
 }
 
-/** Whether a row is of a kind that stands in an address; proxies beside services show only when they are asked for. */
+/** Whether a row matches a value of the `kind` parameter. Sidecar proxies appear only when requested. */
 export function isOfKind(row: ServiceRow, kind: string): boolean {
     switch (kind) {
         case '':
@@ -60,7 +59,7 @@ export function isOfKind(row: ServiceRow, kind: string): boolean {
     }
 }
 
-/** Whether a row comes from one of the sources; `consul` stands for those that no other program has registered. */
+/** Whether a row comes from the given source. `consul` matches services with no external source. */
 export function isFrom(row: ServiceRow, source: string): boolean {
     return source === '' || (source === 'consul' && row.sources.length === 0) || row.sources.includes(source);
 }
@@ -68,14 +67,14 @@ export function isFrom(row: ServiceRow, source: string): boolean {
 const byName = (a: ServiceRow, b: ServiceRow) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0);
 const failingShare = (row: ServiceRow) => (row.instances === 0 ? 0 : 1 - row.passing / row.instances);
 
-/** Orders by the name in the address's `sort`. */
+/** Comparators by their name in the `sort` parameter. */
 export const SERVICE_ORDERS: Readonly<Record<string, (a: ServiceRow, b: ServiceRow) => number>> = {
     Name: byName,
     Status: (a, b) => byUrgency(a.health, b.health) || failingShare(b) - failingShare(a) || byName(a, b),
     Instances: (a, b) => a.instances - b.instances || byName(a, b),
 };
 
-/** What programs and kinds are called. */
+/** Display names of service kinds and external sources. */
 const NAMES: Readonly<Record<string, string>> = {
     'api-gateway': 'API gateway',
     'connect-proxy': 'Sidecar proxy',

@@ -8,7 +8,7 @@ const check = (Node: string, ServiceName: string, Status = 'critical', CheckID =
 const service = (Name: string, InstanceCount: number, Nodes: readonly string[], ChecksWarning = 0) =>
     ({ Name, InstanceCount, Nodes, ChecksWarning, ChecksCritical: 1, ChecksPassing: 0 }) as unknown as ServiceSummary;
 
-it('puts the worst first and names its cause', () => {
+it('sorts by severity and names each cause', () => {
     const troubles = troublesOf({
         checks: [
             check('n1', '', 'critical', 'serfHealth'),
@@ -40,7 +40,7 @@ it('puts the worst first and names its cause', () => {
     ]);
 });
 
-it('does not call a service lost when the number of its instances is unknown', () => {
+it('does not report a service as down when its instance count is unknown', () => {
     const troubles = troublesOf({
         checks: [check('n', 'web')],
         services: [service('web', 1, ['n'])],

@@ -3,31 +3,34 @@ import { mostPressing, worstFirst } from '../../text/checks';
 import { groupBy } from '../../text/groups';
 import { byUrgency, healthOf, worst } from '../../text/health';
 
-/** A service or a node that somebody should look at. */
+/** A service or node that needs attention. */
 export interface Trouble {
     readonly kind: 'service' | 'node';
     readonly name: string;
     readonly health: Health;
-    /** Whether clients find no instance of the service any more. */
+    /** Whether clients can no longer discover any instance of the service. */
     readonly isLost: boolean;
-    /** How much it concerns: instances of the service that are not passing, or services with instances on the node. */
+    /** The impact: the number of instances that are not passing, or the number of services on the node. */
     readonly concerned: number;
-    /** All instances of the service, where that is known. */
+    /** The service's total instance count, if known. */
     readonly total: number | undefined;
-    /** The check that tells most; of a node when the service suffers from that. */
+    /** The most informative check. A node check if that is why the service is failing. */
     readonly cause: Check | undefined;
 }
 
 interface Sources {
     /** All checks that are not passing. */
     readonly checks: readonly Check[];
-    /** The services with instances that are not passing, summed up over these alone. */
+    /** Services with instances that are not passing, summarized over only those instances. */
     readonly services: readonly ServiceSummary[];
-    /** The number of all instances by service. */
+    /** Total instance counts by service. */
     readonly totals: ReadonlyMap<string, number> | undefined;
 }
 
-/** What is not passing, the worst first: services without an instance left, nodes, other services, warnings, maintenance. Pure. */
+/**
+ * Returns everything that is not passing, worst first: services with no instances left, nodes, other services,
+ * warnings, then maintenance. Pure.
+ */
 export function troublesOf({ checks, services, totals }: Sources): readonly Trouble[] {
     const ofNodes = groupBy(
         checks.filter((check) => check.ServiceID === ''),
@@ -50,7 +53,7 @@ export function troublesOf({ checks, services, totals }: Sources): readonly Trou
         const own = ofServices.get(service.Name) ?? [];
         const total = totals?.get(service.Name);
         const isLost = total !== undefined && service.InstanceCount >= total && service.ChecksWarning === 0;
-        // One row for a node is enough as long as the service has instances elsewhere.
+        // The node's row is enough while the service still has instances elsewhere.
         if (service.InstanceCount > 0 && (own.length > 0 || isLost)) {
             const below = (service.Nodes ?? []).flatMap((node) => ofNodes.get(node) ?? []);
             const health = mostUrgent([...own, ...below]);

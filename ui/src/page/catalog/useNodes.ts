@@ -26,8 +26,8 @@ interface Nodes {
 const NOT_PASSING = 'Status != "passing"';
 
 /**
- * All nodes with their health. The endpoint that has all of this at once answers 35 MB for 2,000 nodes with 20,000 instances, at each change; these reads together
- * stay below 1 MB, and only the services are counted some seconds late.
+ * Watches all nodes and their health. The combined endpoint returns 35 MB per change for 2,000 nodes with 20,000
+ * instances. These queries total less than 1 MB, and only the service counts lag by a few seconds.
  */
 export function useNodes(): Nodes {
     const dc = useDatacenter();
@@ -51,7 +51,7 @@ export function useNodes(): Nodes {
     return { rows, error: nodes.error ?? checks.error };
 }
 
-/** The name of the node whose server leads. */
+/** Returns the leader's node name. */
 export function useLeader(dc: string): string | undefined {
     const { value } = useLive<string>(withQuery('/v1/status/leader', { dc }));
     const servers = useFollowed<readonly Server[]>(withQuery('/v1/catalog/service/consul', { dc }), value);
@@ -60,7 +60,7 @@ export function useLeader(dc: string): string | undefined {
     return servers?.find((server) => server.Address === host && String(server.ServicePort) === port)?.Node;
 }
 
-/** Agents before Consul 1.16 tell their version only to the other members. */
+/** Agents older than Consul 1.16 publish their version only through gossip. */
 function useVersions(dc: string, nodes: readonly Node[] | undefined): ReadonlyMap<string, string> {
     const isNeeded = dc === settings.datacenter && nodes?.some((node) => versionOf(node) === '');
     const members = useFollowed<readonly Member[]>(isNeeded ? '/v1/agent/members' : undefined, nodes, 30);

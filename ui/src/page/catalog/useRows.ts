@@ -6,17 +6,17 @@ type Order<Row> = (a: Row, b: Row) => number;
 
 interface Choices<Row> {
     readonly rows: readonly Row[] | undefined;
-    /** The text of the filter, without what the server has answered. */
+    /** The filter text, excluding the terms that the server evaluated. */
     readonly filter: string;
     readonly propertiesOf: (row: Row) => Properties;
-    /** Orders by their names in the address's `sort`; one that is unknown there means the first. */
+    /** Comparators by their name in the `sort` parameter. An unknown name selects the first. */
     readonly orders: Readonly<Record<string, Order<Row>>>;
     readonly sort: string;
-    /** What else a row has to be; the caller keeps it the same between drawings. */
+    /** An additional row filter. Must be stable across renders. */
     readonly isWanted?: (row: Row) => boolean;
 }
 
-/** The rows that the filter leaves, in the order that the address asks for. */
+/** Filters and sorts rows as the URL specifies. */
 export function useRows<Row>({ rows, filter, propertiesOf, orders, sort, isWanted }: Choices<Row>): readonly Row[] {
     return useMemo(() => {
         const matches = filterOf(filter);
@@ -28,12 +28,12 @@ export function useRows<Row>({ rows, filter, propertiesOf, orders, sort, isWante
     }, [rows, filter, propertiesOf, orders, sort, isWanted]);
 }
 
-/** Whether a value is among those of a parameter, which may hold several with commas; an empty one lets all through. */
+/** Whether a value is in a comma-separated parameter. An empty parameter matches everything. */
 export function isAmong(value: string, wanted: string): boolean {
     return wanted === '' || wanted.split(',').includes(value);
 }
 
-/** The choices of health above each list. */
+/** The options of the health filter. */
 export const HEALTHS = [
     ['', 'Any health'],
     ['critical,warning', 'Not passing'],

@@ -15,12 +15,12 @@ interface Services {
 
 const PATH = '/v1/internal/ui/services';
 
-/** From so many services on, the whole list is read less often: 5,000 of them are 3 MB. */
+/** With this many services, the full list is reloaded less often. A list of 5,000 services is 3 MB. */
 const MANY = 1000;
 
 /**
- * All services that meet a condition in the servers' language. Followed live are only those with an instance that is not passing, so health changes at once; the
- * whole list is read again behind that.
+ * Watches the services that match a filter expression. Only services with an instance that is not passing use a
+ * blocking query, so health updates immediately. The full list is reloaded after each change.
  */
 export function useServices(condition: string | undefined): Services {
     const dc = useDatacenter();

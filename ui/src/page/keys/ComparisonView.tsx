@@ -12,10 +12,10 @@ interface ComparisonViewProps {
     readonly onOverwrite: (overwrites: boolean) => void;
 }
 
-/** More names than this are only counted. */
+/** The maximum number of names listed. The rest are only counted. */
 const MOST = 300;
 
-/** What will be new, what would take the place of something else, and what is there already. */
+/** Shows which keys are new, which would be overwritten and which are unchanged. */
 export function ComparisonView({ comparison, overwrites, onOverwrite }: ComparisonViewProps): JSX.Element {
     const { added, differing, equal } = comparison;
     const others =
@@ -33,7 +33,7 @@ export function ComparisonView({ comparison, overwrites, onOverwrite }: Comparis
                 )}
                 {differing.length > 0 && (
                     <details open>
-                        <summary>{differing.length.toLocaleString('en')} there already with another value</summary>
+                        <summary>{differing.length.toLocaleString('en')} with a different value</summary>
                         <ul>
                             {differing.slice(0, MOST).map((difference) => (
                                 <DifferenceView key={difference.before.Key} difference={difference} />
@@ -42,7 +42,7 @@ export function ComparisonView({ comparison, overwrites, onOverwrite }: Comparis
                         {differing.length > MOST && <p>and {(differing.length - MOST).toLocaleString('en')} more</p>}
                     </details>
                 )}
-                {equal.length > 0 && <p>{equal.length.toLocaleString('en')} there already with the same value</p>}
+                {equal.length > 0 && <p>{equal.length.toLocaleString('en')} unchanged</p>}
                 {added.length + differing.length + equal.length === 0 && <p>There are no keys.</p>}
             </div>
             {differing.length > 0 && (
@@ -74,7 +74,7 @@ function Names({ of }: { of: readonly string[] }): JSX.Element {
     );
 }
 
-/** One key that would be overwritten; what would change is shown when one opens it. */
+/** A key that would be overwritten. Expands to show the diff. */
 function DifferenceView({ difference }: { difference: Difference }): JSX.Element {
     const { before, change } = difference;
     const [isOpen, setOpen] = useState(false);
@@ -87,7 +87,7 @@ function DifferenceView({ difference }: { difference: Difference }): JSX.Element
                 {isOpen && <Values name={before.Key} old={before.Value ?? ''} next={change.write?.value ?? ''} />}
                 {isOpen && String(before.Flags) !== String(change.write?.flags) && (
                     <p>
-                        Flags: {before.Flags} becomes {change.write?.flags}
+                        Flags change from {before.Flags} to {change.write?.flags}
                     </p>
                 )}
             </details>
@@ -101,7 +101,7 @@ function Values({ name, old, next }: { name: string; old: string; next: string }
     if (oldText === undefined || newText === undefined) {
         return (
             <p>
-                {sizeText(before.length)} become {sizeText(after.length)}
+                {sizeText(before.length)} will be replaced with {sizeText(after.length)}
             </p>
         );
     }

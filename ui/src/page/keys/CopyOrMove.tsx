@@ -10,13 +10,13 @@ import { visible } from '../../text/visible';
 import { TransferDialog } from './TransferDialog';
 
 interface CopyOrMoveProps {
-    /** A key, or a folder with its slash. */
+    /** A key, or a folder with its trailing slash. */
     readonly from: string;
     readonly isMove: boolean;
     readonly onClose: () => void;
 }
 
-/** Copies or moves a key or a folder: first asks where to, then shows what that means. */
+/** Duplicates or moves a key or folder. Prompts for the destination, then previews the changes. */
 export function CopyOrMove({ from, isMove, onClose }: CopyOrMoveProps): JSX.Element {
     const datacenter = useDatacenter();
     const go = useNavigate();
@@ -26,7 +26,7 @@ export function CopyOrMove({ from, isMove, onClose }: CopyOrMoveProps): JSX.Elem
     const target = targetOf(from, typed);
     const reason = obstacle(from, target);
     const isFolder = from.endsWith('/');
-    const title = `${isMove ? 'Rename or move' : 'Copy'} ${visible(from)}`;
+    const title = `${isMove ? 'Rename or move' : 'Duplicate'} ${visible(from)}`;
     if (to !== undefined) {
         const read = async () => {
             const pairs = isFolder
@@ -37,7 +37,7 @@ export function CopyOrMove({ from, isMove, onClose }: CopyOrMoveProps): JSX.Elem
         return (
             <TransferDialog
                 title={`${title} to ${visible(to)}`}
-                verbs={isMove ? ['Move', 'Moved'] : ['Copy', 'Copied']}
+                verbs={isMove ? ['Move', 'Moved'] : ['Duplicate', 'Duplicated']}
                 read={read}
                 onClose={onClose}
                 onDone={() => {
@@ -59,7 +59,7 @@ export function CopyOrMove({ from, isMove, onClose }: CopyOrMoveProps): JSX.Elem
                 }}
             >
                 <label class="field">
-                    <span class="name">{isMove ? 'New name' : 'Name of the copy'}</span>
+                    <span class="name">{isMove ? 'New name' : 'Name of the duplicate'}</span>
                     <input
                         class="input mono"
                         data-focus
@@ -74,10 +74,10 @@ export function CopyOrMove({ from, isMove, onClose }: CopyOrMoveProps): JSX.Elem
                             reason
                         ) : (
                             <>
-                                The whole name, with its folders.{' '}
+                                Enter the full path, including folders.{' '}
                                 {!reason && (
                                     <>
-                                        It will be <Visible text={target} />
+                                        Result: <Visible text={target} />
                                     </>
                                 )}
                             </>

@@ -3,11 +3,11 @@ import { Visible } from '../../part/Visible';
 import { keyPath } from '../../route/address';
 import { Link } from '../../route/router';
 
-/** The folders above a key or folder, each with its page. */
+/** Breadcrumb links to the parent folders of a key or folder. */
 export function Crumbs({ of }: { of: string }): JSX.Element {
     const names = of.replace(/\/$/, '').split('/').slice(0, -1);
     return (
-        <nav class="key-crumbs" aria-label="Folders above">
+        <nav class="key-crumbs" aria-label="Breadcrumbs">
             <Link to={keyPath({ action: 'folder', key: '' })}>Keys</Link>
             {names.map((name, index) => {
                 const key = `${names.slice(0, index + 1).join('/')}/`;

@@ -21,7 +21,7 @@ interface DraftEditorProps {
     readonly takesFocus?: boolean;
 }
 
-/** The text of a value with what belongs to it: format, flags, and a file in its place. */
+/** The value editor with its format selector, flags field and file upload. */
 export function DraftEditor({ draft, format, onFormat, takesFocus = true }: DraftEditorProps): JSX.Element {
     const { text, content, flags, setText, setFlags, setContent } = draft;
     const fault = useFault(format === 'json' ? text : undefined);
@@ -36,7 +36,7 @@ export function DraftEditor({ draft, format, onFormat, takesFocus = true }: Draf
                         disabled={fault !== undefined || text.trim() === ''}
                         onClick={() => setText(layOutJson(text))}
                     >
-                        Lay out
+                        Format
                     </button>
                 )}
                 <FileButton onFile={(bytes) => setContent(contentOf(bytes))} />
@@ -63,18 +63,16 @@ export function DraftEditor({ draft, format, onFormat, takesFocus = true }: Draf
                     </button>
                 )}
                 {text !== undefined && text.length > MOST_MARKED && (
-                    <span>Without colours and line numbers, as it is long.</span>
+                    <span>Large value: highlighting and line numbers are off.</span>
                 )}
-                {hasMixedLineEnds(content) && (
-                    <span>It has line ends of several kinds: a change makes them equal.</span>
-                )}
-                {content.lineEnd === '\r\n' && <span>Line ends of Windows</span>}
+                {hasMixedLineEnds(content) && <span>Mixed line endings will be normalized if you edit the value.</span>}
+                {content.lineEnd === '\r\n' && <span>Windows line endings</span>}
                 {text === undefined && (
-                    <span>{sizeText(content.original.length)} that are no text. A file can take their place.</span>
+                    <span>{sizeText(content.original.length)} of binary data. Upload a file to replace it.</span>
                 )}
                 {text !== undefined && (
                     <span class="draft-keys push">
-                        <kbd>Esc</kbd> <kbd>Tab</kbd> leaves the text
+                        <kbd>Esc</kbd> <kbd>Tab</kbd> to leave the editor
                     </span>
                 )}
             </footer>
@@ -82,7 +80,7 @@ export function DraftEditor({ draft, format, onFormat, takesFocus = true }: Draf
     );
 }
 
-/** Typing settles for so long before a text is checked, in milliseconds. */
+/** The debounce delay before validation, in milliseconds. */
 const SETTLE = 250;
 
 function useFault(text: string | undefined): Fault | undefined {
@@ -99,14 +97,14 @@ function FileButton({ onFile }: { onFile: (bytes: Uint8Array<ArrayBuffer>) => vo
     return (
         <label class="button bare draft-file">
             <Icon name="upload" size={15} />
-            From a file
+            Upload file
             <input
                 type="file"
                 class="unseen"
                 onChange={(event) => {
                     const input = event.currentTarget;
                     const file = input.files?.[0];
-                    // The same file can be chosen again.
+                    // Reset the input so that the same file can be selected again.
                     input.value = '';
                     if (file) {
                         void attempt(async () => onFile(new Uint8Array(await file.arrayBuffer())));

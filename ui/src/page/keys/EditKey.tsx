@@ -9,7 +9,7 @@ import { Link, useDatacenter } from '../../route/router';
 import { Crumbs } from './Crumbs';
 import { KeyEditor } from './KeyEditor';
 
-/** The editor of a key that exists. It stays open when the key is deleted meanwhile. */
+/** The editor for an existing key. Stays open if the key is deleted during editing. */
 export function EditKey({ name }: { name: string }): JSX.Element {
     const { value, error } = useKey(name, useDatacenter());
     const [known, setKnown] = useState<KeyPair | undefined>(undefined);
@@ -22,8 +22,8 @@ export function EditKey({ name }: { name: string }): JSX.Element {
     return (
         <Page title={name.slice(folderOf(name).length)} above={<Crumbs of={name} />}>
             {error?.status === 404 && (
-                <Empty title="There is no such key">
-                    <Link to={keyPath({ action: 'folder', key: folderOf(name) })}>To its folder</Link>
+                <Empty title="Key not found">
+                    <Link to={keyPath({ action: 'folder', key: folderOf(name) })}>Go to its folder</Link>
                 </Empty>
             )}
             {error && error.status !== 404 && <Problem error={error} />}

@@ -18,7 +18,7 @@ import { SearchResults } from './SearchResults';
 import { Tree } from './Tree';
 import { type KeySearch, useKeySearch } from './useKeySearch';
 
-/** A folder of keys: the tree around it, what is in it, and the value of the selected key or of all of them. */
+/** A folder of keys: the tree, the folder's contents, and the selected value or all values. */
 export function Folder({ folder }: { folder: string }): JSX.Element {
     const datacenter = useDatacenter();
     const { value: level, error } = useLevel(folder, datacenter);
@@ -31,7 +31,7 @@ export function Folder({ folder }: { folder: string }): JSX.Element {
     }, [level, filter, folder]);
     const name = folder.slice(0, -1).split('/').at(-1) ?? '';
     const search = useKeySearch(filter);
-    // A phone has room for one of both.
+    // A phone has room for either the list or the pane.
     const [view, setView] = useParameter('view');
     const showsList = !isNarrow || (selected === '' && search === undefined && view !== 'values');
     const showsPane = !isNarrow || !showsList;
@@ -80,7 +80,10 @@ interface PaneProps {
     readonly search: KeySearch | undefined;
 }
 
-/** Beside the list: the selected value, otherwise what the search has found everywhere, otherwise all values. */
+/**
+ * The pane next to the list. Shows the selected value, the global search results or all values, in that order of
+ * priority.
+ */
 function Pane({ folder, keys, selected, filter, search }: PaneProps): JSX.Element {
     if (selected !== '') {
         return <KeyPanel key={selected} name={selected} />;

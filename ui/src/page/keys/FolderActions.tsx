@@ -12,7 +12,6 @@ import { download, fileName } from './download';
 import { ImportKeys } from './ImportKeys';
 import { removeFolder } from './removal';
 
-/** What one can do with a whole folder. */
 export function FolderActions({ folder }: { folder: string }): JSX.Element {
     const datacenter = useDatacenter();
     const go = useNavigate();
@@ -29,7 +28,7 @@ export function FolderActions({ folder }: { folder: string }): JSX.Element {
         { name: 'Import', icon: 'upload', onChoose: () => setDialog('import') },
     ];
     const onFolder: readonly MenuItem[] = [
-        { name: 'Copy', icon: 'copy', onChoose: () => setDialog('copy') },
+        { name: 'Duplicate', icon: 'copy', onChoose: () => setDialog('copy') },
         { name: 'Rename or move', icon: 'edit', onChoose: () => setDialog('move') },
         ...onAll,
         { name: 'Delete', icon: 'trash', isDangerous: true, onChoose: () => void remove() },
@@ -40,7 +39,7 @@ export function FolderActions({ folder }: { folder: string }): JSX.Element {
                 <Icon name="plus" size={16} />
                 New key
             </Link>
-            {/* All keys at once can be deleted by the command line, not by a slip of the mouse. */}
+            {/* The root has no Delete item, so a stray click cannot delete every key. Use the CLI for that. */}
             <Menu name="Folder" items={folder === '' ? onAll : onFolder} />
             {(dialog === 'copy' || dialog === 'move') && (
                 <CopyOrMove from={folder} isMove={dialog === 'move'} onClose={close} />

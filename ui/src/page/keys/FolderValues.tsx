@@ -14,17 +14,17 @@ import './FolderValues.css';
 
 interface FolderValuesProps {
     readonly folder: string;
-    /** What is in the folder; another list each time that something in it has changed. */
+    /** The folder's contents. A new array whenever anything in the folder changes. */
     readonly keys: readonly string[];
 }
 
-/** Values are read in portions of so many keys. */
+/** The number of values loaded per batch. */
 const PORTION = 40;
-/** Of a value its first lines are shown, and not more than so many characters. */
+/** The maximum number of lines and characters in a preview. */
 const LINES = 12;
 const CHARACTERS = 600;
 
-/** The values of all keys right in a folder, below each other. */
+/** Previews the values of all keys directly in a folder. */
 export function FolderValues({ folder, keys }: FolderValuesProps): JSX.Element {
     const datacenter = useDatacenter();
     const [most, setMost] = useState(PORTION);
@@ -51,7 +51,7 @@ export function FolderValues({ folder, keys }: FolderValuesProps): JSX.Element {
     return (
         <section class="values" aria-label="Values of all keys in this folder">
             {error && <Problem error={error} />}
-            {all.length === 0 && <p class="soft">There are only folders here.</p>}
+            {all.length === 0 && <p class="soft">This folder contains only subfolders.</p>}
             {shown.map((key) => {
                 const pair = pairs?.get(key);
                 return pair && <Preview key={key} folder={folder} pair={pair} />;
@@ -81,11 +81,11 @@ function Preview({ folder, pair }: { folder: string; pair: KeyPair }): JSX.Eleme
                 {pair.Session && <span class="tag">locked</span>}
                 <span class="soft push">{sizeText(bytes.length)}</span>
             </header>
-            {text === undefined && <p class="soft">Bytes that are no text</p>}
+            {text === undefined && <p class="soft">Binary data</p>}
             {start && <CodeView text={start} format={guessFormat(pair.Key, start)} />}
             {text !== undefined && start !== undefined && start.length < text.trimEnd().length && (
                 <Link to={valuePath(pair.Key)} class="values-rest">
-                    Show all of it
+                    Show full value
                 </Link>
             )}
         </article>

@@ -10,7 +10,7 @@ export function FormatChoice({ format, onChoose }: FormatChoiceProps): JSX.Eleme
     return (
         <select
             class="input key-format no-print"
-            aria-label="Format, for the colours"
+            aria-label="Syntax highlighting"
             value={format}
             onChange={(event) => onChoose(event.currentTarget.value as Format)}
         >

@@ -13,7 +13,7 @@ interface ImportKeysProps {
     readonly onClose: () => void;
 }
 
-/** Writes the keys of a file that the page or `kv export` has made. */
+/** Imports a file written by the UI's export or by `kv export`. */
 export function ImportKeys({ folder, onClose }: ImportKeysProps): JSX.Element {
     const [file, setFile] = useState<File | undefined>(undefined);
     const [isBelow, setBelow] = useState(false);
@@ -54,7 +54,7 @@ export function ImportKeys({ folder, onClose }: ImportKeysProps): JSX.Element {
                         required
                         onChange={(event) => setFile(event.currentTarget.files?.[0])}
                     />
-                    <span class="hint">As this page and the command “kv export” write it.</span>
+                    <span class="hint">A JSON file from Export or the “kv export” command.</span>
                 </label>
                 {folder !== '' && (
                     <label class="row">
@@ -63,7 +63,7 @@ export function ImportKeys({ folder, onClose }: ImportKeysProps): JSX.Element {
                             checked={isBelow}
                             onChange={(event) => setBelow(event.currentTarget.checked)}
                         />
-                        Put them into {visible(folder)} with their whole names
+                        Add the prefix {visible(folder)} to every key
                     </label>
                 )}
                 <Fault fault={fault} />

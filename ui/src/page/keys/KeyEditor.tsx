@@ -21,12 +21,12 @@ import { useSaveKey } from './useSaveKey';
 
 interface KeyEditorProps {
     readonly name: string;
-    /** The key as it is now, or as it was last. */
+    /** The current version of the key, or the last one if it was deleted. */
     readonly stored: KeyPair;
     readonly isDeleted: boolean;
 }
 
-/** Edits the value and the flags of a key. What somebody else changes meanwhile is never overwritten unseen. */
+/** Edits a key's value and flags. Never silently overwrites a concurrent change. */
 export function KeyEditor({ name, stored, isDeleted }: KeyEditorProps): JSX.Element {
     const datacenter = useDatacenter();
     const go = useNavigate();
@@ -36,7 +36,7 @@ export function KeyEditor({ name, stored, isDeleted }: KeyEditorProps): JSX.Elem
     const [step, setStep] = useState<'edit' | 'review' | 'merge'>('edit');
     const [isSaving, setSaving] = useState(false);
     const release = useUnsaved(isChanged);
-    // While this page saves, a new version is its own.
+    // A new version that arrives while saving is our own write.
     const theirs = isSaving ? undefined : draft.theirs;
 
     const review = () => {
@@ -45,7 +45,7 @@ export function KeyEditor({ name, stored, isDeleted }: KeyEditorProps): JSX.Elem
         } else if (isChanged || isDeleted) {
             setStep('review');
         } else {
-            tell('Nothing has changed.');
+            tell('No changes to save.');
         }
     };
     const save = async (staysHere: boolean) => {
@@ -55,7 +55,7 @@ export function KeyEditor({ name, stored, isDeleted }: KeyEditorProps): JSX.Elem
         const isSaved = await attempt(async () => {
             await changeKey({ write: { key: name, value, flags, index } }, datacenter);
             const pair = (await readKeys([name], datacenter)).get(name);
-            // Somebody may have been quicker since: then both versions are shown.
+            // If someone else has already written again, keep the draft so that both versions are shown.
             if (pair !== undefined && (pair.Value ?? '') === value) {
                 beginWith(pair);
             }

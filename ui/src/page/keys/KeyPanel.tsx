@@ -17,13 +17,13 @@ import { Lock } from './Lock';
 import { removeKey } from './removal';
 import { Value } from './Value';
 
-/** The value of a key as it is now, with all that is known of it. */
+/** Shows a key's current value and metadata. */
 export function KeyPanel({ name }: { name: string }): JSX.Element {
     const [dialog, setDialog] = useState<'copy' | 'move' | undefined>(undefined);
     return (
         <>
             <Content name={name} onTransfer={setDialog} />
-            {/* It outlives the key: one that moves is gone before the work is done. */}
+            {/* The dialog must outlive the key, which disappears before a move finishes. */}
             {dialog && <CopyOrMove from={name} isMove={dialog === 'move'} onClose={() => setDialog(undefined)} />}
         </>
     );
@@ -38,10 +38,10 @@ function Content({ name, onTransfer }: { name: string; onTransfer: OnTransfer })
     }
     if (error?.status === 404) {
         return (
-            <Empty title="There is no such key">
+            <Empty title="Key not found">
                 <p>
-                    <Visible text={name} /> was deleted, or never there.{' '}
-                    <Link to={keyPath({ action: 'folder', key: folderOf(name) })}>Back to the folder</Link>
+                    <Visible text={name} /> was deleted or never existed.{' '}
+                    <Link to={keyPath({ action: 'folder', key: folderOf(name) })}>Back to folder</Link>
                 </p>
             </Empty>
         );
@@ -60,7 +60,7 @@ function Panel({ pair, onTransfer }: { pair: KeyPair; onTransfer: OnTransfer }):
                 <h2>
                     <Visible text={key.slice(folderOf(key).length) || key} />
                 </h2>
-                <Copy text={key} what="the key’s whole name" />
+                <Copy text={key} what="key name" />
                 <div class="row push no-print">
                     <Link to={keyPath({ action: 'edit', key })} class="button">
                         <Icon name="edit" size={15} />
@@ -70,7 +70,7 @@ function Panel({ pair, onTransfer }: { pair: KeyPair; onTransfer: OnTransfer }):
                         name="More"
                         isBare
                         items={[
-                            { name: 'Copy', icon: 'copy', onChoose: () => onTransfer('copy') },
+                            { name: 'Duplicate', icon: 'copy', onChoose: () => onTransfer('copy') },
                             { name: 'Rename or move', icon: 'edit', onChoose: () => onTransfer('move') },
                             { name: 'Download', icon: 'download', onChoose: () => download(fileName(key), bytes) },
                             {
@@ -84,7 +84,7 @@ function Panel({ pair, onTransfer }: { pair: KeyPair; onTransfer: OnTransfer }):
                     <Link
                         to={keyPath({ action: 'folder', key: folderOf(key) })}
                         class="button bare"
-                        aria-label="Close this value"
+                        aria-label="Close value"
                     >
                         <Icon name="close" size={16} />
                     </Link>

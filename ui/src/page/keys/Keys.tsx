@@ -5,7 +5,7 @@ import { EditKey } from './EditKey';
 import { Folder } from './Folder';
 import { NewKey } from './NewKey';
 
-/** Keys as files: a folder, the editor of a key, or a new key. */
+/** Routes to a folder, the key editor or the new key form. */
 export function Keys(): JSX.Element {
     const { segments, query } = useAddress();
     const { action, key } = parseKeyPlace(segments.slice(1), query.get('key'));

@@ -9,17 +9,17 @@ import { useParameter } from '../../route/router';
 
 interface LevelProps {
     readonly folder: string;
-    /** Whole keys in their order; folders end with a slash. */
+    /** Full key names in order. Folders end with a slash. */
     readonly keys: readonly string[];
     readonly selected: string;
 }
 
 const self = (key: string) => key;
 
-/** While one goes through the list by keyboard, the value of a key is read when one stays on it for so long, in milliseconds. */
+/** How long keyboard focus must stay on a key before its value is loaded, in milliseconds. */
 const SETTLE = 90;
 
-/** What is right in a folder: its folders and its keys. */
+/** Lists the folders and keys directly in a folder. */
 export function Level({ folder, keys, selected }: LevelProps): JSX.Element {
     const sort = useParameter('sort', 'Name:asc');
     const [, select] = useParameter('selected');
@@ -53,7 +53,7 @@ export function Level({ folder, keys, selected }: LevelProps): JSX.Element {
         }
     };
     if (rows.length === 0) {
-        return <Empty title="Nothing to show here" />;
+        return <Empty title="No keys to show" />;
     }
     return (
         <div class="keys-level" onFocusCapture={follow}>
@@ -72,7 +72,7 @@ export function Level({ folder, keys, selected }: LevelProps): JSX.Element {
     );
 }
 
-/** A folder lists itself too when there is a key of its name. */
+/** A folder lists itself if a key with the folder's name exists. */
 function isFolder(key: string, folder: string): boolean {
     return key.endsWith('/') && key !== folder;
 }
@@ -83,7 +83,7 @@ function Name({ folder, of }: { folder: string; of: string }): JSX.Element {
         return (
             <span class="keys-name">
                 <Icon name="file" size={15} />
-                {name === '' ? <span class="soft">(the folder’s own value)</span> : <Visible text={name} />}
+                {name === '' ? <span class="soft">(folder value)</span> : <Visible text={name} />}
             </span>
         );
     }

@@ -10,7 +10,7 @@ import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { Link, useDatacenter } from '../../route/router';
 
-/** Who holds the lock of a key, and what ends it. */
+/** Shows the session that holds a key's lock, with a button to destroy it. */
 export function Lock({ id, name }: { id: string; name: string }): JSX.Element {
     const datacenter = useDatacenter();
     const [session, setSession] = useState<Session | undefined>(undefined);
@@ -19,7 +19,7 @@ export function Lock({ id, name }: { id: string; name: string }): JSX.Element {
         const path = withQuery(`/v1/session/info/${id}`, { dc: datacenter });
         read<readonly Session[] | null>(path, { signal: abort.signal })
             .then(({ value }) => setSession(value?.[0]))
-            // Who may not read sessions still sees that there is one.
+            // Users who cannot read sessions still see that the key is locked.
             .catch(() => abort.signal.aborted || setSession(undefined));
         return () => abort.abort();
     }, [id, datacenter]);
@@ -27,35 +27,35 @@ export function Lock({ id, name }: { id: string; name: string }): JSX.Element {
     const end = async () => {
         const isDeleting = session?.Behavior === 'delete';
         const isSure = await confirm({
-            title: 'End this session?',
+            title: 'Destroy this session?',
             text: isDeleting
-                ? `The session was made to delete its keys when it ends: ${name} and all others that it has locked will be gone.`
-                : `It loses its lock of ${name} and of all other keys that it holds. Whoever works under these locks has to notice and stop.`,
-            action: isDeleting ? 'End the session and delete its keys' : 'End the session',
+                ? `This session deletes its keys when it ends. ${name} and every other key it has locked will be deleted.`
+                : `This releases the lock on ${name} and every other lock the session holds. Applications that rely on these locks must detect this and stop.`,
+            action: isDeleting ? 'Destroy session and delete keys' : 'Destroy session',
             danger: true,
         });
         if (isSure) {
             const path = withQuery(`/v1/session/destroy/${id}`, { dc: datacenter });
-            await attempt(() => ask(path, { method: 'PUT' }), 'The session has ended.');
+            await attempt(() => ask(path, { method: 'PUT' }), 'Session destroyed.');
         }
     };
     return (
         <div class="key-lock row">
             <Icon name="lock" size={16} />
             <span class="key-lock-text">
-                Locked by the session {session?.Name ? <Visible text={session.Name} /> : <code>{id.slice(0, 8)}</code>}
+                Locked by session {session?.Name ? <Visible text={session.Name} /> : <code>{id.slice(0, 8)}</code>}
                 {session && (
                     <>
-                        {' of '}
+                        {' on '}
                         <Link to={`${pathOf('nodes', session.Node)}/lock-sessions`}>
                             <Visible text={session.Node} />
                         </Link>
                     </>
                 )}
             </span>
-            <Copy text={id} what="the ID of the session" />
+            <Copy text={id} what="session ID" />
             <button type="button" class="button danger push no-print" onClick={end}>
-                End the session
+                Destroy session
             </button>
         </div>
     );

@@ -7,16 +7,16 @@ interface MeanwhileProps {
     readonly onCompare: () => void;
 }
 
-/** Tells what somebody else has done to a key while one edits it. */
+/** Reports a concurrent change to the key that is being edited. */
 export function Meanwhile({ isDeleted, isChanged, onCompare }: MeanwhileProps): JSX.Element {
     return (
         <div role="status" class="meanwhile-place">
-            {isDeleted && <p class="meanwhile">Somebody has deleted this key meanwhile. Saving it creates it again.</p>}
+            {isDeleted && <p class="meanwhile">This key was deleted by someone else. Saving will create it again.</p>}
             {isChanged && !isDeleted && (
                 <div class="meanwhile row">
-                    <span>Somebody has changed this key since you began.</span>
+                    <span>This key was changed by someone else while you were editing.</span>
                     <button type="button" class="button push" onClick={onCompare}>
-                        Compare and choose
+                        Compare and merge
                     </button>
                 </div>
             )}

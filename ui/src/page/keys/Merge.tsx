@@ -14,7 +14,7 @@ interface MergeProps {
     readonly onClose: () => void;
 }
 
-/** Both versions of a value that two have changed at once. One takes one of them, or of each change the better side; nothing is saved by that. */
+/** Resolves an edit conflict. The user takes one version or picks a side for each change. Does not save. */
 export function Merge({ draft, theirs, onClose }: MergeProps): JSX.Element {
     const { before, text: mine, beginWith, goOnWith } = draft;
     const their = useMemo(() => contentOf(fromBase64(theirs.Value ?? '')), [theirs]);
@@ -34,18 +34,18 @@ export function Merge({ draft, theirs, onClose }: MergeProps): JSX.Element {
         onClose();
     };
     return (
-        <Dialog title="Two have changed this key" onClose={onClose} wide>
+        <Dialog title="Edit conflict" onClose={onClose} wide>
             {parts && (
                 <p>
                     {conflicts > 0
-                        ? `In ${conflicts} ${conflicts === 1 ? 'place' : 'places'} both have changed the same lines: choose a side there.`
-                        : 'The changes are in different places, so both can stay.'}{' '}
-                    Nothing is saved yet.
+                        ? `The versions conflict in ${conflicts} ${conflicts === 1 ? 'place' : 'places'}. Choose which side to keep.`
+                        : 'The changes do not overlap and can be merged.'}{' '}
+                    Nothing has been saved yet.
                 </p>
             )}
             {parts === undefined ? (
                 <p>
-                    Theirs has {sizeText(their.original.length)}, yours {sizeText(draft.bytes().length)}.
+                    Their version is {sizeText(their.original.length)} and yours is {sizeText(draft.bytes().length)}.
                 </p>
             ) : (
                 <MergeParts
@@ -56,7 +56,7 @@ export function Merge({ draft, theirs, onClose }: MergeProps): JSX.Element {
             )}
             <footer class="row dialog-foot">
                 <button type="button" class="button" onClick={close(() => beginWith(theirs))}>
-                    Take theirs
+                    Use theirs
                 </button>
                 <button type="button" class="button" onClick={close(() => goOnWith(theirs, mine))}>
                     Keep mine
@@ -68,7 +68,7 @@ export function Merge({ draft, theirs, onClose }: MergeProps): JSX.Element {
                         data-focus
                         onClick={close(() => goOnWith(theirs, mergedText(parts, takesTheirs)))}
                     >
-                        Go on with what is chosen
+                        Merge selected
                     </button>
                 )}
             </footer>

@@ -9,10 +9,10 @@ interface MergePartsProps {
     readonly onChoose: (index: number, isTheirs: boolean) => void;
 }
 
-/** So many equal lines are shown around a change. */
+/** The number of context lines around a change. */
 const AROUND = 2;
 
-/** The parts of two versions below each other. Where they differ, one side of each is chosen. */
+/** Shows two versions part by part, with a choice of side wherever they differ. */
 export function MergeParts({ parts, takesTheirs, onChoose }: MergePartsProps): JSX.Element {
     const id = useId();
     return (
@@ -42,7 +42,7 @@ export function MergeParts({ parts, takesTheirs, onChoose }: MergePartsProps): J
                             checked={chosen}
                             onChange={() => onChoose(index, name === 'Theirs')}
                         />
-                        <pre>{lines.length === 0 ? <i>nothing</i> : lines.join('\n')}</pre>
+                        <pre>{lines.length === 0 ? <i>no lines</i> : lines.join('\n')}</pre>
                     </label>
                 );
                 return (
@@ -74,7 +74,7 @@ function Equal({
     return (
         <>
             {start > 0 && <pre>{lines.slice(0, start).join('\n')}</pre>}
-            <p class="soft">{hidden.toLocaleString('en')} equal lines</p>
+            <p class="soft">{hidden.toLocaleString('en')} unchanged lines</p>
             {end > 0 && <pre>{lines.slice(-end).join('\n')}</pre>}
         </>
     );

@@ -15,7 +15,7 @@ import { useDraft } from './useDraft';
 import { useFormat } from './useFormat';
 import { useSaveKey } from './useSaveKey';
 
-/** Creates a key in a folder. With a slash at the end of its name it is a folder itself. */
+/** Creates a key in a folder. A name that ends with a slash creates a folder. */
 export function NewKey({ folder }: { folder: string }): JSX.Element {
     const datacenter = useDatacenter();
     const go = useNavigate();
@@ -38,7 +38,7 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
                 await changeKey({ write }, datacenter);
             } catch (fault) {
                 throw fault instanceof ApiError && fault.status === 409
-                    ? new Error(`${visible(name)} exists already. Open it to change it.`)
+                    ? new Error(`${visible(name)} already exists. Open the key to edit it.`)
                     : fault;
             }
         };
@@ -73,7 +73,9 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
                     value={name}
                     onInput={(event) => setName(event.currentTarget.value)}
                 />
-                <span class="hint">Slashes divide it into folders. With a slash at its end it is an empty folder.</span>
+                <span class="hint">
+                    Use slashes to separate folders. A name that ends with a slash creates an empty folder.
+                </span>
             </label>
             {!(isFolder && name !== folder) && (
                 <DraftEditor draft={draft} format={format} onFormat={chooseFormat} takesFocus={false} />

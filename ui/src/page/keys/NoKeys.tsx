@@ -7,7 +7,7 @@ import { keyPath, valuePath } from '../../route/address';
 import { Link, useDatacenter } from '../../route/router';
 import { settings } from '../../settings';
 
-/** Said of a folder without keys. An address without its last slash may mean a key. */
+/** The empty state of a folder. A URL without a trailing slash may have meant a key. */
 export function NoKeys({ folder }: { folder: string }): JSX.Element {
     const datacenter = useDatacenter();
     const name = folder.slice(0, -1);
@@ -25,10 +25,10 @@ export function NoKeys({ folder }: { folder: string }): JSX.Element {
         };
     }, [name, datacenter]);
     return (
-        <Empty title={folder === '' ? 'There are no keys yet' : 'There are no keys in this folder'}>
+        <Empty title={folder === '' ? 'No keys yet' : 'No keys in this folder'}>
             {isKey && (
                 <p>
-                    But there is the key{' '}
+                    There is a key named{' '}
                     <Link to={valuePath(name)}>
                         <Visible text={name} />
                     </Link>
@@ -36,7 +36,7 @@ export function NoKeys({ folder }: { folder: string }): JSX.Element {
                 </p>
             )}
             <p>
-                {settings.aclsEnabled && 'Or your token may not see them. '}
+                {settings.aclsEnabled && 'Your token may not have permission to see them. '}
                 <Link to={keyPath({ action: 'create', key: folder })}>Create a key</Link>
             </p>
         </Empty>

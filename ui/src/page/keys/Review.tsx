@@ -15,28 +15,29 @@ interface ReviewProps {
     readonly onClose: () => void;
 }
 
-/** Shows what saving will change. */
+/** Previews the changes before saving. */
 export function Review({ draft, format, isSaving, onSave, onClose }: ReviewProps): JSX.Element {
     const { base, before, bytes } = draft;
-    // The draft cannot change while this is open.
+    // The draft cannot change while this dialog is open.
     // biome-ignore lint/correctness/useExhaustiveDependencies: see above
     const after = useMemo(bytes, []);
     const [old, next] = useMemo(() => [textOf(before.original), textOf(after)], [before, after]);
     const oldFlags = String(base?.Flags ?? 0);
     const fault = useMemo(() => (format === 'json' && next ? faultOf(next) : undefined), [format, next]);
     return (
-        <Dialog title="What changes" onClose={onClose} wide>
+        <Dialog title="Review changes" onClose={onClose} wide>
             {draft.flags !== oldFlags && (
                 <p>
-                    Flags: {oldFlags} becomes {draft.flags}
+                    Flags change from {oldFlags} to {draft.flags}
                 </p>
             )}
             {old === undefined || next === undefined ? (
                 <p>
-                    The value of {sizeText(before.original.length)} becomes one of {sizeText(after.length)}.
+                    The stored value ({sizeText(before.original.length)}) will be replaced with {sizeText(after.length)}
+                    .
                 </p>
             ) : old === next ? (
-                <p>The value stays the same.</p>
+                <p>The value is unchanged.</p>
             ) : (
                 <div class="review card">
                     <DiffView before={old} after={next} format={format} names={['Stored', 'Yours']} />
@@ -44,12 +45,12 @@ export function Review({ draft, format, isSaving, onSave, onClose }: ReviewProps
             )}
             {fault && (
                 <p class="review-fault">
-                    This is no right JSON. Line {fault.line}, column {fault.column}: {fault.text}
+                    Invalid JSON at line {fault.line}, column {fault.column}: {fault.text}
                 </p>
             )}
             <footer class="row dialog-foot">
                 <button type="button" class="button" disabled={isSaving} onClick={() => onSave(true)}>
-                    Save and go on <kbd>Ctrl</kbd> <kbd>S</kbd>
+                    Save and keep editing <kbd>Ctrl</kbd> <kbd>S</kbd>
                 </button>
                 <button type="button" class="button main" data-focus disabled={isSaving} onClick={() => onSave(false)}>
                     Save

@@ -5,12 +5,12 @@ import { Link } from '../../route/router';
 import './SearchResults.css';
 import type { KeySearch, Match } from './useKeySearch';
 
-/** Where a text stands in all keys and values, not only in this folder. */
+/** Shows matches from all keys and values, not only the current folder. */
 export function SearchResults({ text, search }: { text: string; search: KeySearch }): JSX.Element {
     const { matches, isAsking, goOn } = search;
     return (
-        <section class="found card" aria-label="Found in all keys and values">
-            <h2>In all keys and values</h2>
+        <section class="found card" aria-label="Search results in all keys and values">
+            <h2>Results in all keys and values</h2>
             <ul>
                 {matches.map((match) => (
                     <li key={`${match.Kind}${match.Name}`}>
@@ -26,11 +26,11 @@ export function SearchResults({ text, search }: { text: string; search: KeySearc
                 ))}
             </ul>
             <div class="found-foot row soft" role="status">
-                {matches.length === 0 && !isAsking && 'Nothing has this text.'}
+                {matches.length === 0 && !isAsking && 'No results.'}
                 {isAsking && 'Searching…'}
                 {goOn && !isAsking && (
                     <button type="button" class="button" onClick={goOn}>
-                        Search on
+                        Load more
                     </button>
                 )}
             </div>

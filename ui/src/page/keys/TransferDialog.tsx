@@ -9,15 +9,15 @@ import { changesOf, useTransfer } from './useTransfer';
 
 interface TransferDialogProps {
     readonly title: string;
-    /** What it does, such as "Copy", and what it has done, such as "Copied". */
+    /** The action and its past tense, such as "Move" and "Moved". */
     readonly verbs: readonly [string, string];
-    /** Reads what is wanted; asked again after a failure. */
+    /** Loads the desired keys. Called again after a failure. */
     readonly read: () => Promise<readonly Wish[]>;
     readonly onClose: () => void;
     readonly onDone: () => void;
 }
 
-/** Shows what will be new, changed and equal before anything is written, then how far it is. */
+/** Previews the new, changed and unchanged keys before writing, then shows the progress. */
 export function TransferDialog({ title, verbs, read, onClose, onDone }: TransferDialogProps): JSX.Element {
     const [transfer, { write, again, stop }] = useTransfer(read);
     const [overwrites, setOverwrites] = useState(false);
@@ -25,12 +25,12 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
     const isDone = transfer.state === 'done';
     const main = useRef<HTMLButtonElement>(null);
     useEffect(() => {
-        // The button that had the focus before is gone.
+        // The previously focused button no longer exists.
         if (transfer.state !== 'writing') {
             main.current?.focus();
         }
     }, [transfer.state]);
-    // biome-ignore lint/correctness/useExhaustiveDependencies: once, when it is done
+    // biome-ignore lint/correctness/useExhaustiveDependencies: runs once, on completion
     useEffect(() => {
         if (transfer.state === 'done') {
             tell(`${past} ${count(transfer.done)}.`);
@@ -42,7 +42,7 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
     const requests = stepsFor(changes).length;
     return (
         <Dialog title={title} onClose={onClose} wide>
-            {transfer.state === 'reading' && <p role="status">Reading…</p>}
+            {transfer.state === 'reading' && <p role="status">Loading…</p>}
             {transfer.state === 'compared' && (
                 <>
                     <ComparisonView
@@ -52,14 +52,14 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
                     />
                     {locks > 0 && (
                         <p class="transfer-reason">
-                            {count(locks)} of these {locks === 1 ? 'is' : 'are'} locked. A lock does not move along:
-                            whoever holds it loses it.
+                            {count(locks)} {locks === 1 ? 'is' : 'are'} locked. Locks do not move with keys, so their
+                            holders will lose them.
                         </p>
                     )}
                     {requests > 1 && (
                         <p class="soft">
-                            That is too much for one transaction and takes {requests.toLocaleString('en')}. Each is done
-                            as a whole or not at all; after a failure you can go on.
+                            This change is too large for one transaction and needs {requests.toLocaleString('en')}. Each
+                            transaction is atomic, and you can resume after a failure.
                         </p>
                     )}
                 </>
@@ -76,8 +76,7 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
                 <div role="alert">
                     {transfer.of > 0 && (
                         <p>
-                            {past} {transfer.done.toLocaleString('en')} of {count(transfer.of)}, the others are as they
-                            were.
+                            {past} {transfer.done.toLocaleString('en')} of {count(transfer.of)}. The rest are unchanged.
                         </p>
                     )}
                     <p class="transfer-reason text">{transfer.reason}</p>
@@ -100,7 +99,7 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
                 )}
                 {transfer.state === 'stopped' && (
                     <button ref={main} type="button" class="button main" onClick={again}>
-                        {transfer.of > 0 ? 'Look again and go on' : 'Try again'}
+                        {transfer.of > 0 ? 'Review and resume' : 'Try again'}
                     </button>
                 )}
             </footer>

@@ -10,14 +10,14 @@ import './Tree.css';
 
 interface TreeProps {
     readonly folder: string;
-    /** What is in this folder now. */
+    /** The folder's current contents. */
     readonly level: readonly string[];
 }
 
-/** More folders than this in one are left to the list. */
+/** The maximum number of subfolders shown per folder. The list shows the rest. */
 const MOST = 200;
 
-/** The folders around the one that is shown. Each one is read when it is opened. */
+/** The folder tree. Each folder is loaded when it is expanded. */
 export function Tree({ folder, level }: TreeProps): JSX.Element {
     const datacenter = useDatacenter();
     const [read, setRead] = useState<ReadonlyMap<string, readonly string[]>>(new Map());
@@ -115,7 +115,7 @@ function foldersIn(keys: readonly string[], folder: string): readonly string[] {
     return keys.filter((key) => key.endsWith('/') && key !== folder);
 }
 
-/** The folders in which a folder stands, from the root. */
+/** Returns a folder's ancestors, starting at the root. */
 function foldersAbove(folder: string): readonly string[] {
     const names = folder.split('/').slice(0, -1);
     return names.map((_, index) =>

@@ -10,14 +10,14 @@ import { useFormat } from './useFormat';
 import './Value.css';
 
 interface ValueProps {
-    /** The key's whole name: it may tell the format. */
+    /** The full key name, which may indicate the format. */
     readonly name: string;
     readonly bytes: Uint8Array;
-    /** Undefined for bytes that are no text. */
+    /** Undefined for binary data. */
     readonly text: string | undefined;
 }
 
-/** A value to read: as text with colours, or as bytes. */
+/** A read-only value, shown as highlighted text or as hex. */
 export function Value({ name, bytes, text }: ValueProps): JSX.Element {
     if (bytes.length === 0) {
         return <p class="value-empty soft">The value is empty.</p>;
@@ -31,7 +31,7 @@ export function Value({ name, bytes, text }: ValueProps): JSX.Element {
 function Text({ name, text }: { name: string; text: string }): JSX.Element {
     const [format, choose] = useFormat(name, text);
     const [isAsStored, setAsStored] = useState(false);
-    // Programs like to store JSON in one line.
+    // Applications often store JSON on a single line.
     const laidOut = useMemo(
         () =>
             format === 'json' && text.length > 60 && !text.trimEnd().includes('\n') && !faultOf(text)
@@ -51,15 +51,15 @@ function Text({ name, text }: { name: string; text: string }): JSX.Element {
                             checked={!isAsStored}
                             onChange={(event) => setAsStored(!event.currentTarget.checked)}
                         />
-                        Laid out
+                        Formatted
                     </label>
                 )}
                 {text.length > MOST_MARKED && (
-                    <span class="soft">Without colours and line numbers, as it is long.</span>
+                    <span class="soft">Large value: highlighting and line numbers are off.</span>
                 )}
-                {text.includes('\r\n') && <span class="soft">Line ends of Windows</span>}
+                {text.includes('\r\n') && <span class="soft">Windows line endings</span>}
                 <div class="push">
-                    <Copy text={text} what="the value" />
+                    <Copy text={text} what="value" />
                 </div>
             </div>
             <CodeView text={isLaidOut ? laidOut : text} format={format} />

@@ -1,7 +1,7 @@
 import type { ComponentType } from 'preact';
 import { Keys } from './Keys';
 
-/** The pages of keys: the component for an address; undefined when there is none. */
+/** Returns the key/value page for a path, or undefined if there is none. */
 export function keysPage([section]: readonly string[]): ComponentType | undefined {
     return section === 'kv' ? Keys : undefined;
 }

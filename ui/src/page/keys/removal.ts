@@ -5,14 +5,14 @@ import { confirm } from '../../part/dialogs';
 import { attempt } from '../../part/notices';
 import { visible } from '../../text/visible';
 
-/** Deletes a key after a question, unless it has changed since it was read. Answers whether it is gone. */
+/** Deletes a key after confirmation, unless it has changed since it was read. Returns whether it was deleted. */
 export async function removeKey({ Key, ModifyIndex, Session }: KeyPair, datacenter: string): Promise<boolean> {
     const isSure = await confirm({
         title: `Delete ${visible(Key)}?`,
         text: Session
-            ? 'It is locked: whoever holds the lock loses it. There is no way back.'
-            : 'There is no way back.',
-        action: 'Delete the key',
+            ? 'This key is locked, and its holder will lose the lock. This cannot be undone.'
+            : 'This cannot be undone.',
+        action: 'Delete key',
         danger: true,
     });
     return (
@@ -21,7 +21,10 @@ export async function removeKey({ Key, ModifyIndex, Session }: KeyPair, datacent
     );
 }
 
-/** Deletes all keys of a folder after a question that counts them. When they change before the answer, it asks again. Answers whether they are gone. */
+/**
+ * Deletes all keys in a folder after a confirmation that counts them. Confirms again if the keys change in the
+ * meantime. Returns whether they were deleted.
+ */
 export async function removeFolder(folder: string, datacenter: string): Promise<boolean> {
     let isGone = false;
     const remove = async () => {
@@ -44,8 +47,8 @@ export async function removeFolder(folder: string, datacenter: string): Promise<
 function isSure(folder: string, count: number, isAgain: boolean): Promise<boolean> {
     const keys = count === 1 ? '1 key' : `${count.toLocaleString('en')} keys`;
     return confirm({
-        title: `Delete ${visible(folder)} with ${keys}?`,
-        text: `${isAgain ? 'Something in this folder has changed since the last question. ' : ''}All keys in it and in its folders will be deleted at once. There is no way back.`,
+        title: `Delete ${visible(folder)} (${keys})?`,
+        text: `${isAgain ? 'The folder has changed since you confirmed. ' : ''}All keys in this folder and its subfolders will be deleted. This cannot be undone.`,
         action: `Delete ${keys}`,
         danger: true,
     });

@@ -5,28 +5,28 @@ import { fromBase64 } from '../../text/bytes';
 import { type Content, contentOf, editedBytes } from '../../text/content';
 
 interface State {
-    /** The version that the draft began with; undefined for a new key. */
+    /** The version that the draft is based on. Undefined for a new key. */
     readonly base: KeyPair | undefined;
-    /** The value of that version. */
+    /** The value of the base version. */
     readonly before: Content;
-    /** The same, or what has taken its place as a whole. */
+    /** The base value, or the content that replaced it entirely. */
     readonly content: Content;
-    /** As it is edited; undefined for bytes that are no text. */
+    /** The edited text. Undefined for binary data. */
     readonly text: string | undefined;
     readonly flags: string;
 }
 
 export interface Draft extends State {
     readonly isChanged: boolean;
-    /** What somebody else has made of the key since the draft began. */
+    /** The version that someone else has written since the draft began. */
     readonly theirs: KeyPair | undefined;
     readonly setText: (text: string) => void;
     readonly setFlags: (flags: string) => void;
-    /** Takes another value, such as that of a file. */
+    /** Replaces the whole value, for example with an uploaded file. */
     readonly setContent: (content: Content) => void;
-    /** Begins again with a version. */
+    /** Discards the edits and starts from the given version. */
     readonly beginWith: (pair: KeyPair) => void;
-    /** Goes on as a change of another version; with another text if one is given. */
+    /** Rebases the draft on another version, optionally with new text. */
     readonly goOnWith: (pair: KeyPair, text: string | undefined) => void;
     /** The value as it would be saved. */
     readonly bytes: () => Uint8Array<ArrayBuffer>;
@@ -51,7 +51,7 @@ function hasSameValue(a: KeyPair, b: KeyPair): boolean {
     return (a.Value ?? '') === (b.Value ?? '') && String(a.Flags) === String(b.Flags);
 }
 
-/** A value while it is edited, beside the one that is stored meanwhile. */
+/** Tracks edits to a value alongside the version that is currently stored. */
 export function useDraft(stored: KeyPair | undefined): Draft {
     const [state, setState] = useState(() => begin(stored));
     const { base, before, content, text, flags } = state;
@@ -63,11 +63,11 @@ export function useDraft(stored: KeyPair | undefined): Draft {
             return;
         }
         if (hasSameValue(stored, base)) {
-            // Only its lock has changed.
+            // Only the lock has changed.
             setState((old) => ({ ...old, base: stored }));
         } else if (!isChanged) {
             setState(begin(stored));
-            tell('Somebody has changed this key. You see its new value.');
+            tell('This key was changed by someone else. The editor now shows the new value.');
         }
     }, [stored, base, isNews, isChanged]);
 

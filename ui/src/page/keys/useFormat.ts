@@ -3,7 +3,7 @@ import { guessFormat } from '../../text/guessFormat';
 import type { Format } from '../../text/languages';
 
 const STORED = 'praetor-formats';
-/** So many choices are remembered, the newest ones. */
+/** The number of most recent choices to remember. */
 const MOST = 300;
 
 type Choices = readonly (readonly [key: string, format: Format])[];
@@ -16,10 +16,10 @@ function choices(): Choices {
     }
 }
 
-/** The format of a value: the one chosen for this key before, otherwise what its name and its text tell. */
+/** Returns the format last chosen for this key, or else a guess from its name and text. */
 export function useFormat(key: string, text: string): [Format, (format: Format) => void] {
     const [changes, setChanges] = useState(0);
-    // biome-ignore lint/correctness/useExhaustiveDependencies: a choice changes what is stored
+    // biome-ignore lint/correctness/useExhaustiveDependencies: each choice updates local storage
     const chosen = useMemo(() => choices().find(([each]) => each === key)?.[1], [key, changes]);
     const guessed = useMemo(() => guessFormat(key, text), [key, text]);
     const choose = useCallback(

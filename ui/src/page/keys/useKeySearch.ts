@@ -5,26 +5,26 @@ import { useDatacenter } from '../../route/router';
 export interface Match {
     readonly Kind: 'key' | 'value';
     readonly Name: string;
-    /** Where the text stands in a value. */
+    /** The matching excerpt of a value. */
     readonly Text?: string;
 }
 
 interface Found {
     readonly Matches: readonly Match[] | null;
-    /** Where the next request goes on; empty at the end. */
+    /** The cursor for the next request. Empty after the last page. */
     readonly Next: string;
 }
 
 export interface KeySearch {
     readonly matches: readonly Match[];
     readonly isAsking: boolean;
-    /** Goes on where the search has stopped; undefined at its end. */
+    /** Loads more results. Undefined when there are no more. */
     readonly goOn: (() => void) | undefined;
 }
 
 const PORTION = 50;
 
-/** Searches all keys and their values for a text. Undefined when there is no text, or when the servers cannot search. */
+/** Searches all keys and values. Returns undefined if the text is empty or the servers do not support search. */
 export function useKeySearch(text: string): KeySearch | undefined {
     const datacenter = useDatacenter();
     const [matches, setMatches] = useState<readonly Match[] | undefined>(undefined);
@@ -41,7 +41,7 @@ export function useKeySearch(text: string): KeySearch | undefined {
             const found = [...known];
             let after = cursor;
             try {
-                // One request looks at a part of the keys only, so some find nothing and still have a next one.
+                // Each request scans only part of the keys, so a page can be empty and still have a cursor.
                 do {
                     const path = withQuery('/v1/praetor/search', {
                         q: text,

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
 
-/** Has Ctrl-S, or Command-S, save what is on the page instead of the page itself. */
+/** Makes Ctrl-S or Command-S call `onSave` instead of saving the web page. */
 export function useSaveKey(onSave: () => void): void {
     const save = useRef(onSave);
     save.current = onSave;

@@ -12,14 +12,14 @@ export type Transfer =
     | { readonly state: 'done'; readonly done: number };
 
 interface Actions {
-    /** Writes; those that differ only if that is wanted. */
+    /** Writes the keys. Existing keys with different values are written only if `overwrites` is set. */
     readonly write: (overwrites: boolean) => void;
-    /** Reads and compares again: what is done already then counts as equal. */
+    /** Loads and compares again. Keys that were already written then count as equal. */
     readonly again: () => void;
     readonly stop: () => void;
 }
 
-/** Compares what somebody wants to be there with what is, and writes it. After a failure in the middle it goes on from there. */
+/** Compares the desired keys with the stored ones and writes them. Can resume after a partial failure. */
 export function useTransfer(read: () => Promise<readonly Wish[]>): [Transfer, Actions] {
     const datacenter = useDatacenter();
     const [transfer, setTransfer] = useState<Transfer>({ state: 'reading' });
@@ -53,7 +53,7 @@ export function useTransfer(read: () => Promise<readonly Wish[]>): [Transfer, Ac
         try {
             for (const step of stepsFor(changes)) {
                 if (isStopped.current) {
-                    setTransfer({ state: 'stopped', done, of, reason: 'You have stopped it.' });
+                    setTransfer({ state: 'stopped', done, of, reason: 'Stopped at your request.' });
                     return;
                 }
                 setTransfer({ state: 'writing', done, of });
@@ -76,7 +76,7 @@ export function useTransfer(read: () => Promise<readonly Wish[]>): [Transfer, Ac
     return [transfer, { write: writeCompared, again: () => void again(), stop }];
 }
 
-/** What is written in the end, in the order of the comparison. */
+/** The changes to write, in comparison order. */
 export function changesOf({ added, differing, equal }: Comparison, overwrites: boolean): readonly Change[] {
     return [
         ...added,

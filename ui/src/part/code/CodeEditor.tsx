@@ -7,7 +7,7 @@ import { MOST_MARKED } from './painter';
 import { useLines } from './useLines';
 
 interface CodeEditorProps {
-    /** What the text is, for screen readers. */
+    /** The accessible name of the editor. */
     readonly label: string;
     readonly text: string;
     readonly format: Format;
@@ -15,7 +15,10 @@ interface CodeEditorProps {
     readonly autoFocus?: boolean;
 }
 
-/** A plain text area over the same text in colours; a very long text has the area alone. The tab key moves lines; after Escape it leaves, as it does everywhere else. */
+/**
+ * A plain textarea over a highlighted copy of its text. Very long text is not highlighted. Tab indents lines, or moves
+ * the focus if pressed after Escape.
+ */
 export function CodeEditor({ label, text, format, onChange, autoFocus = false }: CodeEditorProps): JSX.Element {
     const area = useRef<HTMLTextAreaElement>(null);
     const isLong = text.length > MOST_MARKED;
@@ -66,16 +69,16 @@ export function CodeEditor({ label, text, format, onChange, autoFocus = false }:
                 }}
             />
             <span id={hint} class="unseen">
-                The tab key moves lines. Press Escape and then Tab to leave the text.
+                Tab indents lines. Press Escape, then Tab, to leave the editor.
             </span>
         </div>
     );
 }
 
-/** Browsers take long for a change of this size that can be undone, in characters. */
+/** The largest undoable edit, in characters. Browsers are slow to record larger ones. */
 const MOST_UNDONE = 100_000;
 
-/** Changes the text as if it was typed, so that the browser can undo it. */
+/** Applies an edit as if it were typed, so that the browser can undo it. */
 function change(area: HTMLTextAreaElement, { from, to, text, start, end }: Edit): void {
     const isTyped = area === document.activeElement && to - from < MOST_UNDONE && text.length < MOST_UNDONE;
     if (isTyped) {

@@ -4,10 +4,10 @@ import './code.css';
 import { MOST_MARKED } from './painter';
 import { useLines } from './useLines';
 
-/** A text with its words in colours and its lines numbered. A very long one is shown as it is. */
+/** Read-only text with syntax highlighting and line numbers. Very long text is shown plain. */
 export function CodeView({ text, format }: { text: string; format: Format }): JSX.Element {
     const isLong = text.length > MOST_MARKED;
-    // The line feed at the end ends the last line, it begins no other one.
+    // A trailing newline ends the last line; it does not start another.
     const { lines, numbers } = useLines(isLong ? '' : text.replace(/\n$/, ''), format);
     return (
         <div class={isLong ? 'code code-long' : 'code'}>

@@ -12,14 +12,14 @@ interface DiffViewProps {
     readonly before: string;
     readonly after: string;
     readonly format: Format;
-    /** What the two sides are. */
+    /** The labels of the two sides. */
     readonly names: readonly [string, string];
 }
 
-/** More rows are drawn only on wish. */
+/** Rows beyond this limit are rendered only on request. */
 const MOST_ROWS = 1_500;
 
-/** What differs between two texts: side by side, on a phone below each other. */
+/** Shows a diff side by side, or unified on a phone. */
 export function DiffView({ before, after, format, names }: DiffViewProps): JSX.Element {
     const isNarrow = useNarrow();
     const old = useMemo(() => lines(before, format), [before, format]);
@@ -58,7 +58,7 @@ export function DiffView({ before, after, format, names }: DiffViewProps): JSX.E
                             <tr>
                                 <td colSpan={columns} class="diff-fold">
                                     <button type="button" onClick={() => setOpened(new Set([...opened, index]))}>
-                                        Show {rows.length.toLocaleString('en')} equal lines
+                                        Show {rows.length.toLocaleString('en')} unchanged lines
                                     </button>
                                 </td>
                             </tr>
@@ -99,7 +99,7 @@ function beside(rows: readonly Row[], old: Lines, next: Lines): readonly JSX.Ele
     ));
 }
 
-/** On a phone all lines that went stand above all that came. */
+/** On a phone, all removed lines come before all added lines. */
 function below(rows: readonly Row[], old: Lines, next: Lines): readonly JSX.Element[] {
     const line = (cell: Cell, from: Lines, change: '' | 'removed' | 'added') => (
         <tr key={`${change}${cell.index}`}>

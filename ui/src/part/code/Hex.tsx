@@ -4,11 +4,11 @@ import { hexLines } from '../../text/hex';
 import { useNarrow } from '../useNarrow';
 import './Hex.css';
 
-/** The style sheet uses the same height of a line and of the whole, in pixels. */
+/** The line height and total height in pixels. Must match the style sheet. */
 const LINE = 20;
 const HEIGHT = 480;
 
-/** Bytes that are no text. Only the lines on the screen exist. */
+/** A hex view of binary data. Renders only the visible lines. */
 export function Hex({ bytes }: { bytes: Uint8Array }): JSX.Element {
     const width = useNarrow() ? 8 : 16;
     const [first, setFirst] = useState(0);
@@ -16,8 +16,8 @@ export function Hex({ bytes }: { bytes: Uint8Array }): JSX.Element {
     return (
         <section
             class="hex"
-            aria-label="Bytes"
-            // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to be reached by keyboard
+            aria-label="Hex view"
+            // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be reachable by keyboard
             tabIndex={0}
             onScroll={(event) => setFirst(Math.floor(event.currentTarget.scrollTop / LINE))}
         >

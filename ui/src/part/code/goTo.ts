@@ -1,4 +1,4 @@
-/** Puts the caret of the page's editor at a place; both numbers begin with 1. */
+/** Moves the editor's caret to a 1-based line and column. */
 export function goTo(line: number, column: number): void {
     const area = document.querySelector<HTMLTextAreaElement>('.code-editor textarea');
     if (area === null) {

@@ -1,13 +1,13 @@
 import { type Line, markLine, type Open, type Token } from '../../text/highlight';
 import type { Format } from '../../text/languages';
 
-/** A longer text has no colours and no numbers, in characters: browsers take too long for that many elements. */
+/** Text with more characters gets no highlighting or line numbers. Browsers are too slow with that many elements. */
 export const MOST_MARKED = 100_000;
 
-/** Shows a text in an element, one element for each line. When the text changes, only the lines that differ are made anew, so that typing in a long one is quick. */
+/** Renders text with one element per line. Updates only the lines that changed, so typing in a long text stays fast. */
 export class Painter {
     private lines: readonly string[] = [];
-    /** What each line leaves open for the next one. */
+    /** The tokenizer state at the end of each line. */
     private opens: (Open | undefined)[] = [];
     private format: Format = 'text';
 
@@ -34,7 +34,7 @@ export class Painter {
         this.follow(end, before);
     }
 
-    /** Puts new lines in the place of old ones. An element that only gets other words costs the browser much less than a new one. */
+    /** Replaces a range of lines. Reuses line elements, which is much cheaper than creating new ones. */
     private replace(start: number, oldEnd: number, end: number): void {
         const kept = Math.min(oldEnd, end);
         const fresh: HTMLElement[] = [];
@@ -65,7 +65,7 @@ export class Painter {
         this.opens = [...this.opens.slice(0, start), ...opens, ...this.opens.slice(oldEnd)];
     }
 
-    /** Lines that did not change look different when a comment or a text before them now begins or ends elsewhere. */
+    /** Unchanged lines must be highlighted again if an earlier comment or string now starts or ends elsewhere. */
     private follow(start: number, before: Open | undefined): void {
         let old = before;
         for (let index = start; index < this.lines.length && this.opens[index - 1]?.id !== old?.id; index++) {

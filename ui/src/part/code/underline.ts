@@ -1,4 +1,3 @@
-/** A stretch of a text. */
 interface Stretch {
     readonly at: number;
     readonly end: number;
@@ -7,7 +6,8 @@ interface Stretch {
 const NAME = 'code-fault';
 
 /**
- * Underlines stretches of the text that an element shows line by line, where the browser can do that without changing the element. Returns what ends it.
+ * Underlines ranges of line-by-line text with the CSS Highlight API, if available, without changing the DOM. Returns a
+ * function that removes the underlines.
  */
 export function underline(lines: Element, text: string, stretches: readonly Stretch[]): (() => void) | undefined {
     if (!('highlights' in CSS)) {
@@ -23,7 +23,7 @@ export function underline(lines: Element, text: string, stretches: readonly Stre
     return () => CSS.highlights.delete(NAME);
 }
 
-/** The node and the offset in it that show a place of the text. */
+/** Returns the DOM node and offset for a position in the text. */
 function pointAt(lines: Element, text: string, at: number): [Node, number] {
     const before = text.slice(0, at).split('\n');
     const line = lines.children[before.length - 1] ?? lines;

@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Format } from '../../text/languages';
 import { Painter } from './painter';
 
-/** Numbers are drawn for so many pixels above and below the screen. */
+/** Line numbers are rendered this many pixels beyond the viewport. */
 const SPARE = 200;
 
 interface Lines {
@@ -10,7 +10,10 @@ interface Lines {
     readonly numbers: { current: HTMLDivElement | null };
 }
 
-/** Shows a text in one element, and in another one the numbers of its lines. Lines are as high as their text needs, so the numbers are put beside those on the screen. */
+/**
+ * Renders text in one element and its line numbers in another. Wrapped lines vary in height, so the numbers are
+ * positioned next to the visible lines.
+ */
 export function useLines(text: string, format: Format): Lines {
     const lines = useRef<HTMLPreElement>(null);
     const numbers = useRef<HTMLDivElement>(null);
@@ -28,7 +31,7 @@ export function useLines(text: string, format: Format): Lines {
         if (lines.current) {
             size.observe(lines.current);
         }
-        // Whatever scrolls around the text, the event passes here on its way down.
+        // The capture phase sees scroll events from any ancestor.
         document.addEventListener('scroll', number, { capture: true, passive: true });
         return () => {
             size.disconnect();
@@ -59,7 +62,8 @@ function numberLines(lines: HTMLElement | null, numbers: HTMLElement | null): vo
     for (let index = first; index < all.length && place(index) + top < window.innerHeight + SPARE; index++) {
         places.push(place(index));
     }
-    // Most events come from a page that scrolls past a short text. Writing the same numbers again would have the browser lay out the whole page for each of its texts.
+    // Most events come from the page scrolling past short texts. Rewriting the same numbers would force a full layout
+    // for each text.
     const shown = `${first}:${places.join()}`;
     if (numbers.dataset.shown !== shown) {
         numbers.dataset.shown = shown;

@@ -8,7 +8,7 @@ import './Chart.css';
 const WIDTH = 600;
 const HEIGHT = 72;
 
-/** Figures over time, stacked. Pointing at a place shows its values; otherwise the newest ones stand below. */
+/** A stacked time series chart. The legend shows the values under the pointer, or else the latest values. */
 export function Chart({ series }: { series: Series }): JSX.Element {
     const [pointed, setPointed] = useState<number | undefined>(undefined);
     const { layers, most } = useMemo(() => stack(series, WIDTH, HEIGHT), [series]);
@@ -44,7 +44,7 @@ export function Chart({ series }: { series: Series }): JSX.Element {
                 ))}
                 <span class="push">
                     {pointed === undefined || point === undefined
-                        ? `at most ${written(most)}`
+                        ? `peak ${written(most)}`
                         : new Date(point.time).toLocaleTimeString()}
                 </span>
             </figcaption>
@@ -52,7 +52,7 @@ export function Chart({ series }: { series: Series }): JSX.Element {
     );
 }
 
-/** Errors are red whatever place they have. */
+/** Errors are always red, regardless of their position. */
 function classOf(label: string, place: number): string {
     return /error|fail/i.test(label) ? 'layer-bad' : `layer-${place % 3}`;
 }

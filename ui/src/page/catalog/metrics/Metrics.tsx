@@ -12,10 +12,10 @@ interface Figures {
     readonly stats: readonly Stat[];
 }
 
-/** Servers of metrics collect anew every ten seconds or so. */
+/** Metrics servers typically scrape about every ten seconds. */
 const PACE = 10_000;
 
-/** How busy a service was in the last minutes, as the configured provider tells. */
+/** Shows a service's recent traffic from the configured metrics provider. */
 export function Metrics({ service }: { service: string }): JSX.Element | null {
     const dc = useDatacenter();
     const [figures, setFigures] = useState<Figures | undefined>(undefined);
@@ -47,17 +47,19 @@ export function Metrics({ service }: { service: string }): JSX.Element | null {
         };
     }, [service, dc]);
     if (fault !== '') {
-        return <p class="soft text">No figures: {fault}</p>;
+        return <p class="soft text">Metrics unavailable: {fault}</p>;
     }
     if (figures === undefined) {
-        // Keeps the room, so that the list below does not jump.
+        // Reserve the space so that the list below does not jump.
         return <div class="metrics card" aria-busy="true" />;
     }
     if (figures.series.data.length === 0 && figures.stats.length === 0) {
-        return <p class="soft">No figures of this service in the last minutes. Its proxies may not be measured.</p>;
+        return (
+            <p class="soft">No recent metrics for this service. Check that metrics are collected from its proxies.</p>
+        );
     }
     return (
-        <section class="metrics card" aria-label="Figures of the last minutes">
+        <section class="metrics card" aria-label="Recent metrics">
             {figures.series.data.length > 0 && <Chart series={figures.series} />}
             <FactRow
                 facts={figures.stats.map((stat) => [
@@ -74,7 +76,7 @@ async function protocolOf(service: string, dc: string): Promise<string> {
     try {
         return (await read<{ Protocol?: string }>(path)).value.Protocol ?? '';
     } catch {
-        // Providers take an unknown protocol for plain connections.
+        // Providers treat an unknown protocol as TCP.
         return '';
     }
 }
@@ -88,7 +90,7 @@ async function ask(service: string, dc: string, protocol: string): Promise<Figur
     return { series: { ...series, data: series.data ?? [], labels: series.labels ?? {} }, stats };
 }
 
-/** Scripts written for Consul's page may put markup into their texts. A parsed document that is not shown runs and loads nothing. */
+/** Providers written for Consul's UI may return markup. A detached document runs no scripts and loads no resources. */
 function textOf(markup: string): string {
     return new DOMParser().parseFromString(markup, 'text/html').body.textContent ?? '';
 }

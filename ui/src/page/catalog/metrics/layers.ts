@@ -1,24 +1,24 @@
 import type { Series } from './provider';
 
-/** One value of a series as an area above the ones before it. */
+/** One series as an area stacked on the previous ones. */
 export interface Layer {
     readonly label: string;
-    /** The outline for an SVG path. */
+    /** The outline as SVG path data. */
     readonly path: string;
 }
 
 export interface Layers {
     readonly layers: readonly Layer[];
-    /** The highest sum of all values, which reaches the top. */
+    /** The largest total, which is drawn at the top of the chart. */
     readonly most: number;
 }
 
-/** The names of the values themselves, without the one for their sum. */
+/** The series names, excluding the total. */
 export function labelsOf(series: Series): readonly string[] {
     return Object.keys(series.labels).filter((label) => label !== 'Total');
 }
 
-/** Stacks the values of a series in a field of the given size. Pure. */
+/** Stacks the series in an area of the given size. Pure. */
 export function stack(series: Series, width: number, height: number): Layers {
     const { data } = series;
     const labels = labelsOf(series);

@@ -1,7 +1,7 @@
 import { shortNumber, shortTime, withUnit } from '../../../text/figures';
 import type { Provider, ProviderOptions, Series, Stat } from './provider';
 
-/** Asks Prometheus for the figures that Envoy's proxies give, with the labels that Consul's configuration of Envoy puts on them. */
+/** Queries Prometheus for Envoy metrics, using the labels that Consul's Envoy configuration adds. */
 
 interface Result {
     readonly metric: Readonly<Record<string, string>>;
@@ -9,7 +9,7 @@ interface Result {
     readonly values?: readonly (readonly [number, string])[];
 }
 
-/** How far the chart reaches back, in seconds. */
+/** The time range of the chart, in seconds. */
 const SPAN = 15 * 60;
 
 let options: ProviderOptions;
@@ -17,7 +17,7 @@ let options: ProviderOptions;
 async function query(path: string, parameters: Record<string, string>): Promise<readonly Result[]> {
     const response = await options.fetch(`${path}?${new URLSearchParams(parameters)}`);
     if (!response.ok) {
-        throw new Error(`Prometheus cannot be asked: ${(await response.text()).trim() || `status ${response.status}`}`);
+        throw new Error(`Prometheus query failed: ${(await response.text()).trim() || `status ${response.status}`}`);
     }
     return ((await response.json()) as { data?: { result?: readonly Result[] } }).data?.result ?? [];
 }
@@ -26,7 +26,7 @@ function hasRequests(protocol: string): boolean {
     return ['http', 'http2', 'grpc'].includes(protocol);
 }
 
-/** Picks the figures of the listener at which other services reach this one. */
+/** Selects the metrics of the service's public listener. */
 function selector(listener: string, service: string, datacenter: string, namespace: string, ...more: string[]): string {
     const labels = {
         consul_source_service: service,
@@ -58,7 +58,7 @@ async function series(queries: Readonly<Record<string, string>>): Promise<Series
 const perSecond = (value: number) => withUnit(value, '/s').replace(' /', '/');
 const bits = (value: number) => withUnit(value, 'bit/s');
 
-/** A figure without an answer is left out. */
+/** Omits a statistic that has no data. */
 async function stat(label: string, desc: string, text: string, written: (value: number) => string): Promise<Stat[]> {
     const [result] = await query('/api/v1/query', { query: text });
     const value = Number(result?.value?.[1] ?? Number.NaN);
@@ -69,7 +69,7 @@ export const prometheus: Provider = {
     init(given) {
         if (!given.metrics_proxy_enabled) {
             throw new Error(
-                'Prometheus is asked through the agent: set ui_config.metrics_proxy.base_url to its address.',
+                'The UI queries Prometheus through the agent. Set ui_config.metrics_proxy.base_url to the Prometheus URL.',
             );
         }
         options = given;
@@ -82,8 +82,8 @@ export const prometheus: Provider = {
             return {
                 unitSuffix: ' requests/s',
                 labels: {
-                    Successes: 'Answers with another status than 5xx',
-                    Errors: 'Answers with a status 5xx',
+                    Successes: 'Responses with a status other than 5xx',
+                    Errors: 'Responses with a 5xx status',
                 },
                 data: await series({
                     Successes: rate('envoy_response_code_class!="5"'),
@@ -95,7 +95,7 @@ export const prometheus: Provider = {
             `8 * sum(irate(envoy_tcp_downstream_cx_${direction}_bytes_total${selector('envoy_tcp_prefix', service, datacenter, namespace)}[10m]))`;
         return {
             unitSuffix: 'bit/s',
-            labels: { Received: 'What clients send to the service', Sent: 'What the service answers' },
+            labels: { Received: 'Traffic from clients to the service', Sent: 'Traffic from the service to clients' },
             data: await series({ Received: traffic('rx'), Sent: traffic('tx') }),
         };
     },
@@ -115,23 +115,28 @@ export const prometheus: Provider = {
             `histogram_quantile(${share}, sum by (le) (${rate('http_downstream_rq_time_bucket', http)}))`;
         const stats = hasRequests(protocol)
             ? [
-                  stat('Requests', 'On average', `sum(${rate('http_downstream_rq_completed', http)})`, perSecond),
+                  stat('Requests', 'Average rate', `sum(${rate('http_downstream_rq_completed', http)})`, perSecond),
                   stat(
                       'Errors',
-                      'Share of answers with a status 5xx',
+                      'Percentage of responses with a 5xx status',
                       `100 * sum(${rate('http_downstream_rq_xx', errors)}) / sum(${rate('http_downstream_rq_xx', http)})`,
                       (value) => `${shortNumber(value)} %`,
                   ),
-                  stat('Median', 'Half of the requests take less', quantile(0.5), shortTime),
-                  stat('99 of 100', '99 of 100 requests take less', quantile(0.99), shortTime),
+                  stat('Median', 'Median request latency', quantile(0.5), shortTime),
+                  stat('p99', '99th percentile of request latency', quantile(0.99), shortTime),
               ]
             : [
-                  stat('Connections', 'New ones', `sum(${rate('tcp_downstream_cx_total', tcp)})`, perSecond),
-                  stat('Received', 'On average', `8 * sum(${rate('tcp_downstream_cx_rx_bytes_total', tcp)})`, bits),
-                  stat('Sent', 'On average', `8 * sum(${rate('tcp_downstream_cx_tx_bytes_total', tcp)})`, bits),
+                  stat(
+                      'Connections',
+                      'New connections per second',
+                      `sum(${rate('tcp_downstream_cx_total', tcp)})`,
+                      perSecond,
+                  ),
+                  stat('Received', 'Average rate', `8 * sum(${rate('tcp_downstream_cx_rx_bytes_total', tcp)})`, bits),
+                  stat('Sent', 'Average rate', `8 * sum(${rate('tcp_downstream_cx_tx_bytes_total', tcp)})`, bits),
                   stat(
                       'Unroutable',
-                      'Connections without a target',
+                      'Connections with no route',
                       `sum(${rate('tcp_downstream_cx_no_route', tcp)})`,
                       perSecond,
                   ),

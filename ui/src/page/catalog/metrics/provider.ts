@@ -3,11 +3,11 @@ import { session } from '../../../session/token';
 import { settings } from '../../../settings';
 import { prometheus } from './prometheus';
 
-/** Figures over time. Each point has a value for each label but `Total`, which stands for their sum. */
+/** A time series. Each point has a value for every label except `Total`, which stands for their sum. */
 export interface Series {
-    /** Comes right behind a number, such as ` rps`. */
+    /** Appended directly to a number, such as ` rps`. */
     readonly unitSuffix: string;
-    /** Names of the values and what they mean. */
+    /** Series names and their descriptions. */
     readonly labels: Readonly<Record<string, string>>;
     readonly data: readonly (Readonly<Record<string, number>> & { readonly time: number })[];
 }
@@ -20,7 +20,7 @@ export interface Stat {
 
 export interface ProviderOptions {
     readonly metrics_proxy_enabled: boolean;
-    /** Asks the server of metrics through the agent. */
+    /** Queries the metrics server through the agent's proxy. */
     readonly fetch: (path: string, init?: RequestInit) => Promise<Response>;
 }
 
@@ -32,7 +32,7 @@ type Question<T> = (
     options: object,
 ) => Promise<T>;
 
-/** Brings figures of services: the part of Consul's public interface for such scripts that this page uses. */
+/** The part of Consul's public metrics provider interface that this UI uses. */
 export interface Provider {
     readonly init: (options: ProviderOptions) => void;
     readonly serviceRecentSummarySeries: Question<Series>;
@@ -51,19 +51,19 @@ declare global {
 function register(name: string, provider: Provider): void {
     const missing = METHODS.find((method) => typeof provider[method] !== 'function');
     if (missing !== undefined) {
-        throw new Error(`The metrics provider "${name}" has no method ${missing}.`);
+        throw new Error(`The metrics provider "${name}" does not implement ${missing}.`);
     }
     registered.set(name, provider);
 }
 
-/** The scripts that the agent's configuration names; they call `window.consul.registerMetricsProvider`. */
+/** Loads the provider scripts from the agent's configuration. They call `window.consul.registerMetricsProvider`. */
 function loadScripts(): Promise<void> {
     window.consul = { registerMetricsProvider: register };
     return new Promise((resolve, reject) => {
         const script = document.createElement('script');
         script.src = new URL('assets/compiled-metrics-providers.js', document.baseURI).href;
         script.onload = () => resolve();
-        script.onerror = () => reject(new Error('The scripts of ui_config.metrics_provider_files cannot be loaded.'));
+        script.onerror = () => reject(new Error('Failed to load the scripts in ui_config.metrics_provider_files.'));
         document.head.append(script);
     });
 }
@@ -83,7 +83,7 @@ async function start(): Promise<Provider> {
     }
     const provider = registered.get(settings.metricsProvider);
     if (provider === undefined) {
-        throw new Error(`No script has registered the metrics provider "${settings.metricsProvider}".`);
+        throw new Error(`No script registered the metrics provider "${settings.metricsProvider}".`);
     }
     provider.init({
         ...settings.metricsProviderOptions,
@@ -95,7 +95,7 @@ async function start(): Promise<Provider> {
 
 let started: Promise<Provider> | undefined;
 
-/** The provider that the agent's configuration names, started at the first use. */
+/** Returns the configured provider, initializing it on first use. */
 export function metricsProvider(): Promise<Provider> {
     started ??= start();
     return started;
