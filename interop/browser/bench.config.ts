@@ -1,13 +1,13 @@
 import { defineConfig } from '@playwright/test';
-import { RESULTS } from './support/folders';
+import { RESULTS } from './support/directories';
 
 // Benchmarks the web UI: `npm run bench`. CONTRIBUTING.md explains the results.
 export default defineConfig({
-    globalSetup: './support/program.ts',
+    globalSetup: './support/executable.ts',
     testDir: 'bench',
     testMatch: '*.bench.ts',
     outputDir: `${RESULTS}/bench`,
     workers: 1,
     timeout: 1_200_000,
-    reporter: [['./bench/Figures.ts']],
+    reporter: [['./bench/ResultReporter.ts']],
 });

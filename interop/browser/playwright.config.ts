@@ -1,11 +1,11 @@
 import { defineConfig } from '@playwright/test';
 import { browser } from './support/browser';
-import { RESULTS } from './support/folders';
+import { RESULTS } from './support/directories';
 
 // Output goes to `interop/target/browser`: `report.xml` for BrowserTest, screenshots of every page in `pictures`, and a
 // screenshot and trace for each failed test. Open a trace with `npx playwright show-trace FILE`.
 export default defineConfig({
-    globalSetup: './support/program.ts',
+    globalSetup: './support/executable.ts',
     testDir: 'test',
     outputDir: `${RESULTS}/failed`,
     fullyParallel: true,

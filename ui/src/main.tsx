@@ -5,7 +5,7 @@ import { Finder } from './frame/Finder';
 import { Frame } from './frame/Frame';
 import { Shortcuts } from './frame/Shortcuts';
 import { pageFor } from './page/pages';
-import { Questions } from './part/dialogs';
+import { Confirmations } from './part/dialogs';
 import { Notices } from './part/notices';
 import { addressOf, navigate, Router, useAddress } from './route/router';
 import { Login } from './session/Login';
@@ -21,7 +21,7 @@ function App() {
             <Finder />
             <Shortcuts />
             <Login />
-            <Questions />
+            <Confirmations />
             <Notices />
         </Frame>
     );

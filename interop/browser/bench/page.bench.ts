@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { type BrowserServer, chromium, type Page, test } from '@playwright/test';
-import { disturb, fillFolder, fillServices } from '../data/large';
+import { fillFolder, fillServices, generateChanges } from '../data/large';
 import { Agent } from '../support/Agent';
 import { browser } from '../support/browser';
-import { ROOT } from '../support/folders';
-import { FIGURE, type Figure } from './Figures';
+import { ROOT } from '../support/directories';
 import { cpuTime } from './processes';
+import { MEASUREMENT, type Measurement } from './ResultReporter';
 import { firstRow, scroll } from './timing';
 
 /** How long to count requests and CPU time, in seconds. */
@@ -22,15 +22,15 @@ test.beforeAll(async () => {
 
 test.afterAll(() => server?.close());
 
-function say(name: string, unit: string, value: number): void {
-    const figure: Figure = { name, unit, value };
-    test.info().annotations.push({ type: FIGURE, description: JSON.stringify(figure) });
+function record(name: string, unit: string, value: number): void {
+    const measurement: Measurement = { name, unit, value };
+    test.info().annotations.push({ type: MEASUREMENT, description: JSON.stringify(measurement) });
 }
 
-async function sayScrolling(name: string, page: Page): Promise<void> {
+async function recordScrolling(name: string, page: Page): Promise<void> {
     const { late, longest } = await scroll(page);
-    say(`${name}: dropped frames while scrolling`, '%', 100 * late);
-    say(`${name}: longest frame`, 'ms', longest);
+    record(`${name}: dropped frames while scrolling`, '%', 100 * late);
+    record(`${name}: longest frame`, 'ms', longest);
 }
 
 /** Runs `work` on a new page in a fresh browser session with an empty cache. */
@@ -44,7 +44,7 @@ test('size', () => {
     const folder = join(ROOT, 'ui/dist');
     const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
     const sizes = files.map((file) => gzipSync(readFileSync(join(file.parentPath, file.name))).length);
-    say('all files, compressed', 'kB', sizes.reduce((sum, size) => sum + size, 0) / 1000);
+    record('all files, compressed', 'kB', sizes.reduce((sum, size) => sum + size, 0) / 1000);
 });
 
 /** A baseline for the UI's lists: the best that this browser can do with plain rows and no script. */
@@ -52,7 +52,7 @@ test('plain list', () =>
     onPage(async (page) => {
         const cells = Array.from({ length: 5 }, (_, column) => `<span>some text ${column}</span>`).join(' ');
         await page.setContent(`<div style="line-height: 44px">${cells}</div>`.repeat(5_000));
-        await sayScrolling('5,000 plain rows', page);
+        await recordScrolling('5,000 plain rows', page);
     }));
 
 test('large lists', async () => {
@@ -66,9 +66,9 @@ test('large lists', async () => {
         ] as const) {
             await onPage(async (page) => {
                 const times = await firstRow(page, `${agent.url}/ui/dc1/${path}`);
-                say(`${name}: document loaded to first row`, 'ms', times.sinceDocument);
-                say(`${name}: list response to first row`, 'ms', times.sinceAnswer);
-                await sayScrolling(name, page);
+                record(`${name}: document loaded to first row`, 'ms', times.sinceDocument);
+                record(`${name}: list response to first row`, 'ms', times.sinceResponse);
+                await recordScrolling(name, page);
             });
         }
     } finally {
@@ -85,7 +85,7 @@ test('idle and busy cluster', async () => {
             await page.goto(`${agent.url}/ui/dc1/services`);
             await page.getByRole('row').nth(5).waitFor();
             await count(page, '1,000 services, no changes');
-            const stop = disturb(agent, services);
+            const stop = generateChanges(agent, services);
             await count(page, '1,000 services, 10 changes per second');
             await stop();
         });
@@ -106,6 +106,6 @@ async function count(page: Page, name: string): Promise<void> {
     await wait(SECONDS * 1000);
     const used = cpuTime(server.process().pid ?? 0) - before;
     page.off('request', add);
-    say(`${name}: requests per minute`, '1/min', (requests * 60) / SECONDS);
-    say(`${name}: browser CPU, share of one core`, '%', (100 * used) / SECONDS);
+    record(`${name}: requests per minute`, '1/min', (requests * 60) / SECONDS);
+    record(`${name}: browser CPU, share of one core`, '%', (100 * used) / SECONDS);
 }

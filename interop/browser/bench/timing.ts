@@ -4,7 +4,7 @@ export interface Times {
     /** Milliseconds from the end of the document response until the first row is painted. */
     readonly sinceDocument: number;
     /** Milliseconds from the end of the last API response until the first row is painted. */
-    readonly sinceAnswer: number;
+    readonly sinceResponse: number;
 }
 
 /** Opens a list page and measures the time until its first row is painted. */
@@ -28,12 +28,12 @@ export async function firstRow(page: Page, address: string): Promise<Times> {
     return page.evaluate(() => {
         const shown = Number(document.documentElement.dataset.firstRow);
         const [document_] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-        const answers = (performance.getEntriesByType('resource') as PerformanceResourceTiming[]).filter(
+        const responses = (performance.getEntriesByType('resource') as PerformanceResourceTiming[]).filter(
             ({ name, responseEnd }) => name.includes('/v1/') && responseEnd < shown,
         );
         return {
             sinceDocument: shown - (document_?.responseEnd ?? 0),
-            sinceAnswer: shown - Math.max(...answers.map(({ responseEnd }) => responseEnd)),
+            sinceResponse: shown - Math.max(...responses.map(({ responseEnd }) => responseEnd)),
         };
     });
 }

@@ -8,12 +8,12 @@ export const ROOT = 'aaaaaaaa-0000-4000-8000-000000000001';
 export const READER = 'aaaaaaaa-0000-4000-8000-000000000002';
 
 /** Agent configuration with ACLs enabled and a default policy of deny. */
-export const DENYING = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${ROOT}" agent = "${ROOT}" } }`;
+export const DEFAULT_DENY = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${ROOT}" agent = "${ROOT}" } }`;
 
 const keys = generateKeyPairSync('rsa', { modulusLength: 2048 });
 
 /** Returns a JWT that the auth method `company` accepts. */
-export function proofOf(person: string): string {
+export function jwtFor(person: string): string {
     const part = (object: object) => Buffer.from(JSON.stringify(object)).toString('base64url');
     const now = Math.floor(Date.now() / 1000);
     const text = `${part({ alg: 'RS256', typ: 'JWT' })}.${part({ sub: person, iat: now - 60, exp: now + 3600 })}`;

@@ -4,7 +4,7 @@ import type { Agent } from '../support/Agent';
 export const HOSTILE = {
     // Contains no slash, which would split a key into folders.
     markup: `"><img src=x onerror="window.ran=1"><svg onload="window.ran=1">'&amp;<script>window.ran=1`,
-    turned: 'invoice\u202Egnp.exe',
+    bidiOverride: 'invoice\u202Egnp.exe',
     control: 'a\u0000b\u0007c\u001B[31md\u0085e\u200Bf\ng\th',
     long: 'W'.repeat(4_000),
 } as const;

@@ -77,7 +77,7 @@ export async function fillFolder(agent: Agent, folder: string, keys: number): Pr
 }
 
 /** Changes a check ten times per second. Returns a function that stops it. */
-export function disturb(agent: Agent, services: number): () => Promise<void> {
+export function generateChanges(agent: Agent, services: number): () => Promise<void> {
     let isPassing = false;
     let count = 0;
     let last: Promise<unknown> = Promise.resolve();

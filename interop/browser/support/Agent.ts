@@ -4,8 +4,8 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { EXECUTABLE } from './executable';
 import { freePorts } from './ports';
-import { PROGRAM } from './program';
 
 /** In milliseconds. */
 const START_LIMIT = 120_000;
@@ -96,11 +96,11 @@ export class Agent {
     private async send(method: string, path: string, body?: unknown): Promise<Response> {
         const headers = this.options.token === undefined ? {} : { 'X-Consul-Token': this.options.token };
         const sent = body === undefined || typeof body === 'string' ? body : JSON.stringify(body);
-        const answer = await fetch(this.url + path, { method, headers, ...(sent !== undefined && { body: sent }) });
-        if (!answer.ok) {
-            throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`);
+        const response = await fetch(this.url + path, { method, headers, ...(sent !== undefined && { body: sent }) });
+        if (!response.ok) {
+            throw new Error(`${method} ${path}: ${response.status} ${await response.text()}`);
         }
-        return answer;
+        return response;
     }
 
     private run(): void {
@@ -113,16 +113,16 @@ export class Agent {
             performance: { raft_multiplier: 1 },
             ports: { http, server, serf_lan: lan, serf_wan: wan, dns: -1, grpc: -1, grpc_tls: -1 },
         };
-        const { flags = ['-dev'], configuration: further = '' } = this.options;
+        const { flags = ['-dev'], configuration: extra = '' } = this.options;
         const log = openSync(this.log, 'a');
         this.process = spawn(
-            PROGRAM,
+            EXECUTABLE,
             [
                 'agent',
                 '-hcl',
                 JSON.stringify(configuration),
                 '-hcl',
-                further,
+                extra,
                 '-data-dir',
                 join(this.folder, 'data'),
                 ...flags,

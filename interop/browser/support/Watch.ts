@@ -5,7 +5,7 @@ import type { BrowserContext, Request } from '@playwright/test';
  * Owned by one test.
  */
 export class Watch {
-    readonly faults: string[] = [];
+    readonly violations: string[] = [];
     private readonly expected: RegExp[] = [];
 
     constructor(context: BrowserContext) {
@@ -13,7 +13,7 @@ export class Watch {
             const place = `${message.location().url} on ${message.page()?.url()}`;
             this.add(`console ${message.type()}: ${message.text()} (${place})`);
         });
-        context.on('weberror', (fault) => this.add(`uncaught: ${fault.error().stack}`));
+        context.on('weberror', (violation) => this.add(`uncaught: ${violation.error().stack}`));
         context.on('request', (request) => {
             if (!isToOwnAgent(request)) {
                 this.add(`request to ${request.url()}`);
@@ -28,7 +28,7 @@ export class Watch {
 
     private add(text: string): void {
         if (!this.expected.some((each) => each.test(text))) {
-            this.faults.push(text);
+            this.violations.push(text);
         }
     }
 }

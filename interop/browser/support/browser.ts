@@ -4,7 +4,7 @@ import type { LaunchOptions } from '@playwright/test';
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
 
-function isProgram(path: string): boolean {
+function isExecutable(path: string): boolean {
     try {
         accessSync(path, constants.X_OK);
         return true;
@@ -17,7 +17,7 @@ function isProgram(path: string): boolean {
 function chromium(): string {
     const named = process.env.PRAETOR_CHROMIUM;
     const folders = (process.env.PATH ?? '').split(delimiter);
-    const found = named ?? folders.flatMap((folder) => NAMES.map((name) => join(folder, name))).find(isProgram);
+    const found = named ?? folders.flatMap((folder) => NAMES.map((name) => join(folder, name))).find(isExecutable);
     if (found === undefined) {
         throw new Error('Chromium not found. Install it or set PRAETOR_CHROMIUM.');
     }

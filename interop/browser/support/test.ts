@@ -1,5 +1,5 @@
 import { test as base, expect, type Page } from '@playwright/test';
-import { DENYING, fillAccess, ROOT } from '../data/access';
+import { DEFAULT_DENY, fillAccess, ROOT } from '../data/access';
 import { fillShop } from '../data/shop';
 import { Agent, type AgentOptions } from './Agent';
 import { Watch } from './Watch';
@@ -15,7 +15,7 @@ interface Shared {
     /** An agent with ACLs disabled and the shop data. */
     readonly agent: Agent;
     /** An agent with a default policy of deny and the ACL test data. */
-    readonly guarded: Agent;
+    readonly aclAgent: Agent;
 }
 
 const START = { scope: 'worker', timeout: 180_000 } as const;
@@ -35,10 +35,10 @@ export const test = base.extend<Fixtures, Shared>({
         },
         START,
     ],
-    guarded: [
+    aclAgent: [
         // biome-ignore lint/correctness/noEmptyPattern: as above
         async ({}, use) => {
-            const agent = await Agent.start({ node: 'server-1', configuration: DENYING, token: ROOT });
+            const agent = await Agent.start({ node: 'server-1', configuration: DEFAULT_DENY, token: ROOT });
             await fillAccess(agent);
             await use(agent);
             await agent.stop();
@@ -60,7 +60,7 @@ export const test = base.extend<Fixtures, Shared>({
         async ({ context }, use) => {
             const watch = new Watch(context);
             await use(watch);
-            expect(watch.faults, 'no console output and no requests to other hosts').toEqual([]);
+            expect(watch.violations, 'no console output and no requests to other hosts').toEqual([]);
         },
         { auto: true },
     ],

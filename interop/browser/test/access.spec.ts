@@ -1,9 +1,9 @@
-import { proofOf, READER, ROOT } from '../data/access';
+import { jwtFor, READER, ROOT } from '../data/access';
 import { expect, logIn, test } from '../support/test';
 
-test('an anonymous user logs in with a token', async ({ page, guarded, watch }) => {
+test('an anonymous user logs in with a token', async ({ page, aclAgent, watch }) => {
     watch.expect(/status of 403/);
-    await page.goto(`${guarded.url}/ui/dc1/kv/`);
+    await page.goto(`${aclAgent.url}/ui/dc1/kv/`);
     await page.getByRole('button', { name: 'Log in' }).first().click();
     const dialog = page.getByRole('dialog', { name: 'Log in' });
     await dialog.getByLabel('Token secret').fill('00000000-0000-4000-8000-00000000000f');
@@ -17,34 +17,34 @@ test('an anonymous user logs in with a token', async ({ page, guarded, watch }) 
     expect(await page.evaluate(() => [localStorage.length, document.cookie])).toEqual([0, '']);
 });
 
-test('a user logs in with an auth method and logs out', async ({ page, guarded, watch }) => {
+test('a user logs in with an auth method and logs out', async ({ page, aclAgent, watch }) => {
     watch.expect(/status of 403/);
-    await page.goto(`${guarded.url}/ui/dc1/services`);
+    await page.goto(`${aclAgent.url}/ui/dc1/services`);
     await page.getByRole('button', { name: 'Log in' }).first().click();
     const dialog = page.getByRole('dialog', { name: 'Log in' });
     await dialog.getByText('Auth method', { exact: true }).click();
     await dialog.getByRole('combobox', { name: 'Auth method' }).fill('company');
-    await dialog.getByLabel('Bearer token').fill(proofOf('ada'));
+    await dialog.getByLabel('Bearer token').fill(jwtFor('ada'));
     await dialog.getByRole('button', { name: 'Log in' }).click();
     await expect(page.getByRole('row', { name: /consul/ })).toBeVisible();
     await page.getByRole('button', { name: 'company login' }).click();
     await page.getByRole('button', { name: 'Log out' }).click();
     await expect(page.getByRole('button', { name: 'Log in' }).first()).toBeVisible();
     // Logging out deleted the token.
-    const tokens = await guarded.get<readonly { AuthMethod?: string }[]>('/v1/acl/tokens');
+    const tokens = await aclAgent.get<readonly { AuthMethod?: string }[]>('/v1/acl/tokens');
     expect(tokens.filter((token) => token.AuthMethod)).toEqual([]);
 });
 
-test('a permission error names the missing rule', async ({ page, guarded, watch }) => {
+test('a permission error names the missing rule', async ({ page, aclAgent, watch }) => {
     watch.expect(/status of 403/);
     await logIn(page, READER);
-    await page.goto(`${guarded.url}/ui/dc1/acls/tokens`);
+    await page.goto(`${aclAgent.url}/ui/dc1/acls/tokens`);
     await expect(page.getByRole('main')).toContainText('acl = "read"');
 });
 
-test('the policy editor locates a syntax error and creates the corrected policy', async ({ page, guarded }) => {
+test('the policy editor locates a syntax error and creates the corrected policy', async ({ page, aclAgent }) => {
     await logIn(page, ROOT);
-    await page.goto(`${guarded.url}/ui/dc1/acls/policies/create`);
+    await page.goto(`${aclAgent.url}/ui/dc1/acls/policies/create`);
     await page.getByLabel('Name').fill('from-the-page');
     const rules = page.getByRole('textbox', { name: 'Rules' });
     await rules.fill('key_prefix "x/" {\n  policy = "wirte"\n}');
@@ -55,11 +55,11 @@ test('the policy editor locates a syntax error and creates the corrected policy'
     await expect(page.getByRole('heading', { name: 'from-the-page' })).toBeVisible();
 });
 
-test('a token is created, shows its secret, and can be used and deleted', async ({ page, guarded, watch }) => {
+test('a token is created, shows its secret, and can be used and deleted', async ({ page, aclAgent, watch }) => {
     // The page's blocking query on the token fails once the token is deleted.
     watch.expect(/status of 403 .*\/v1\/acl\/token\//);
     await logIn(page, ROOT);
-    await page.goto(`${guarded.url}/ui/dc1/acls/tokens/create`);
+    await page.goto(`${aclAgent.url}/ui/dc1/acls/tokens/create`);
     await page.getByLabel('Description').fill('Short lived');
     await page.getByRole('combobox', { name: 'Policy name' }).fill('catalog-read');
     await page.getByRole('button', { name: 'Add' }).click();

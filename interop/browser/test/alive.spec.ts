@@ -26,26 +26,26 @@ test('the scroll position holds when rows are inserted above', async ({ page, ag
         await page.mouse.wheel(0, 500);
         await expect(read).toBeInViewport({ timeout: 200 });
     }).toPass();
-    const before = await stillPlace(read);
+    const before = await settledPosition(read);
     for (let number = 0; number < 7; number += 1) {
         await register(agent, instance('many', `place-0${number}`, 'passing'));
     }
     await expect(count).toContainText('107');
-    expect(await stillPlace(read)).toBe(before);
+    expect(await settledPosition(read)).toBe(before);
 });
 
 test('a background tab stops polling and refreshes when shown', async ({ page, agent }) => {
     await page.goto(`${agent.url}/ui/dc1/services?filter=hidden`);
     await expect(page.getByText('No matching services')).toBeVisible();
     await show(page, 'hidden');
-    const asked: string[] = [];
-    page.on('request', (request) => asked.push(request.url()));
+    const requests: string[] = [];
+    page.on('request', (request) => requests.push(request.url()));
     await register(agent, instance('hidden-1', 'hidden', 'passing'));
     // Once a second page shows the change, the hidden page would have received it too.
     const other = await page.context().newPage();
     await other.goto(`${agent.url}/ui/dc1/services?filter=hidden`);
     await expect(other.getByRole('row', { name: /hidden/ })).toBeVisible();
-    expect(asked).toEqual([]);
+    expect(requests).toEqual([]);
     await show(page, 'visible');
     await expect(page.getByRole('row', { name: /hidden/ })).toBeVisible();
 });
@@ -67,7 +67,7 @@ test('the UI reports an unreachable agent and recovers after it restarts', async
 });
 
 /** Waits for a row to stop moving and returns its distance from the top of the viewport, in pixels. */
-async function stillPlace(row: Locator): Promise<number> {
+async function settledPosition(row: Locator): Promise<number> {
     let last = Number.NaN;
     await expect(async () => {
         const { y } = (await row.boundingBox()) ?? { y: Number.NaN };

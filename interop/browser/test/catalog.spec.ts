@@ -1,5 +1,5 @@
 import { instance, register } from '../data/catalog';
-import { lookAt } from '../support/look';
+import { checkAppearance } from '../support/appearance';
 import { expect, test } from '../support/test';
 
 test('services can be filtered and sorted, and the URL keeps the view', async ({ page, agent }) => {
@@ -55,5 +55,5 @@ test('the overview shows three servers, the leader and the failure tolerance', a
     }
     await expect(page.getByText('leader')).toHaveCount(1);
     await expect(page.getByText(/can tolerate one server failure/i)).toBeVisible();
-    await lookAt(page, 'overview-three-servers');
+    await checkAppearance(page, 'overview-three-servers');
 });

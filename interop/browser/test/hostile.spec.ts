@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { DENYING, ROOT } from '../data/access';
+import { DEFAULT_DENY, ROOT } from '../data/access';
 import { fillHostile, HOSTILE } from '../data/hostile';
 import { Agent } from '../support/Agent';
-import { fitsInAllWidths } from '../support/look';
+import { fitsInAllWidths } from '../support/appearance';
 import { expect, logIn, test } from '../support/test';
 
 let agent: Agent;
@@ -10,7 +10,7 @@ let agent: Agent;
 test.describe.configure({ mode: 'default' });
 
 test.beforeAll(async () => {
-    agent = await Agent.start({ node: 'server-1', configuration: DENYING, token: ROOT });
+    agent = await Agent.start({ node: 'server-1', configuration: DEFAULT_DENY, token: ROOT });
     await fillHostile(agent);
 });
 

@@ -55,8 +55,8 @@ test('a confirmation dialog traps and restores focus', async ({ page, agent }) =
     const remove = page.getByRole('button', { name: 'Remove' });
     await remove.focus();
     await page.keyboard.press('Enter');
-    const question = page.getByRole('dialog', { name: /Remove mail-1/ });
-    await expect(question).toBeVisible();
+    const confirmation = page.getByRole('dialog', { name: /Remove mail-1/ });
+    await expect(confirmation).toBeVisible();
     for (let times = 0; times < 5; times += 1) {
         await page.keyboard.press('Tab');
         const isOutside = await page.evaluate(
@@ -65,7 +65,7 @@ test('a confirmation dialog traps and restores focus', async ({ page, agent }) =
         expect(isOutside, 'focus left the dialog').toBe(false);
     }
     await page.keyboard.press('Escape');
-    await expect(question).toHaveCount(0);
+    await expect(confirmation).toHaveCount(0);
     await expect(remove).toBeFocused();
     expect(await agent.get('/v1/catalog/service/mail')).toHaveLength(1);
 });

@@ -54,11 +54,11 @@ test('navigating away from unsaved changes asks for confirmation', async ({ page
     await page.goto(`${agent.url}/ui/dc1/kv/unsaved/edit`);
     await page.getByRole('textbox', { name: 'Value' }).fill('after');
     await page.getByRole('link', { name: 'Nodes' }).click();
-    const question = page.getByRole('dialog', { name: 'Leave without saving?' });
-    await question.getByRole('button', { name: 'Cancel' }).click();
+    const confirmation = page.getByRole('dialog', { name: 'Leave without saving?' });
+    await confirmation.getByRole('button', { name: 'Cancel' }).click();
     await expect(page.getByRole('textbox', { name: 'Value' })).toHaveValue('after');
     await page.getByRole('link', { name: 'Nodes' }).click();
-    await question.getByRole('button', { name: 'Leave' }).click();
+    await confirmation.getByRole('button', { name: 'Leave' }).click();
     await expect(page.getByRole('heading', { name: 'Nodes' })).toBeVisible();
 });
 

@@ -1,15 +1,15 @@
 import type { Page } from '@playwright/test';
 import { ROOT } from '../data/access';
-import { lookAt } from '../support/look';
+import { checkAppearance } from '../support/appearance';
 import { expect, logIn, test } from '../support/test';
 
 /** A page's name, its path under /ui/dc1/, and text that appears once it has loaded. */
-type Place = readonly [name: string, path: string, text: string | RegExp];
+type PageCase = readonly [name: string, path: string, text: string | RegExp];
 
 /**
  * Pages of a cluster with ACLs disabled. Each test opens several, because starting a browser dominates the run time.
  */
-const OPEN: Readonly<Record<string, readonly Place[]>> = {
+const OPEN: Readonly<Record<string, readonly PageCase[]>> = {
     services: [
         ['overview', 'overview', 'connection refused'],
         ['services', 'services', 'basket'],
@@ -45,7 +45,7 @@ const OPEN: Readonly<Record<string, readonly Place[]>> = {
 };
 
 /** Pages that need ACLs. */
-const GUARDED: readonly Place[] = [
+const ACL_PAGES: readonly PageCase[] = [
     ['tokens', 'acls/tokens', 'Dashboards'],
     ['token', 'acls/tokens/bbbbbbbb-0000-4000-8000-000000000001', 'shop-team'],
     ['token-create', 'acls/tokens/create', 'Expires after'],
@@ -59,28 +59,28 @@ const GUARDED: readonly Place[] = [
     ['settings-with-login', '../settings', 'Log out'],
 ];
 
-async function look(page: Page, address: string, places: readonly Place[]): Promise<void> {
-    for (const [name, path, text] of places) {
+async function checkPages(page: Page, address: string, pages: readonly PageCase[]): Promise<void> {
+    for (const [name, path, text] of pages) {
         await page.setViewportSize({ width: 1280, height: 800 });
         await page.goto(`${address}/ui/dc1/${path}`);
         const shown = page.getByRole('main').getByText(text).filter({ visible: true }).first();
         await expect.soft(shown, `${name} shows ${text}`).toBeVisible();
-        await lookAt(page, name);
+        await checkAppearance(page, name);
     }
 }
 
-for (const [area, places] of Object.entries(OPEN)) {
+for (const [area, pages] of Object.entries(OPEN)) {
     test(`pages in the ${area} group render correctly`, async ({ page, agent }) => {
-        await look(page, agent.url, places);
+        await checkPages(page, agent.url, pages);
     });
 }
 
-test('ACL pages render correctly', async ({ page, guarded }) => {
+test('ACL pages render correctly', async ({ page, aclAgent }) => {
     await logIn(page, ROOT);
-    await look(page, guarded.url, GUARDED);
+    await checkPages(page, aclAgent.url, ACL_PAGES);
 });
 
-test('the permission denied page renders correctly', async ({ page, guarded, watch }) => {
+test('the permission denied page renders correctly', async ({ page, aclAgent, watch }) => {
     watch.expect(/status of 403/);
-    await look(page, guarded.url, [['refused', 'acls/tokens', 'Log in']]);
+    await checkPages(page, aclAgent.url, [['denied', 'acls/tokens', 'Log in']]);
 });

@@ -1,30 +1,30 @@
 import { describe, expect, it } from 'vitest';
-import { type Answer, ApiError } from './client';
-import { type Live, LiveRead, type World } from './LiveRead';
+import { ApiError, type ApiResponse } from './client';
+import { type Environment, type Live, LiveRead } from './LiveRead';
 
 /**
  * Returns scripted responses in order and records the requests and pauses. A request after the last response blocks
  * forever.
  */
-class Script implements World {
-    readonly asked: string[] = [];
+class Script implements Environment {
+    readonly requests: string[] = [];
     readonly pauses: number[] = [];
     private time = 0;
 
-    constructor(private readonly answers: (Answer<unknown> | ApiError)[]) {}
+    constructor(private readonly responses: (ApiResponse<unknown> | ApiError)[]) {}
 
     now = () => this.time;
 
-    read = async (path: string, signal: AbortSignal): Promise<Answer<unknown>> => {
-        this.asked.push(path);
-        const answer = this.answers.shift();
-        if (answer === undefined) {
+    read = async (path: string, signal: AbortSignal): Promise<ApiResponse<unknown>> => {
+        this.requests.push(path);
+        const response = this.responses.shift();
+        if (response === undefined) {
             return new Promise((_, reject) => signal.addEventListener('abort', () => reject(new Error('aborted'))));
         }
-        if (answer instanceof ApiError) {
-            throw answer;
+        if (response instanceof ApiError) {
+            throw response;
         }
-        return answer;
+        return response;
     };
 
     pause = async (milliseconds: number): Promise<void> => {
@@ -34,14 +34,14 @@ class Script implements World {
 }
 
 /** Runs until all responses are consumed. */
-async function play(...answers: (Answer<unknown> | ApiError)[]) {
-    const count = answers.length;
-    const script = new Script(answers);
+async function play(...responses: (ApiResponse<unknown> | ApiError)[]) {
+    const count = responses.length;
+    const script = new Script(responses);
     const live = new LiveRead('/v1/kv/a', script);
     const states: Live<unknown>[] = [];
     live.listen((state) => states.push(state));
     live.resume();
-    while (script.asked.length <= count) {
+    while (script.requests.length <= count) {
         await Promise.resolve();
     }
     live.pause();
@@ -51,7 +51,7 @@ async function play(...answers: (Answer<unknown> | ApiError)[]) {
 describe('LiveRead', () => {
     it('blocks on the index of the last response', async () => {
         const { script, states } = await play({ value: 'a', index: 5 }, { value: 'b', index: 7 });
-        expect(script.asked).toEqual(['/v1/kv/a', '/v1/kv/a?index=5&wait=60s', '/v1/kv/a?index=7&wait=60s']);
+        expect(script.requests).toEqual(['/v1/kv/a', '/v1/kv/a?index=5&wait=60s', '/v1/kv/a?index=7&wait=60s']);
         expect(states.map((state) => state.value)).toEqual(['a', 'b']);
     });
 
@@ -62,7 +62,7 @@ describe('LiveRead', () => {
 
     it('resets when the index goes backwards', async () => {
         const { script, states } = await play({ value: 'a', index: 50 }, { value: 'b', index: 3 });
-        expect(script.asked.at(-1)).toBe('/v1/kv/a');
+        expect(script.requests.at(-1)).toBe('/v1/kv/a');
         expect(states.at(-1)?.value).toBe('b');
     });
 
@@ -82,7 +82,7 @@ describe('LiveRead', () => {
 
     it('blocks until a missing object is created', async () => {
         const { script, states } = await play(new ApiError(404, 'none', 8), { value: 'a', index: 9 });
-        expect(script.asked).toEqual(['/v1/kv/a', '/v1/kv/a?index=8&wait=60s', '/v1/kv/a?index=9&wait=60s']);
+        expect(script.requests).toEqual(['/v1/kv/a', '/v1/kv/a?index=8&wait=60s', '/v1/kv/a?index=9&wait=60s']);
         expect(states.map((state) => [state.value, state.error?.status])).toEqual([
             [undefined, 404],
             ['a', undefined],

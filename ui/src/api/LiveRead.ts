@@ -1,4 +1,4 @@
-import { type Answer, ApiError, withQuery } from './client';
+import { ApiError, type ApiResponse, withQuery } from './client';
 
 /** The state of a query that is repeated whenever its result changes. */
 export interface Live<T> {
@@ -11,8 +11,8 @@ export interface Live<T> {
 export const NOTHING: Live<never> = { value: undefined, error: undefined };
 
 /** The I/O and clock that a query depends on. */
-export interface World {
-    readonly read: (path: string, signal: AbortSignal) => Promise<Answer<unknown>>;
+export interface Environment {
+    readonly read: (path: string, signal: AbortSignal) => Promise<ApiResponse<unknown>>;
     /** Monotonic time in milliseconds. */
     readonly now: () => number;
     /** Sleeps, returning early if the signal aborts. */
@@ -25,7 +25,7 @@ type Listener = (state: Live<unknown>) => void;
 const PACE = 900;
 /** The polling interval for endpoints that return no index and so cannot block. */
 const PACE_WITHOUT_INDEX = 5_000;
-const LONGEST_BACKOFF = 15_000;
+const MAX_BACKOFF = 15_000;
 
 /** Repeats a blocking query until paused and notifies listeners of each new state. */
 export class LiveRead {
@@ -37,10 +37,10 @@ export class LiveRead {
 
     constructor(
         private readonly path: string,
-        private readonly world: World,
+        private readonly environment: Environment,
     ) {}
 
-    get isUnheard(): boolean {
+    get hasNoListeners(): boolean {
         return this.listeners.size === 0;
     }
 
@@ -66,7 +66,7 @@ export class LiveRead {
     /** Discards the value, because another token may see different data. */
     forget(): void {
         this.index = 0;
-        this.tell(NOTHING);
+        this.notify(NOTHING);
     }
 
     /** Makes the next request return without blocking. */
@@ -77,11 +77,11 @@ export class LiveRead {
     private async run(signal: AbortSignal): Promise<void> {
         let failures = 0;
         while (!signal.aborted) {
-            const started = this.world.now();
+            const started = this.environment.now();
             try {
                 const waited = this.index;
                 const path = waited > 0 ? withQuery(this.path, { index: waited, wait: '60s' }) : this.path;
-                const { state, index } = await this.ask(path, signal);
+                const { state, index } = await this.fetchState(path, signal);
                 if (signal.aborted) {
                     return;
                 }
@@ -89,39 +89,39 @@ export class LiveRead {
                 // A lower index means a restored or new cluster, so the next request must not wait for the old index.
                 this.index = index < waited ? 0 : index;
                 if (index !== waited || waited === 0 || this.state.error !== undefined) {
-                    this.tell(state);
+                    this.notify(state);
                 }
                 const pace = index === 0 ? PACE_WITHOUT_INDEX : PACE;
-                await this.world.pause(pace - (this.world.now() - started), signal);
-            } catch (fault) {
+                await this.environment.pause(pace - (this.environment.now() - started), signal);
+            } catch (cause) {
                 if (signal.aborted) {
                     return;
                 }
                 failures += 1;
-                const error = fault instanceof ApiError ? fault : new ApiError(0, String(fault));
-                const mayPass = error.status === 0 || error.status === 429 || error.status >= 500;
+                const error = cause instanceof ApiError ? cause : new ApiError(0, String(cause));
+                const isTransient = error.status === 0 || error.status === 429 || error.status >= 500;
                 this.index = 0;
-                this.tell({ value: mayPass ? this.state.value : undefined, error });
-                const backoff = Math.min(LONGEST_BACKOFF, 500 * 2 ** failures);
-                await this.world.pause(backoff * (0.75 + Math.random() / 2), signal);
+                this.notify({ value: isTransient ? this.state.value : undefined, error });
+                const backoff = Math.min(MAX_BACKOFF, 500 * 2 ** failures);
+                await this.environment.pause(backoff * (0.75 + Math.random() / 2), signal);
             }
         }
     }
 
     /** A 404 response with an index can be blocked on like any other result. */
-    private async ask(path: string, signal: AbortSignal): Promise<{ state: Live<unknown>; index: number }> {
+    private async fetchState(path: string, signal: AbortSignal): Promise<{ state: Live<unknown>; index: number }> {
         try {
-            const { value, index } = await this.world.read(path, signal);
+            const { value, index } = await this.environment.read(path, signal);
             return { state: { value, error: undefined }, index };
-        } catch (fault) {
-            if (fault instanceof ApiError && fault.status === 404 && fault.index > 0) {
-                return { state: { value: undefined, error: fault }, index: fault.index };
+        } catch (cause) {
+            if (cause instanceof ApiError && cause.status === 404 && cause.index > 0) {
+                return { state: { value: undefined, error: cause }, index: cause.index };
             }
-            throw fault;
+            throw cause;
         }
     }
 
-    private tell(state: Live<unknown>): void {
+    private notify(state: Live<unknown>): void {
         this.state = state;
         for (const listener of this.listeners) {
             listener(state);

@@ -13,18 +13,18 @@ export class ApiError extends Error {
         this.index = index;
     }
 
-    get isRefusal(): boolean {
+    get isDenied(): boolean {
         return this.status === 403 || this.status === 401;
     }
 }
 
-export interface Answer<T> {
+export interface ApiResponse<T> {
     readonly value: T;
     /** The index to block on for the next change, or 0 if there is none. */
     readonly index: number;
 }
 
-export interface Call {
+export interface RequestOptions {
     readonly method?: 'GET' | 'PUT' | 'POST' | 'DELETE';
     /** Strings and bytes are sent unchanged; anything else is encoded as JSON. */
     readonly body?: unknown;
@@ -45,7 +45,7 @@ export function withQuery(path: string, parameters: Record<string, string | numb
  * Sends a request to the agent that served the UI. The path starts with /v1/. Throws an ApiError for any status other
  * than 2xx.
  */
-export async function ask(path: string, call: Call = {}): Promise<Response> {
+export async function request(path: string, call: RequestOptions = {}): Promise<Response> {
     const headers = new Headers();
     const token = call.token ?? session()?.secret;
     if (token) {
@@ -62,20 +62,20 @@ export async function ask(path: string, call: Call = {}): Promise<Response> {
     let response: Response;
     try {
         response = await fetch((await apiRoot()) + path, init);
-    } catch (fault) {
+    } catch (error) {
         if (call.signal?.aborted) {
-            throw fault;
+            throw error;
         }
         throw new ApiError(0, 'Cannot reach the agent.');
     }
     if (!response.ok) {
         const text = (await response.text()).trim();
-        throw new ApiError(response.status, text || wordsFor(response.status), indexOf(response));
+        throw new ApiError(response.status, text || defaultMessage(response.status), indexOf(response));
     }
     return response;
 }
 
-function wordsFor(status: number): string {
+function defaultMessage(status: number): string {
     return status === 404 ? 'Not found.' : `The agent returned status ${status}.`;
 }
 
@@ -90,8 +90,8 @@ export function parseJson(text: string): unknown {
 }
 
 /** Sends a request and parses the JSON response. */
-export async function read<T>(path: string, call: Call = {}): Promise<Answer<T>> {
-    const response = await ask(path, call);
+export async function read<T>(path: string, call: RequestOptions = {}): Promise<ApiResponse<T>> {
+    const response = await request(path, call);
     const text = await response.text();
     return { value: (text === '' ? null : parseJson(text)) as T, index: indexOf(response) };
 }

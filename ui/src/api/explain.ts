@@ -1,5 +1,5 @@
 import type { Check } from './records';
-import { useFollowed } from './useFollowed';
+import { useFetched } from './useFetched';
 
 /** The reason that a check is not passing: /v1/praetor/explain/health. */
 export interface Cause {
@@ -23,13 +23,13 @@ const keyOf = (check: Pick<Check, 'Node' | 'CheckID'>) => `${check.Node}\n${chec
  * fail. List rows pass a delay in milliseconds, because they may only be scrolling past.
  */
 export function useCauses(path: string, failing: readonly Check[], delay = 0): Causes {
-    const news = failing.map((check) => `${keyOf(check)}\n${check.Status}`).join('\n');
-    const answer = useFollowed<{ readonly Checks: readonly Cause[] | null }>(
+    const failureKey = failing.map((check) => `${keyOf(check)}\n${check.Status}`).join('\n');
+    const response = useFetched<{ readonly Checks: readonly Cause[] | null }>(
         failing.length === 0 ? undefined : path,
-        news,
+        failureKey,
         2,
         delay,
     );
-    const byKey = new Map((answer?.Checks ?? []).map((cause) => [keyOf(cause), cause]));
+    const byKey = new Map((response?.Checks ?? []).map((cause) => [keyOf(cause), cause]));
     return (check) => byKey.get(keyOf(check));
 }

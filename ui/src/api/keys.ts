@@ -26,25 +26,27 @@ export async function readKeys(keys: readonly string[], datacenter: string): Pro
 }
 
 /** Reads all keys with the given prefix, including their values. */
-export async function readTree(beginning: string, datacenter: string): Promise<readonly KeyPair[]> {
-    const path = pathOfKey(beginning);
+export async function readTree(prefix: string, datacenter: string): Promise<readonly KeyPair[]> {
+    const path = pathOfKey(prefix);
     if (path === undefined) {
-        const body = [{ KV: { Verb: 'get-tree', Key: beginning } }];
+        const body = [{ KV: { Verb: 'get-tree', Key: prefix } }];
         const { value } = await read<Results>(withQuery('/v1/txn', { dc: datacenter }), { method: 'PUT', body });
         return (value.Results ?? []).map(({ KV }) => KV);
     }
-    const { value } = await orNothing(read<readonly KeyPair[]>(withQuery(path, { recurse: true, dc: datacenter })));
+    const { value } = await emptyIfNotFound(
+        read<readonly KeyPair[]>(withQuery(path, { recurse: true, dc: datacenter })),
+    );
     return value;
 }
 
 /** Lists the keys with the given prefix. The index can be used to detect later changes. */
 export async function readNames(
-    beginning: string,
+    prefix: string,
     datacenter: string,
 ): Promise<{ value: readonly string[]; index: number }> {
-    const path = withQuery(pathOfKey(beginning) ?? pathAround(beginning), { keys: true, dc: datacenter });
-    const { value, index } = await orNothing(read<readonly string[]>(path));
-    return { value: value.filter((key) => key.startsWith(beginning)), index };
+    const path = withQuery(pathOfKey(prefix) ?? pathAround(prefix), { keys: true, dc: datacenter });
+    const { value, index } = await emptyIfNotFound(read<readonly string[]>(path));
+    return { value: value.filter((key) => key.startsWith(prefix)), index };
 }
 
 /** Lists a folder's direct children. */
@@ -53,21 +55,21 @@ export async function readLevel(folder: string, datacenter: string): Promise<rea
     if (path === undefined) {
         return levelOf((await readNames(folder, datacenter)).value, folder);
     }
-    const { value } = await orNothing(
+    const { value } = await emptyIfNotFound(
         read<readonly string[]>(withQuery(path, { keys: true, separator: '/', dc: datacenter })),
     );
     return value;
 }
 
 /** Servers return 404 instead of an empty list. */
-async function orNothing<T>(answer: Promise<{ value: readonly T[]; index: number }>) {
+async function emptyIfNotFound<T>(response: Promise<{ value: readonly T[]; index: number }>) {
     try {
-        return await answer;
-    } catch (fault) {
-        if (fault instanceof ApiError && fault.status === 404) {
-            return { value: [], index: fault.index };
+        return await response;
+    } catch (cause) {
+        if (cause instanceof ApiError && cause.status === 404) {
+            return { value: [], index: cause.index };
         }
-        throw fault;
+        throw cause;
     }
 }
 
@@ -104,7 +106,7 @@ export function useKey(key: string | undefined, datacenter: string): Live<KeyPai
             .then((found) => found.get(key) ?? Promise.reject(new ApiError(404, 'Not found.')))
             .then(
                 (pair) => isWanted && setOdd({ value: pair, error: undefined }),
-                (fault) => isWanted && setOdd({ value: undefined, error: fault }),
+                (cause) => isWanted && setOdd({ value: undefined, error: cause }),
             );
         return () => {
             isWanted = false;

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
 import { TOKEN_CHANGED } from '../session/token';
 import { read } from './client';
-import { type Live, LiveRead, NOTHING, type World } from './LiveRead';
+import { type Environment, type Live, LiveRead, NOTHING } from './LiveRead';
 
 export type { Live } from './LiveRead';
 
-const browser: World = {
+const browser: Environment = {
     read: (path, signal) => read<unknown>(path, { signal }),
     now: () => performance.now(),
     pause: (milliseconds, signal) =>
@@ -47,7 +47,7 @@ function listen(path: string, listener: (state: Live<unknown>) => void): () => v
     isShown() && shared.resume();
     return () => {
         end();
-        if (shared.isUnheard) {
+        if (shared.hasNoListeners) {
             shared.pause();
             reads.delete(path);
         }

@@ -1,5 +1,5 @@
 import { settings } from '../settings';
-import { ApiError, ask, read, withQuery } from './client';
+import { ApiError, read, request, withQuery } from './client';
 
 /** The object to remove: an instance, or a whole node if there is no ID. */
 export interface Removal {
@@ -20,24 +20,24 @@ export async function remove({ datacenter, node, id, isForced = false }: Removal
     try {
         const body = isForced ? { ...target, Force: true } : target;
         return (await read<{ readonly Note: string }>(path, { method: 'PUT', body })).value.Note;
-    } catch (fault) {
-        if (!isMissing(fault)) {
-            throw fault;
+    } catch (error) {
+        if (!isMissing(error)) {
+            throw error;
         }
     }
     // Consul servers cannot notify the agent that owns a registration, but this agent can deregister its own services.
     if (id !== undefined && node === settings.node && datacenter === settings.datacenter) {
-        await ask(`/v1/agent/service/deregister/${encodeURIComponent(id)}`, { method: 'PUT' });
+        await request(`/v1/agent/service/deregister/${encodeURIComponent(id)}`, { method: 'PUT' });
         return '';
     }
-    await ask('/v1/catalog/deregister', { method: 'PUT', body: { ...target, Datacenter: datacenter } });
+    await request('/v1/catalog/deregister', { method: 'PUT', body: { ...target, Datacenter: datacenter } });
     return 'If an agent owns this registration, it will register it again. In that case, deregister it on that agent.';
 }
 
 /** Whether the servers do not support the request, or the agent is older than this UI. */
-function isMissing(fault: unknown): boolean {
+function isMissing(error: unknown): boolean {
     return (
-        fault instanceof ApiError &&
-        (fault.status === 501 || (fault.status === 404 && fault.message.startsWith('Invalid URL path')))
+        error instanceof ApiError &&
+        (error.status === 501 || (error.status === 404 && error.message.startsWith('Invalid URL path')))
     );
 }

@@ -64,7 +64,7 @@ export function Finder(): JSX.Element | null {
 function Box({ onClose }: { onClose: () => void }): JSX.Element {
     const [text, setText] = useState('');
     const [chosen, setChosen] = useState(0);
-    const { matches, isAsking } = useSearch(text.trim());
+    const { matches, isSearching } = useSearch(text.trim());
     const datacenter = useDatacenter();
     const go = useNavigate();
     const entries = useMemo<readonly Entry[]>(() => {
@@ -82,7 +82,7 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
         onClose();
         go(entry.to);
     };
-    const steer = (event: TargetedKeyboardEvent<HTMLInputElement>) => {
+    const handleKey = (event: TargetedKeyboardEvent<HTMLInputElement>) => {
         const entry = entries[index];
         const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
         if (step !== 0) {
@@ -93,7 +93,7 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
         } else if (event.key === 'Enter' && entry !== undefined) {
             event.preventDefault();
             open(entry, event.ctrlKey || event.metaKey);
-        } else if (event.key === 'c' && event.ctrlKey && entry !== undefined && isNothingMarked(event.currentTarget)) {
+        } else if (event.key === 'c' && event.ctrlKey && entry !== undefined && hasNoSelection(event.currentTarget)) {
             event.preventDefault();
             void attempt(() => copy(entry.name), `Copied ${entry.name}.`);
         }
@@ -118,7 +118,7 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
                         setText(event.currentTarget.value);
                         setChosen(0);
                     }}
-                    onKeyDown={steer}
+                    onKeyDown={handleKey}
                 />
                 <div id="found" class="finder-list" role="listbox" aria-label="Search results">
                     {entries.map((entry, position) => (
@@ -138,8 +138,8 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
                     ))}
                 </div>
                 <div class="finder-foot soft row" role="status">
-                    {entries.length === 0 && !isAsking ? 'No results.' : null}
-                    {isAsking ? 'Searching…' : null}
+                    {entries.length === 0 && !isSearching ? 'No results.' : null}
+                    {isSearching ? 'Searching…' : null}
                     <span class="push">
                         <kbd>Enter</kbd> to open, <kbd>Ctrl</kbd> <kbd>Enter</kbd> for a new tab, <kbd>Ctrl</kbd>{' '}
                         <kbd>C</kbd> to copy the name
@@ -150,6 +150,6 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
     );
 }
 
-function isNothingMarked(field: HTMLInputElement): boolean {
+function hasNoSelection(field: HTMLInputElement): boolean {
     return field.selectionStart === field.selectionEnd;
 }

@@ -1,8 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useFollowed } from '../api/useFollowed';
+import { useFetched } from '../api/useFetched';
 import { Icon } from '../part/Icon';
 import { Link, navigate, useAddress, useDatacenter } from '../route/router';
-import { Who } from '../session/Who';
+import { AccountMenu } from '../session/AccountMenu';
 import { basePath, settings } from '../settings';
 import './Frame.css';
 import { openFinder } from './Finder';
@@ -32,7 +32,7 @@ export function Frame({ children }: { children: ComponentChildren }): JSX.Elemen
                 <Link to="settings" class="button bare" title="Settings" aria-label="Settings">
                     <Icon name="settings" />
                 </Link>
-                <Who />
+                <AccountMenu />
             </header>
             <nav class="frame-nav no-print" aria-label="Main">
                 {SECTIONS.map((section) => (
@@ -59,7 +59,7 @@ export function Frame({ children }: { children: ComponentChildren }): JSX.Elemen
 function Datacenter(): JSX.Element {
     const datacenter = useDatacenter();
     const { segments } = useAddress();
-    const value = useFollowed<readonly string[]>('/v1/catalog/datacenters', datacenter);
+    const value = useFetched<readonly string[]>('/v1/catalog/datacenters', datacenter);
     const all = value ?? [datacenter];
     if (all.length < 2) {
         return <span class="frame-datacenter soft text cut">{datacenter}</span>;

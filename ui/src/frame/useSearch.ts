@@ -10,18 +10,18 @@ interface Found {
 }
 
 /** The debounce delay before searching, in milliseconds. */
-const SETTLE = 150;
+const DEBOUNCE_MS = 150;
 const ENOUGH = 60;
 
 /** Searches the whole cluster, following cursors until there are enough results. */
-export function useSearch(text: string): { readonly matches: readonly Match[]; readonly isAsking: boolean } {
+export function useSearch(text: string): { readonly matches: readonly Match[]; readonly isSearching: boolean } {
     const datacenter = useDatacenter();
     const [matches, setMatches] = useState<readonly Match[]>([]);
-    const [isAsking, setAsking] = useState(false);
+    const [isSearching, setSearching] = useState(false);
     useEffect(() => {
         if (text === '') {
             setMatches([]);
-            setAsking(false);
+            setSearching(false);
             return undefined;
         }
         const abort = new AbortController();
@@ -36,17 +36,17 @@ export function useSearch(text: string): { readonly matches: readonly Match[]; r
                 after = value.Next || undefined;
             } while (after !== undefined && found.length < ENOUGH);
         };
-        setAsking(true);
+        setSearching(true);
         const timer = setTimeout(() => {
             search()
                 // Consul servers do not support search. Pages and actions are still offered.
                 .catch(() => abort.signal.aborted || setMatches([]))
-                .finally(() => abort.signal.aborted || setAsking(false));
-        }, SETTLE);
+                .finally(() => abort.signal.aborted || setSearching(false));
+        }, DEBOUNCE_MS);
         return () => {
             clearTimeout(timer);
             abort.abort();
         };
     }, [text, datacenter]);
-    return { matches, isAsking };
+    return { matches, isSearching };
 }

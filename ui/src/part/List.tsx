@@ -33,7 +33,7 @@ interface ListProps<Row> {
 }
 
 /** The number of extra rows rendered above and below the viewport. */
-const SPARE = 8;
+const OVERSCAN = 8;
 
 /**
  * Rows are added and removed in blocks of this size. Smaller blocks would render on every scroll step, and larger ones
@@ -63,8 +63,8 @@ export function List<Row>(props: ListProps<Row>): JSX.Element {
         const measure = () => {
             const top = body.current?.getBoundingClientRect().top ?? 0;
             const first = Math.max(0, Math.floor(-top / height));
-            const from = Math.max(0, Math.floor((first - SPARE) / BLOCK) * BLOCK);
-            const below = (window.innerHeight - top) / height + SPARE;
+            const from = Math.max(0, Math.floor((first - OVERSCAN) / BLOCK) * BLOCK);
+            const below = (window.innerHeight - top) / height + OVERSCAN;
             const end = Math.min(rows.length, Math.ceil(below / BLOCK) * BLOCK);
             const row = rows[first];
             anchor.current = top < 0 && row !== undefined ? { key: keyOf(row), index: first } : undefined;
@@ -217,16 +217,16 @@ function Head<Row>({ column, sort }: HeadProps<Row>): JSX.Element {
     const [value, setSort] = sort;
     const [name, direction] = value.split(':');
     const isSorted = name === column.sort;
-    const isRising = isSorted && direction !== 'desc';
+    const isAscending = isSorted && direction !== 'desc';
     return (
         <div
             role="columnheader"
             class="list-cell"
-            aria-sort={isSorted ? (isRising ? 'ascending' : 'descending') : 'none'}
+            aria-sort={isSorted ? (isAscending ? 'ascending' : 'descending') : 'none'}
         >
-            <button type="button" onClick={() => setSort(`${column.sort}:${isRising ? 'desc' : 'asc'}`)}>
+            <button type="button" onClick={() => setSort(`${column.sort}:${isAscending ? 'desc' : 'asc'}`)}>
                 {column.name}
-                <span aria-hidden="true">{isSorted ? (isRising ? ' ↑' : ' ↓') : ''}</span>
+                <span aria-hidden="true">{isSorted ? (isAscending ? ' ↑' : ' ↓') : ''}</span>
             </button>
         </div>
     );

@@ -47,7 +47,7 @@ export function Menu({ name, isBare = false, items }: MenuProps): JSX.Element {
                 popovertarget={id}
                 title={isBare ? name : undefined}
             >
-                <span class={isBare ? 'unseen' : undefined}>{name}</span>
+                <span class={isBare ? 'visually-hidden' : undefined}>{name}</span>
                 <Icon name={isBare ? 'more' : 'down'} size={isBare ? 18 : 14} />
             </button>
             <div

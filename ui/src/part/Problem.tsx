@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { ApiError } from '../api/client';
-import { Refusal } from '../session/Refusal';
+import { PermissionDenied } from '../session/PermissionDenied';
 import './Problem.css';
 
 /** An empty state with an optional suggestion. */
@@ -15,8 +15,8 @@ export function Empty({ title, children }: { title: string; children?: Component
 
 /** Explains why data failed to load. */
 export function Problem({ error }: { error: ApiError }): JSX.Element {
-    if (error.isRefusal) {
-        return <Refusal message={error.message} />;
+    if (error.isDenied) {
+        return <PermissionDenied message={error.message} />;
     }
     return (
         <div class="empty card" role="alert">
@@ -31,7 +31,7 @@ export function Problem({ error }: { error: ApiError }): JSX.Element {
 export function Loading(): JSX.Element {
     return (
         <div class="loading card" role="status">
-            <span class="unseen">Loading</span>
+            <span class="visually-hidden">Loading</span>
         </div>
     );
 }

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Fault } from '../text/hcl';
+import type { Diagnostic } from '../text/hcl';
 import { checkRules, placeOf } from '../text/rules';
 import { CodeEditor } from './code/CodeEditor';
 import { underline } from './code/underline';
@@ -14,7 +14,7 @@ interface RulesEditorProps {
 }
 
 /** The debounce delay before validation in milliseconds, so that a half-typed word is not reported. */
-const SETTLE = 400;
+const DEBOUNCE_MS = 400;
 
 /** The maximum number of diagnostics shown. More would hide the text. */
 const SHOWN = 8;
@@ -24,29 +24,29 @@ export function RulesEditor({ label, value, onChange }: RulesEditorProps): JSX.E
     const element = useRef<HTMLDivElement>(null);
     const [settled, setSettled] = useState(value);
     useEffect(() => {
-        const timer = setTimeout(() => setSettled(value), SETTLE);
+        const timer = setTimeout(() => setSettled(value), DEBOUNCE_MS);
         return () => clearTimeout(timer);
     }, [value]);
-    const faults = useMemo(() => checkRules(settled), [settled]);
+    const diagnostics = useMemo(() => checkRules(settled), [settled]);
     const isSettled = settled === value;
     useEffect(() => {
         const lines = element.current?.querySelector('.code-lines');
-        return lines && isSettled ? underline(lines, settled, faults) : undefined;
-    }, [faults, settled, isSettled]);
-    const show = (fault: Fault) => {
+        return lines && isSettled ? underline(lines, settled, diagnostics) : undefined;
+    }, [diagnostics, settled, isSettled]);
+    const show = (diagnostic: Diagnostic) => {
         const area = element.current?.querySelector('textarea');
         area?.focus();
-        area?.setSelectionRange(fault.at, fault.end);
+        area?.setSelectionRange(diagnostic.at, diagnostic.end);
     };
     return (
         <div ref={element} class="rules-editor">
             <CodeEditor label={label} text={value} format="hcl" onChange={onChange} />
-            <ul class="rules-faults" role="status">
-                {faults.slice(0, SHOWN).map((fault) => (
-                    <li key={`${fault.at} ${fault.message}`} class={fault.isHint ? 'hint' : undefined}>
-                        <button type="button" onClick={() => show(fault)}>
-                            <span class="place">{placeText(settled, fault)}</span>
-                            <span class="text">{fault.message}</span>
+            <ul class="rules-diagnostics" role="status">
+                {diagnostics.slice(0, SHOWN).map((diagnostic) => (
+                    <li key={`${diagnostic.at} ${diagnostic.message}`} class={diagnostic.isHint ? 'hint' : undefined}>
+                        <button type="button" onClick={() => show(diagnostic)}>
+                            <span class="place">{placeText(settled, diagnostic)}</span>
+                            <span class="text">{diagnostic.message}</span>
                         </button>
                     </li>
                 ))}
@@ -55,7 +55,7 @@ export function RulesEditor({ label, value, onChange }: RulesEditorProps): JSX.E
     );
 }
 
-function placeText(text: string, fault: Fault): string {
-    const { line, column } = placeOf(text, fault.at);
+function placeText(text: string, diagnostic: Diagnostic): string {
+    const { line, column } = placeOf(text, diagnostic.at);
     return `Line ${line}, column ${column}`;
 }

@@ -15,7 +15,7 @@ interface SearchProps {
 }
 
 /** The debounce delay before updating the URL, in milliseconds. */
-const SETTLE = 120;
+const DEBOUNCE_MS = 120;
 
 /** The filter field above a list. Its text is stored in the `filter` parameter, so a link reproduces the view. */
 export function Search({ hint, shown, total, children }: SearchProps): JSX.Element {
@@ -27,12 +27,12 @@ export function Search({ hint, shown, total, children }: SearchProps): JSX.Eleme
     const change = (value: string) => {
         setText(value);
         clearTimeout(timer.current);
-        timer.current = setTimeout(() => setFilter(value), SETTLE);
+        timer.current = setTimeout(() => setFilter(value), DEBOUNCE_MS);
     };
     return (
         <div class="search row no-print" role="search">
             <label class="search-field">
-                <span class="unseen">Search {hint}</span>
+                <span class="visually-hidden">Search {hint}</span>
                 <Icon name="search" size={16} />
                 <input
                     class="input"

@@ -17,7 +17,7 @@ export function Segments<Value extends string>(props: SegmentsProps<Value>): JSX
                 <label key={value}>
                     <input
                         type="radio"
-                        class="unseen"
+                        class="visually-hidden"
                         name={props.label}
                         checked={value === props.value}
                         onChange={() => props.onChoose(value)}

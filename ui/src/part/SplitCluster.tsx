@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { ask, withQuery } from '../api/client';
-import './Fault.css';
+import { request, withQuery } from '../api/client';
+import './FormError.css';
 
 /** Only the response header matters, so the filter keeps the body small. */
 const SERVERS = withQuery('/v1/agent/members', { filter: 'Tags.role == "consul"' });
@@ -10,7 +10,7 @@ const SERVERS = withQuery('/v1/agent/members', { filter: 'Tags.role == "consul"'
 export function SplitCluster(): JSX.Element | null {
     const [clusters, setClusters] = useState(0);
     useEffect(() => {
-        ask(SERVERS).then(
+        request(SERVERS).then(
             (response) => setClusters(Number(response.headers.get('X-Praetor-Raft-Clusters') ?? 0)),
             // The page reports its own request errors.
             () => setClusters(0),
@@ -20,7 +20,7 @@ export function SplitCluster(): JSX.Element | null {
         return null;
     }
     return (
-        <div class="fault" role="alert">
+        <div class="error" role="alert">
             <strong>The servers belong to {clusters} different Raft clusters and hold different data.</strong>
             <p>
                 Run <code>praetor members</code> to list them, then follow “Servers belong to different Raft clusters”

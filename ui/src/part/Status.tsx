@@ -24,7 +24,7 @@ export function Status({ health, bare = false }: { health: Health; bare?: boolea
             <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true" focusable="false">
                 {FORMS[health]}
             </svg>
-            <span class={bare ? 'unseen' : undefined}>{WORDS[health]}</span>
+            <span class={bare ? 'visually-hidden' : undefined}>{WORDS[health]}</span>
         </span>
     );
 }

@@ -20,7 +20,7 @@ export function Tags({ tags, room = 34 }: { tags: readonly string[] | null; room
             {more > 0 && (
                 <span class="soft tags-more">
                     +{more}
-                    <span class="unseen"> more tags</span>
+                    <span class="visually-hidden"> more tags</span>
                 </span>
             )}
         </span>

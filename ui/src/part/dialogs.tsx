@@ -55,7 +55,7 @@ export function Dialog({ title, onClose, children, wide = false }: DialogProps):
     );
 }
 
-export interface Question {
+export interface Confirmation {
     readonly title: string;
     /** Describes the consequences, with names and counts. */
     readonly text: ComponentChildren;
@@ -64,50 +64,50 @@ export interface Question {
     readonly danger?: boolean;
 }
 
-interface Asked extends Question {
-    readonly answer: (sure: boolean) => void;
+interface PendingConfirmation extends Confirmation {
+    readonly respond: (isConfirmed: boolean) => void;
 }
 
-let show: ((asked: Asked | undefined) => void) | undefined;
+let show: ((pending: PendingConfirmation | undefined) => void) | undefined;
 
 /** Prompts for confirmation before an irreversible action. */
-export function confirm(question: Question): Promise<boolean> {
+export function confirm(confirmation: Confirmation): Promise<boolean> {
     return new Promise((resolve) => {
         show?.({
-            ...question,
-            answer: (sure) => {
+            ...confirmation,
+            respond: (isConfirmed) => {
                 show?.(undefined);
-                resolve(sure);
+                resolve(isConfirmed);
             },
         });
     });
 }
 
 /** Hosts confirmation dialogs. Render it once. */
-export function Questions(): JSX.Element | null {
-    const [asked, setAsked] = useState<Asked | undefined>(undefined);
+export function Confirmations(): JSX.Element | null {
+    const [pending, setPending] = useState<PendingConfirmation | undefined>(undefined);
     useEffect(() => {
-        show = setAsked;
+        show = setPending;
         return () => {
             show = undefined;
         };
     }, []);
-    if (asked === undefined) {
+    if (pending === undefined) {
         return null;
     }
     return (
-        <Dialog title={asked.title} onClose={() => asked.answer(false)}>
-            <div class="text">{asked.text}</div>
+        <Dialog title={pending.title} onClose={() => pending.respond(false)}>
+            <div class="text">{pending.text}</div>
             <footer class="row dialog-foot">
-                <button type="button" class="button" onClick={() => asked.answer(false)}>
+                <button type="button" class="button" onClick={() => pending.respond(false)}>
                     Cancel
                 </button>
                 <button
                     type="button"
-                    class={asked.danger ? 'button main danger' : 'button main'}
-                    onClick={() => asked.answer(true)}
+                    class={pending.danger ? 'button main danger' : 'button main'}
+                    onClick={() => pending.respond(true)}
                 >
-                    {asked.action}
+                    {pending.action}
                 </button>
             </footer>
         </Dialog>

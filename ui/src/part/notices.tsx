@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ApiError } from '../api/client';
-import { WhyLink } from '../session/WhyLink';
+import { CheckAccessLink } from '../session/CheckAccessLink';
 import { missingRule } from '../text/missingRule';
 import { Icon } from './Icon';
 import './notices.css';
@@ -9,9 +9,9 @@ import './notices.css';
 interface Notice {
     readonly id: number;
     readonly text: string;
-    readonly isFault: boolean;
+    readonly isError: boolean;
     /** The server's message, if it denied permission. */
-    readonly refusal?: string | undefined;
+    readonly denial?: string | undefined;
 }
 
 const SHOWN = 5_000;
@@ -19,20 +19,20 @@ let next = 0;
 let add: ((notice: Notice) => void) | undefined;
 
 /** Shows a success notice for a few seconds. */
-export function tell(text: string): void {
-    add?.({ id: next++, text, isFault: false });
+export function notify(text: string): void {
+    add?.({ id: next++, text, isError: false });
 }
 
 /** Shows an error notice until it is dismissed. */
-export function tellFault(fault: unknown): void {
-    const text = fault instanceof Error ? fault.message : String(fault);
-    const refusal = fault instanceof ApiError && fault.isRefusal ? text : undefined;
-    const rule = refusal && missingRule(refusal);
+export function notifyError(error: unknown): void {
+    const text = error instanceof Error ? error.message : String(error);
+    const denial = error instanceof ApiError && error.isDenied ? text : undefined;
+    const rule = denial && missingRule(denial);
     add?.({
         id: next++,
         text: rule ? `${text}\nYour token’s policies are missing this rule:\n${rule}` : text,
-        isFault: true,
-        refusal,
+        isError: true,
+        denial,
     });
 }
 
@@ -40,12 +40,12 @@ export function tellFault(fault: unknown): void {
 export async function attempt(work: () => Promise<unknown>, done?: string): Promise<boolean> {
     try {
         await work();
-    } catch (fault) {
-        tellFault(fault);
+    } catch (error) {
+        notifyError(error);
         return false;
     }
     if (done !== undefined) {
-        tell(done);
+        notify(done);
     }
     return true;
 }
@@ -57,7 +57,7 @@ export function Notices(): JSX.Element {
         const close = (id: number) => setNotices((old) => old.filter((each) => each.id !== id));
         add = (notice) => {
             setNotices((old) => [...old.slice(-3), notice]);
-            if (!notice.isFault) {
+            if (!notice.isError) {
                 setTimeout(() => close(notice.id), SHOWN);
             }
         };
@@ -68,13 +68,13 @@ export function Notices(): JSX.Element {
     return (
         <div class="notices no-print" role="status" aria-live="polite">
             {notices.map((notice) => (
-                <div key={notice.id} class={notice.isFault ? 'notice fault' : 'notice'}>
+                <div key={notice.id} class={notice.isError ? 'notice error' : 'notice'}>
                     <span class="text">
                         {notice.text}
-                        {notice.refusal !== undefined && (
+                        {notice.denial !== undefined && (
                             <>
                                 {'\n'}
-                                <WhyLink refusal={notice.refusal} />
+                                <CheckAccessLink denial={notice.denial} />
                             </>
                         )}
                     </span>

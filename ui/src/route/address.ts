@@ -75,11 +75,11 @@ export function valuePath(key: string): string {
 }
 
 /** The inverse of `keyPath`. Takes the segments after `kv` and the `key` parameter. */
-export function parseKeyPlace(segments: readonly string[], asked: string | null): KeyPlace {
+export function parseKeyPlace(segments: readonly string[], keyParameter: string | null): KeyPlace {
     const last = segments.at(-1) ?? '';
     const action: KeyAction = last === 'edit' || last === 'create' ? last : 'folder';
-    if (asked !== null) {
-        return { action, key: asked };
+    if (keyParameter !== null) {
+        return { action, key: keyParameter };
     }
     const names = action === 'folder' && last !== '' ? segments : segments.slice(0, -1);
     const path = names.join('/');

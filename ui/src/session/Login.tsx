@@ -1,68 +1,68 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Dialog } from '../part/dialogs';
-import { tell } from '../part/notices';
+import { notify } from '../part/notices';
 import { Segments } from '../part/Segments';
 import { useDatacenter } from '../route/router';
 import { visible } from '../text/visible';
-import { FirstToken } from './FirstToken';
+import { BootstrapToken } from './BootstrapToken';
 import { LoginByMethod } from './LoginByMethod';
 import { LoginByToken } from './LoginByToken';
 import { NewSecret } from './NewSecret';
 import { type Session, setSession } from './token';
 
 /** Log in with a token secret, with an auth method, or by bootstrapping a new cluster. */
-type Way = 'token' | 'method' | 'first';
+type LoginMode = 'token' | 'method' | 'first';
 
-let show: ((way: Way | undefined) => void) | undefined;
+let show: ((mode: LoginMode | undefined) => void) | undefined;
 
 export function openLogin(): void {
     show?.('token');
 }
 
 /** Opens the login dialog on the ACL bootstrap tab. */
-export function openFirstToken(): void {
+export function openBootstrap(): void {
     show?.('first');
 }
 
 /** Hosts the login dialog and the dialog for new secrets. Render it once. */
 export function Login(): JSX.Element {
-    const [way, setWay] = useState<Way | undefined>(undefined);
+    const [mode, setMode] = useState<LoginMode | undefined>(undefined);
     useEffect(() => {
-        show = setWay;
+        show = setMode;
         return () => {
             show = undefined;
         };
     }, []);
     return (
         <>
-            {way && <LoginDialog key={way} first={way} onClose={() => setWay(undefined)} />}
+            {mode && <LoginDialog key={mode} first={mode} onClose={() => setMode(undefined)} />}
             <NewSecret />
         </>
     );
 }
 
-const WAYS = [
+const MODES = [
     ['token', 'Token'],
     ['method', 'Auth method'],
     ['first', 'New cluster'],
 ] as const;
 
-const FORMS = { token: LoginByToken, method: LoginByMethod, first: FirstToken };
+const FORMS = { token: LoginByToken, method: LoginByMethod, first: BootstrapToken };
 
-function LoginDialog({ first, onClose }: { first: Way; onClose: () => void }): JSX.Element {
+function LoginDialog({ first, onClose }: { first: LoginMode; onClose: () => void }): JSX.Element {
     const datacenter = useDatacenter();
-    const [way, setWay] = useState(first);
+    const [mode, setMode] = useState(first);
     const [isKept, setKept] = useState(false);
-    const Form = FORMS[way];
+    const Form = FORMS[mode];
     const enter = (session: Session) => {
         setSession(session, isKept);
-        tell(`Logged in as ${visible(session.name || session.accessor)}.`);
+        notify(`Logged in as ${visible(session.name || session.accessor)}.`);
         onClose();
     };
     return (
         <Dialog title="Log in" onClose={onClose}>
-            <Segments label="Login method" options={WAYS} value={way} onChoose={setWay} />
+            <Segments label="Login method" options={MODES} value={mode} onChoose={setMode} />
             <Form datacenter={datacenter} onEnter={enter}>
                 <label class="row">
                     <input

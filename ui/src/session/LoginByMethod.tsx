@@ -2,19 +2,19 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { AuthMethodStub, Token } from '../api/acl';
 import { read, withQuery } from '../api/client';
-import { Fault } from '../part/Fault';
-import { useWork } from '../part/useWork';
+import { FormError } from '../part/FormError';
+import { useSubmit } from '../part/useSubmit';
 import type { LoginFormProps } from './LoginByToken';
-import { useMay } from './useMay';
+import { usePermission } from './usePermission';
 
 /** Exchanges a JWT or another credential for a token through an auth method. */
 export function LoginByMethod({ datacenter, onEnter, children }: LoginFormProps): JSX.Element {
     const methods = useMethods(datacenter);
     const [method, setMethod] = useState('');
-    const [proof, setProof] = useState('');
-    const { run, fault, isBusy } = useWork();
+    const [bearerToken, setBearerToken] = useState('');
+    const { run, error, isBusy } = useSubmit();
     const logIn = async () => {
-        const body = { AuthMethod: method, BearerToken: proof.trim() };
+        const body = { AuthMethod: method, BearerToken: bearerToken.trim() };
         const { value } = await read<Token>(withQuery('/v1/acl/login', { dc: datacenter }), {
             method: 'POST',
             body,
@@ -65,13 +65,13 @@ export function LoginByMethod({ datacenter, onEnter, children }: LoginFormProps)
                     required
                     rows={4}
                     spellcheck={false}
-                    value={proof}
-                    onInput={(event) => setProof(event.currentTarget.value)}
+                    value={bearerToken}
+                    onInput={(event) => setBearerToken(event.currentTarget.value)}
                 />
                 <span class="hint">A signed JWT or another credential that the auth method accepts.</span>
             </label>
             {children}
-            <Fault fault={fault} />
+            <FormError error={error} />
             <footer class="row dialog-foot">
                 <button type="submit" class="button main" disabled={isBusy}>
                     Log in
@@ -84,7 +84,7 @@ export function LoginByMethod({ datacenter, onEnter, children }: LoginFormProps)
 /** Loads the auth methods if the token can read them, which is rare before login. */
 function useMethods(datacenter: string): readonly AuthMethodStub[] {
     const [methods, setMethods] = useState<readonly AuthMethodStub[]>([]);
-    const isReadable = useMay('acl', 'read') === true;
+    const isReadable = usePermission('acl', 'read') === true;
     useEffect(() => {
         if (isReadable) {
             read<readonly AuthMethodStub[]>(withQuery('/v1/acl/auth-methods', { dc: datacenter })).then(

@@ -2,8 +2,8 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Token } from '../api/acl';
 import { ApiError, read, withQuery } from '../api/client';
-import { Fault } from '../part/Fault';
-import { useWork } from '../part/useWork';
+import { FormError } from '../part/FormError';
+import { useSubmit } from '../part/useSubmit';
 import type { Session } from './token';
 
 export interface LoginFormProps {
@@ -14,7 +14,7 @@ export interface LoginFormProps {
 
 export function LoginByToken({ datacenter, onEnter, children }: LoginFormProps): JSX.Element {
     const [secret, setSecret] = useState('');
-    const { run, fault, isBusy } = useWork();
+    const { run, error, isBusy } = useSubmit();
     const logIn = async () => {
         const own = await tokenOf(secret.trim(), datacenter);
         onEnter({ secret: secret.trim(), accessor: own.AccessorID, name: own.Description, byLogin: false });
@@ -42,7 +42,7 @@ export function LoginByToken({ datacenter, onEnter, children }: LoginFormProps):
                 <span class="hint">The secret stays in this browser tab and never appears in a URL.</span>
             </label>
             {children}
-            <Fault fault={fault} />
+            <FormError error={error} />
             <footer class="row dialog-foot">
                 <button type="submit" class="button main" disabled={isBusy}>
                     Log in
@@ -56,10 +56,10 @@ export function LoginByToken({ datacenter, onEnter, children }: LoginFormProps):
 async function tokenOf(secret: string, datacenter: string): Promise<Token> {
     try {
         return (await read<Token>(withQuery('/v1/acl/token/self', { dc: datacenter }), { token: secret })).value;
-    } catch (fault) {
-        if (fault instanceof ApiError && fault.status === 403 && fault.message.endsWith('ACL not found')) {
+    } catch (error) {
+        if (error instanceof ApiError && error.status === 403 && error.message.endsWith('ACL not found')) {
             throw new Error('No token matches this secret. The token may have expired or been deleted.');
         }
-        throw fault;
+        throw error;
     }
 }

@@ -3,8 +3,8 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Token } from '../api/acl';
 import { copy } from '../part/Copy';
 import { Dialog } from '../part/dialogs';
-import { Fault } from '../part/Fault';
-import { useWork } from '../part/useWork';
+import { FormError } from '../part/FormError';
+import { useSubmit } from '../part/useSubmit';
 
 let show: ((token: Token) => void) | undefined;
 
@@ -17,7 +17,7 @@ export function showSecret(token: Token): void {
 export function NewSecret(): JSX.Element | null {
     const [token, setToken] = useState<Token | undefined>(undefined);
     const [isCopied, setCopied] = useState(false);
-    const { run, fault } = useWork();
+    const { run, error } = useSubmit();
     useEffect(() => {
         show = (next) => {
             setCopied(false);
@@ -46,7 +46,7 @@ export function NewSecret(): JSX.Element | null {
                     Applications send the secret with each request. Anyone who has it gets this token’s permissions.
                 </span>
             </label>
-            <Fault fault={fault} />
+            <FormError error={error} />
             <footer class="row dialog-foot">
                 <button
                     type="button"

@@ -1,8 +1,8 @@
-import { ApiError, ask, withQuery } from '../api/client';
+import { ApiError, request, withQuery } from '../api/client';
 import { isKept, type Session, session, setSession } from './token';
 
 /** Switches to another token until `restoreOwnToken` or logout. */
-export function takeToken(next: Omit<Session, 'before' | 'byLogin'>): void {
+export function switchToken(next: Omit<Session, 'before' | 'byLogin'>): void {
     const now = session();
     const own = now?.before ?? now;
     const isOwn = own?.accessor === next.accessor;
@@ -10,7 +10,7 @@ export function takeToken(next: Omit<Session, 'before' | 'byLogin'>): void {
 }
 
 /** Switches back to the token that the user logged in with. */
-export function takeOwnToken(): void {
+export function restoreOwnToken(): void {
     setSession(session()?.before ?? null, isKept());
 }
 
@@ -24,11 +24,11 @@ export async function logOut(): Promise<void> {
     setSession(null);
     if (own?.byLogin) {
         try {
-            await ask(withQuery('/v1/acl/logout', { dc: own.datacenter }), { method: 'POST', token: own.secret });
-        } catch (fault) {
+            await request(withQuery('/v1/acl/logout', { dc: own.datacenter }), { method: 'POST', token: own.secret });
+        } catch (error) {
             // An expired token has already been deleted.
-            if (!(fault instanceof ApiError && fault.status === 403)) {
-                const reason = fault instanceof Error ? fault.message : String(fault);
+            if (!(error instanceof ApiError && error.status === 403)) {
+                const reason = error instanceof Error ? error.message : String(error);
                 throw new Error(
                     `You are logged out, but the token could not be deleted and stays valid until it expires: ${reason}`,
                 );

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Check } from '../api/records';
-import { causeOf, gistOf, mostPressing, worstFirst } from './checks';
+import { causeOf, mostUrgentCheck, summaryOf, worstFirst } from './checks';
 
 const check = (CheckID: string, Status: string, Output = '', Notes = '') =>
     ({ CheckID, Status, Output, Notes, Name: CheckID }) as Check;
@@ -27,15 +27,15 @@ it.each([
         'In maintenance mode',
     ],
 ])('%#: %j', (each, expected) => {
-    expect(gistOf(each)).toBe(expected);
+    expect(summaryOf(each)).toBe(expected);
 });
 
 it('picks the check that explains the others', () => {
     const own = [check('alive', 'critical')];
-    expect(mostPressing(own, [check('disk', 'critical')])?.CheckID).toBe('alive');
-    expect(mostPressing([check('alive', 'warning')], [check('disk', 'critical')])?.CheckID).toBe('disk');
-    expect(mostPressing(own, [check('serfHealth', 'critical')])?.CheckID).toBe('serfHealth');
-    expect(mostPressing([check('alive', 'passing')], [check('serfHealth', 'passing')])).toBeUndefined();
+    expect(mostUrgentCheck(own, [check('disk', 'critical')])?.CheckID).toBe('alive');
+    expect(mostUrgentCheck([check('alive', 'warning')], [check('disk', 'critical')])?.CheckID).toBe('disk');
+    expect(mostUrgentCheck(own, [check('serfHealth', 'critical')])?.CheckID).toBe('serfHealth');
+    expect(mostUrgentCheck([check('alive', 'passing')], [check('serfHealth', 'passing')])).toBeUndefined();
 });
 
 it('names the node and falls back to the suggested fix', () => {

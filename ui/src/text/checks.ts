@@ -15,7 +15,7 @@ export function worstFirst<C extends Check>(checks: readonly C[] | null | undefi
  * Returns the most urgent check, or undefined if all pass. An instance check wins over an equally bad node check,
  * unless the node's agent is unreachable, because then no other checks run. Pure.
  */
-export function mostPressing<C extends Check>(own: readonly C[], ofNode: readonly C[]): C | undefined {
+export function mostUrgentCheck<C extends Check>(own: readonly C[], ofNode: readonly C[]): C | undefined {
     const failing = [...worstFirst(own), ...worstFirst(ofNode)].filter((check) => check.Status !== 'passing');
     return (
         failing.find((check) => check.CheckID === SERF_HEALTH) ??
@@ -24,7 +24,7 @@ export function mostPressing<C extends Check>(own: readonly C[], ofNode: readonl
 }
 
 /** Summarizes a check as its name and the first non-blank line of its output. Pure. */
-export function gistOf(check: Pick<Check, 'CheckID' | 'Name' | 'Notes' | 'Output' | 'Status'>): string {
+export function summaryOf(check: Pick<Check, 'CheckID' | 'Name' | 'Notes' | 'Output' | 'Status'>): string {
     if (healthOf(check) === 'maintenance') {
         const reason = check.Notes.startsWith('Maintenance mode is enabled') ? '' : check.Notes.trim();
         return reason === '' ? 'In maintenance mode' : `In maintenance mode: ${reason}`;
@@ -45,12 +45,12 @@ export function gistOf(check: Pick<Check, 'CheckID' | 'Name' | 'Notes' | 'Output
  * Summarizes a check for a service or instance row. A node check names its node, and a check without output shows the
  * suggested fix, if known. Pure.
  */
-export function causeOf(check: Check, cure = ''): string {
+export function causeOf(check: Check, remedy = ''): string {
     if (check.CheckID === SERF_HEALTH) {
         return `The agent on ${check.Node} is unreachable`;
     }
     if (check.ServiceID === '') {
-        return `${check.Node}: ${gistOf(check)}`;
+        return `${check.Node}: ${summaryOf(check)}`;
     }
-    return check.Output === '' && cure !== '' ? cure.replaceAll('`', '') : gistOf(check);
+    return check.Output === '' && remedy !== '' ? remedy.replaceAll('`', '') : summaryOf(check);
 }

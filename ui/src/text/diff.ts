@@ -12,7 +12,7 @@ export interface Change {
  * Beyond this many edits, a minimal diff takes too long, so everything from the first to the last difference is shown
  * as replaced.
  */
-const MOST_CHANGES = 2_000;
+const MAX_CHANGES = 2_000;
 
 /** Returns the changes that turn the old list into the new one, in order. */
 export function diff(old: readonly string[], next: readonly string[]): readonly Change[] {
@@ -48,7 +48,7 @@ export function diff(old: readonly string[], next: readonly string[]): readonly 
  */
 function changesWithin(old: readonly string[], next: readonly string[]): readonly Change[] {
     const all = [{ oldStart: 0, oldEnd: old.length, newStart: 0, newEnd: next.length }];
-    const most = Math.min(old.length + next.length, MOST_CHANGES);
+    const most = Math.min(old.length + next.length, MAX_CHANGES);
     const reached = new Int32Array(2 * most + 3);
     const middle = most + 1;
     const history: Int32Array[] = [];

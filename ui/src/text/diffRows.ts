@@ -23,9 +23,9 @@ export interface Block {
 }
 
 /** The number of context lines around each change. */
-const AROUND = 3;
+const CONTEXT_LINES = 3;
 /** Shorter runs of unchanged lines are not worth folding. */
-const LEAST_FOLDED = 4;
+const MIN_FOLDED = 4;
 
 export function blocksOf(old: readonly string[], next: readonly string[]): readonly Block[] {
     const blocks: Block[] = [];
@@ -66,9 +66,9 @@ function changedRows(change: Change, old: readonly string[], next: readonly stri
 
 /** Folds unchanged rows, leaving context next to the preceding and following changes. */
 function fold(rows: readonly Row[], isAfter: boolean, isBefore: boolean): readonly Block[] {
-    const start = isAfter ? AROUND : 0;
-    const end = rows.length - (isBefore ? AROUND : 0);
-    if (end - start < LEAST_FOLDED) {
+    const start = isAfter ? CONTEXT_LINES : 0;
+    const end = rows.length - (isBefore ? CONTEXT_LINES : 0);
+    if (end - start < MIN_FOLDED) {
         return [{ rows, isFolded: false }];
     }
     return [

@@ -29,7 +29,7 @@ export interface Item {
 }
 
 /** A problem in a range of the text. */
-export interface Fault {
+export interface Diagnostic {
     readonly at: number;
     readonly end: number;
     readonly message: string;
@@ -67,7 +67,7 @@ export function textOf({ kind, text }: Token): string {
 }
 
 /** A syntax error. */
-export class HclFault extends Error {
+export class HclError extends Error {
     constructor(
         readonly token: Token,
         message: string,
@@ -96,14 +96,14 @@ class Reader {
     all(): readonly Item[] {
         const broken = this.tokens.find((token) => token.kind === 'broken');
         if (broken !== undefined) {
-            throw new HclFault(broken, BROKEN[broken.text[0] ?? ''] ?? `Unexpected character ${broken.text}.`);
+            throw new HclError(broken, BROKEN[broken.text[0] ?? ''] ?? `Unexpected character ${broken.text}.`);
         }
         const items = this.isJson ? this.braces(this.take()).items : this.items();
         // Servers ignore these characters after an object.
         while (this.isJson && (this.skip('}') || this.skip(','))) {}
         const rest = this.peek();
         if (rest !== this.end) {
-            throw new HclFault(
+            throw new HclError(
                 rest,
                 rest.text === '}' ? 'Unexpected closing brace.' : 'Unexpected text after the object.',
             );
@@ -132,9 +132,9 @@ class Reader {
         const items: Item[] = [];
         while (this.peek() !== this.end && this.peek().text !== '}') {
             items.push(this.item());
-            const isApart = this.skip(',');
-            if (this.isJson && !isApart && this.peek() !== this.end && this.peek().text !== '}') {
-                throw new HclFault(this.peek(), 'Missing comma.');
+            const hasComma = this.skip(',');
+            if (this.isJson && !hasComma && this.peek() !== this.end && this.peek().text !== '}') {
+                throw new HclError(this.peek(), 'Missing comma.');
             }
         }
         return items;
@@ -143,7 +143,7 @@ class Reader {
     private item(): Item {
         const first = this.take();
         if (!this.isKey(first)) {
-            throw new HclFault(first, 'Expected a name.');
+            throw new HclError(first, 'Expected a name.');
         }
         const keys: [Token, ...Token[]] = [first];
         while (this.isKey(this.peek())) {
@@ -151,14 +151,14 @@ class Reader {
         }
         if (this.skip(this.isJson ? ':' : '=')) {
             if (keys.length > 1) {
-                throw new HclFault(first, `A named rule needs braces: ${nameOf(keys)} { … }`);
+                throw new HclError(first, `A named rule needs braces: ${nameOf(keys)} { … }`);
             }
             return { keys, value: this.value(first), isAssigned: true };
         }
         const open = this.take();
         if (open.text !== '{' || this.isJson) {
             const sign = this.isJson ? 'a colon' : keys.length > 1 ? 'an opening brace' : '= or an opening brace';
-            throw new HclFault(open === this.end ? first : open, `Expected ${sign} after ${nameOf(keys)}.`);
+            throw new HclError(open === this.end ? first : open, `Expected ${sign} after ${nameOf(keys)}.`);
         }
         return { keys, value: this.braces(open), isAssigned: false };
     }
@@ -170,7 +170,7 @@ class Reader {
     private braces(open: Token): Braces {
         const items = this.items();
         if (!this.skip('}')) {
-            throw new HclFault(open, 'Unclosed brace.');
+            throw new HclError(open, 'Unclosed brace.');
         }
         return { items, at: open };
     }
@@ -184,10 +184,10 @@ class Reader {
             return this.list(token);
         }
         if (token.kind === 'word' && !isLiteral(token)) {
-            throw new HclFault(token, `Strings need double quotes: "${token.text}"`);
+            throw new HclError(token, `Strings need double quotes: "${token.text}"`);
         }
         if (token.kind === 'sign') {
-            throw new HclFault(before, `Expected a value after ${before.text}.`);
+            throw new HclError(before, `Expected a value after ${before.text}.`);
         }
         return token;
     }
@@ -196,11 +196,11 @@ class Reader {
         const values: Value[] = [];
         while (!this.skip(']')) {
             if (this.peek() === this.end) {
-                throw new HclFault(open, 'Unclosed bracket.');
+                throw new HclError(open, 'Unclosed bracket.');
             }
             values.push(this.value(open));
             if (!this.skip(',') && this.peek().text !== ']') {
-                throw new HclFault(this.peek() === this.end ? open : this.peek(), 'Expected a comma or ].');
+                throw new HclError(this.peek() === this.end ? open : this.peek(), 'Expected a comma or ].');
             }
         }
         return { values, at: open };

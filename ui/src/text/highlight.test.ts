@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { markLines } from './highlight';
+import { highlightLines } from './highlight';
 import { FORMATS, type Format } from './languages';
 
 /** Returns the highlighted tokens with their kinds, such as `name:port`. */
 function marked(text: string, format: Format): string[] {
-    return markLines(text.split('\n'), format).flatMap(({ tokens }) =>
+    return highlightLines(text.split('\n'), format).flatMap(({ tokens }) =>
         tokens.filter(({ kind }) => kind).map(({ text, kind }) => `${kind}:${text.trim()}`),
     );
 }
@@ -57,9 +57,9 @@ describe('syntax highlighting', () => {
         const all = [...Object.values(SAMPLES), '"\\', "'''", '<<', '\t "a', '😀 # ', '"'.repeat(40), '<'.repeat(300)];
         for (const text of all) {
             const lines = text.split('\n');
-            expect(markLines(lines, format).map(({ tokens }) => tokens.map((token) => token.text).join(''))).toEqual(
-                lines,
-            );
+            expect(
+                highlightLines(lines, format).map(({ tokens }) => tokens.map((token) => token.text).join('')),
+            ).toEqual(lines);
         }
     });
 });

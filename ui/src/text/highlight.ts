@@ -26,7 +26,7 @@ export interface Line {
 }
 
 /** Longer lines are not highlighted. It would be slow, and they are rarely read. */
-const LONGEST_LINE = 2_000;
+const MAX_LINE_LENGTH = 2_000;
 
 /** One regular expression per format, with a capture group for each rule. */
 const expressions = new Map<Format, RegExp>();
@@ -43,7 +43,7 @@ function expressionOf(format: Format): RegExp {
 }
 
 /** Highlights one line. `open` is the state left by the previous line. */
-export function markLine(line: string, format: Format, open: Open | undefined): Line {
+export function highlightLine(line: string, format: Format, open: Open | undefined): Line {
     const tokens: Token[] = [];
     const add = (text: string, kind: Kind | undefined) => {
         const last = tokens.at(-1);
@@ -62,7 +62,7 @@ export function markLine(line: string, format: Format, open: Open | undefined): 
         add(line.slice(0, end), open.kind);
         place = end;
     }
-    if (line.length > LONGEST_LINE) {
+    if (line.length > MAX_LINE_LENGTH) {
         add(line.slice(place), undefined);
         return { tokens, open: undefined };
     }
@@ -79,7 +79,7 @@ export function markLine(line: string, format: Format, open: Open | undefined): 
         }
         add(match[0], rule?.kind);
         if (rule?.end) {
-            const end = placeBehind(rule.end, line, place);
+            const end = offsetAfter(rule.end, line, place);
             if (end < 0) {
                 add(line.slice(place), rule.kind);
                 return { tokens, open: openUntil(rule.end, rule.kind) };
@@ -94,14 +94,14 @@ export function markLine(line: string, format: Format, open: Open | undefined): 
     return { tokens, open: later };
 }
 
-function placeBehind(end: RegExp, line: string, from: number): number {
+function offsetAfter(end: RegExp, line: string, from: number): number {
     const search = new RegExp(end.source, 'gu');
     search.lastIndex = from;
     return search.exec(line) === null ? -1 : search.lastIndex;
 }
 
 function openUntil(end: RegExp, kind: Kind | undefined): Open {
-    return { kind, id: end.source, endIn: (line) => placeBehind(end, line, 0) };
+    return { kind, id: end.source, endIn: (line) => offsetAfter(end, line, 0) };
 }
 
 /** Returns the construct that starts on the next line, if any. */
@@ -121,10 +121,10 @@ function indentOf(line: string): number {
     return line.length - line.trimStart().length;
 }
 
-export function markLines(lines: readonly string[], format: Format): readonly Line[] {
+export function highlightLines(lines: readonly string[], format: Format): readonly Line[] {
     let open: Open | undefined;
     return lines.map((text) => {
-        const line = markLine(text, format, open);
+        const line = highlightLine(text, format, open);
         open = line.open;
         return line;
     });

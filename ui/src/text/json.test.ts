@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { faultOf, layOutJson } from './json';
+import { findJsonError, formatJson } from './json';
 
 describe('JSON errors', () => {
     it.each([
@@ -21,18 +21,18 @@ describe('JSON errors', () => {
         ['["a\nb"]', 1, 2, 'Newlines and tabs in a string must be escaped as \\n and \\t.'],
         ['["\\x"]', 1, 2, 'Invalid escape sequence in string.'],
     ])('%j fails at line %i, column %i: %s', (text, line, column, words) => {
-        expect(faultOf(text)).toEqual({ line, column, text: words });
+        expect(findJsonError(text)).toEqual({ line, column, text: words });
     });
 
     it('are not reported for valid JSON', () => {
-        expect(faultOf(' {"a": [1, -2.5e+3, true, null, "\\u00e4\\\\", {}, []]}\n')).toBeUndefined();
+        expect(findJsonError(' {"a": [1, -2.5e+3, true, null, "\\u00e4\\\\", {}, []]}\n')).toBeUndefined();
     });
 });
 
 describe('formatted JSON', () => {
     it('preserves numbers and property names exactly', () => {
         const text = '{"b":12345678901234567890,"a":[1.0,{},[],"x,{:"],"a":{"c":null}}\n';
-        expect(layOutJson(text)).toBe(
+        expect(formatJson(text)).toBe(
             [
                 '{',
                 '  "b": 12345678901234567890,',
@@ -52,7 +52,7 @@ describe('formatted JSON', () => {
     });
 
     it.each(['1', '"a"', '[]', '{"a":{"b":[[1,2],[]]}}'])('matches JSON.stringify for %s', (text) => {
-        expect(layOutJson(text)).toBe(JSON.stringify(JSON.parse(text), null, 2));
-        expect(layOutJson(layOutJson(text))).toBe(layOutJson(text));
+        expect(formatJson(text)).toBe(JSON.stringify(JSON.parse(text), null, 2));
+        expect(formatJson(formatJson(text))).toBe(formatJson(text));
     });
 });

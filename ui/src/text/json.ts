@@ -1,6 +1,6 @@
 /** Locates errors in JSON, and formats JSON without changing its numbers or property order. Pure. */
 
-export interface Fault {
+export interface JsonError {
     /** The line and column are 1-based. */
     readonly line: number;
     readonly column: number;
@@ -39,12 +39,12 @@ function* partsOf(text: string): Generator<Part> {
 type Expected = 'value' | 'value or ]' | 'name' | 'name or }' | ':' | 'more' | 'end';
 
 /** Returns the first syntax error, or undefined if the text is valid JSON. */
-export function faultOf(text: string): Fault | undefined {
+export function findJsonError(text: string): JsonError | undefined {
     try {
         JSON.parse(text);
         return undefined;
-    } catch (fault) {
-        const [place, words] = search(text) ?? [0, (fault as Error).message];
+    } catch (error) {
+        const [place, words] = search(text) ?? [0, (error as Error).message];
         const before = text.slice(0, place).split('\n');
         return { line: before.length, column: (before.at(-1) ?? '').length + 1, text: words };
     }
@@ -55,7 +55,7 @@ function search(text: string): [number, string] | undefined {
     let expected: Expected = 'value';
     let end = 0;
     for (const part of partsOf(text)) {
-        const wrong = wrongIn(part) ?? misplaced(part, expected, open.at(-1));
+        const wrong = tokenError(part) ?? misplaced(part, expected, open.at(-1));
         if (wrong !== undefined) {
             return [part.place, wrong];
         }
@@ -70,7 +70,7 @@ function search(text: string): [number, string] | undefined {
     return [end, last === undefined ? 'The input is empty.' : `Missing closing ${last === '{' ? '}' : ']'}.`];
 }
 
-function wrongIn({ kind, text }: Part): string | undefined {
+function tokenError({ kind, text }: Part): string | undefined {
     if (kind === 'string') {
         const inner = text.slice(1, -1);
         if (CONTROL.test(inner)) {
@@ -139,7 +139,7 @@ function next(part: Part, expected: Expected, open: string[]): Expected {
 }
 
 /** Formats valid JSON with one value per line. */
-export function layOutJson(text: string, indent = '  '): string {
+export function formatJson(text: string, indent = '  '): string {
     let result = '';
     let depth = 0;
     let before = '';

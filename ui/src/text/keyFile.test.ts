@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KeyPair } from '../api/records';
 import { bytesOf } from './bytes';
-import { fileOf, wishesIn } from './keyFile';
+import { exportFileOf, parseExportFile } from './keyFile';
 
 const pair = (Key: string, Value: string | null, Flags: number | string): KeyPair => ({
     Key,
@@ -14,33 +14,33 @@ const pair = (Key: string, Value: string | null, Flags: number | string): KeyPai
 
 describe('an export file', () => {
     it('matches the output of the CLI', () => {
-        expect(fileOf([pair('a', 'eA==', '18446744073709551615'), pair('"flags": "1"', null, 0)])).toBe(
+        expect(exportFileOf([pair('a', 'eA==', '18446744073709551615'), pair('"flags": "1"', null, 0)])).toBe(
             '[\n\t{\n\t\t"key": "a",\n\t\t"flags": 18446744073709551615,\n\t\t"value": "eA=="\n\t},\n' +
                 '\t{\n\t\t"key": "\\"flags\\": \\"1\\"",\n\t\t"flags": 0,\n\t\t"value": ""\n\t}\n]\n',
         );
-        expect(fileOf([])).toBe('[]\n');
+        expect(exportFileOf([])).toBe('[]\n');
     });
 
     it('round-trips', () => {
-        const file = fileOf([pair('a/ü', 'eA==', '18446744073709551615'), pair('b', null, 7)]);
-        const wishes = [
+        const file = exportFileOf([pair('a/ü', 'eA==', '18446744073709551615'), pair('b', null, 7)]);
+        const desiredKeys = [
             { key: 'a/ü', flags: '18446744073709551615', value: 'eA==' },
             { key: 'b', flags: '7', value: '' },
         ];
-        expect(wishesIn(bytesOf(file))).toEqual(wishes);
+        expect(parseExportFile(bytesOf(file))).toEqual(desiredKeys);
         const utf16 = new Uint8Array(new Uint16Array([...`\ufeff${file}`].map((each) => each.charCodeAt(0))).buffer);
-        expect(wishesIn(utf16)).toEqual(wishes);
+        expect(parseExportFile(utf16)).toEqual(desiredKeys);
     });
 
     it('accepts field names in any case and duplicate keys', () => {
-        expect(wishesIn(bytesOf('[{"Key":"a","VALUE":"eA=="},{"key":"a","value":"eQ=="}]'))).toEqual([
+        expect(parseExportFile(bytesOf('[{"Key":"a","VALUE":"eA=="},{"key":"a","value":"eQ=="}]'))).toEqual([
             { key: 'a', flags: '0', value: 'eQ==' },
         ]);
     });
 
     it('names the position of a byte that is not UTF-8', () => {
         const file = Uint8Array.from('[\n{"key": "büro"}]', (each) => each.charCodeAt(0));
-        expect(() => wishesIn(file)).toThrow(
+        expect(() => parseExportFile(file)).toThrow(
             'Line 2, column 11: the byte 0xfc is not UTF-8 (in Windows-1252 it is ü).',
         );
     });
@@ -56,7 +56,7 @@ describe('an export file', () => {
         ['[{"key":"a","value":true}]', 'The value of "a" must be a base64 string, not true.'],
         ['[{"key":"a","value":"on"}]', 'The value of "a" is not valid base64.'],
         ['[{"key":"a","value":"?"}]', 'The value of "a" is not valid base64.'],
-    ])('reports the error in %s', (text, fault) => {
-        expect(() => wishesIn(bytesOf(text))).toThrow(fault);
+    ])('reports the error in %s', (text, error) => {
+        expect(() => parseExportFile(bytesOf(text))).toThrow(error);
     });
 });

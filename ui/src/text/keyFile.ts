@@ -1,29 +1,29 @@
 import type { KeyPair } from '../api/records';
 import { bytesOf, fromBase64, toBase64 } from './bytes';
-import { faultOf } from './json';
-import type { Wish } from './keyTransactions';
+import { findJsonError } from './json';
+import type { DesiredKey } from './keyTransactions';
 
 /** Reads and writes the file format of `kv export` and `kv import` (docs/reference/cli.md). Pure. */
 
-export function fileOf(pairs: readonly KeyPair[]): string {
+export function exportFileOf(pairs: readonly KeyPair[]): string {
     const entries = pairs.map(({ Key, Flags, Value }) => ({ key: Key, flags: String(Flags), value: Value ?? '' }));
     // Flags are numbers in the file, but can have more digits than a JavaScript number holds.
     return `${JSON.stringify(entries, null, '\t').replace(/^(\t\t"flags": )"(\d+)"/gm, '$1$2')}\n`;
 }
 
 /** Parses an export file, or throws an error that describes the problem. Accepts UTF-16, which Windows shells write. */
-export function wishesIn(bytes: Uint8Array): readonly Wish[] {
+export function parseExportFile(bytes: Uint8Array): readonly DesiredKey[] {
     const entries: unknown = parse(decode(bytes));
     if (!Array.isArray(entries)) {
         throw new Error('Expected a JSON array of keys, as written by `kv export`.');
     }
-    const wishes = new Map<string, Wish>();
+    const desiredKeys = new Map<string, DesiredKey>();
     entries.forEach((entry: unknown, index) => {
-        const wish = wishOf(entry, index + 1);
+        const desired = parseEntry(entry, index + 1);
         // The last duplicate wins, as it would if the entries were written in order.
-        wishes.set(wish.key, wish);
+        desiredKeys.set(desired.key, desired);
     });
-    return [...wishes.values()];
+    return [...desiredKeys.values()];
 }
 
 function decode(bytes: Uint8Array): string {
@@ -46,14 +46,14 @@ function decode(bytes: Uint8Array): string {
 }
 
 function parse(text: string): unknown {
-    const error = faultOf(text);
+    const error = findJsonError(text);
     if (error !== undefined) {
         throw new Error(`Invalid JSON at line ${error.line}, column ${error.column}: ${error.text}`);
     }
     return JSON.parse(text.replace(/("flags":\s*)(\d{16,})/gi, '$1"$2"'));
 }
 
-function wishOf(entry: unknown, place: number): Wish {
+function parseEntry(entry: unknown, place: number): DesiredKey {
     if (typeof entry !== 'object' || entry === null) {
         throw new Error(`Entry ${place} is not an object.`);
     }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { KeyPair } from '../api/records';
 import { bytesOf } from './bytes';
-import { type Change, compare, readsFor, refusalText, stepsFor } from './keyTransactions';
+import { type Change, compare, readsFor, stepsFor, transactionErrorText } from './keyTransactions';
 
-const MOST_BYTES = 524_288;
+const MAX_BYTES = 524_288;
 
 function write(key: string, size: number): Change {
     return { write: { key, value: 'A'.repeat(size), flags: 0, index: 0 } };
@@ -46,16 +46,16 @@ describe('key changes', () => {
                 const [operations, bytes] = costOf(step.changes);
                 if (step.body === undefined) {
                     expect(step.changes).toHaveLength(1);
-                    expect(bytes).toBeGreaterThan(MOST_BYTES);
+                    expect(bytes).toBeGreaterThan(MAX_BYTES);
                     return;
                 }
                 expect(bytesOf(step.body).length).toBe(bytes);
-                expect(bytes).toBeLessThanOrEqual(MOST_BYTES);
+                expect(bytes).toBeLessThanOrEqual(MAX_BYTES);
                 expect(operations).toBeLessThanOrEqual(128);
                 const following = steps[index + 1]?.changes[0];
                 if (following) {
                     const [moreOperations, moreBytes] = costOf([...step.changes, following]);
-                    expect(moreOperations > 128 || moreBytes > MOST_BYTES).toBe(true);
+                    expect(moreOperations > 128 || moreBytes > MAX_BYTES).toBe(true);
                 }
             });
         }
@@ -63,8 +63,8 @@ describe('key changes', () => {
 
     it('can fill the byte limit exactly', () => {
         const [, empty] = costOf([write('a', 0)]);
-        expect(stepsFor([write('a', MOST_BYTES - empty)])[0]?.body).toHaveLength(MOST_BYTES);
-        expect(stepsFor([write('a', MOST_BYTES - empty + 1)])[0]?.body).toBeUndefined();
+        expect(stepsFor([write('a', MAX_BYTES - empty)])[0]?.body).toHaveLength(MAX_BYTES);
+        expect(stepsFor([write('a', MAX_BYTES - empty + 1)])[0]?.body).toBeUndefined();
     });
 
     it('keep all digits of flags', () => {
@@ -91,9 +91,9 @@ describe('compare', () => {
     const from = { key: 'old', index: 4 };
 
     it('classifies keys as added, differing or equal', () => {
-        const wish = (key: string, value = 'QQ==') => ({ key, value, flags: 0 });
+        const desired = (key: string, value = 'QQ==') => ({ key, value, flags: 0 });
         const { added, differing, equal } = compare(
-            [wish('new'), wish('same'), wish('empty', ''), wish('other', 'Qg=='), wish('flag')],
+            [desired('new'), desired('same'), desired('empty', ''), desired('other', 'Qg=='), desired('flag')],
             existing,
         );
         expect(added.map(({ write }) => [write?.key, write?.index])).toEqual([['new', 0]]);
@@ -124,13 +124,13 @@ describe('a failed transaction', () => {
             { OpIndex: 1, What: 'failed to delete key "b", index is stale' },
             { OpIndex: 2, What: 'Permission denied: no' },
         ];
-        expect(refusalText(JSON.stringify({ Results: null, Errors }))).toBe(
+        expect(transactionErrorText(JSON.stringify({ Results: null, Errors }))).toBe(
             '"a" was changed by someone else.\n"b" was changed by someone else.\nPermission denied: no',
         );
     });
 
     it('passes other errors through unchanged', () => {
-        expect(refusalText('rpc error')).toBe('rpc error');
-        expect(refusalText('{}')).toBe('{}');
+        expect(transactionErrorText('rpc error')).toBe('rpc error');
+        expect(transactionErrorText('{}')).toBe('{}');
     });
 });

@@ -6,12 +6,12 @@ import { bytesOf } from './bytes';
  * they were read, and stays within the server limits (docs/reference/http-api.md, section 1.6). Pure.
  */
 
-const MOST_OPERATIONS = 128;
+const MAX_OPERATIONS = 128;
 /** The maximum size of a request body, in bytes. */
-const MOST_BYTES = 524_288;
+const MAX_BYTES = 524_288;
 
 /** The desired state of a key. */
-export interface Wish {
+export interface DesiredKey {
     readonly key: string;
     /** Base64. */
     readonly value: string;
@@ -54,11 +54,11 @@ export interface Comparison {
     readonly equal: readonly Change[];
 }
 
-export function compare(wishes: readonly Wish[], existing: ReadonlyMap<string, KeyPair>): Comparison {
+export function compare(desiredKeys: readonly DesiredKey[], existing: ReadonlyMap<string, KeyPair>): Comparison {
     const added: Change[] = [];
     const differing: Difference[] = [];
     const equal: Change[] = [];
-    for (const { key, value, flags, from } of wishes) {
+    for (const { key, value, flags, from } of desiredKeys) {
         const before = existing.get(key);
         const remove = from && { remove: from };
         const change: Change = { write: { key, value, flags, index: before?.ModifyIndex ?? 0 }, ...remove };
@@ -101,12 +101,12 @@ export function stepsFor(changes: readonly Change[]): readonly Step[] {
         const own = operationsOf(change);
         // Each operation is preceded by a comma or bracket, and one more bracket closes the array.
         const ownSize = own.reduce((sum, each) => sum + bytesOf(each).length + 1, 0);
-        if (ownSize + 1 > MOST_BYTES) {
+        if (ownSize + 1 > MAX_BYTES) {
             close();
             steps.push({ changes: [change], body: undefined });
             continue;
         }
-        if (operations.length + own.length > MOST_OPERATIONS || size + ownSize + 1 > MOST_BYTES) {
+        if (operations.length + own.length > MAX_OPERATIONS || size + ownSize + 1 > MAX_BYTES) {
             close();
         }
         gathered.push(change);
@@ -133,7 +133,7 @@ function operationsOf({ write, remove }: Change): readonly string[] {
 }
 
 /** Returns transaction bodies that read the keys, each within the operation limit. */
-export function readsFor(keys: readonly string[], most = MOST_OPERATIONS): readonly string[] {
+export function readsFor(keys: readonly string[], most = MAX_OPERATIONS): readonly string[] {
     const bodies: string[] = [];
     for (let start = 0; start < keys.length; start += most) {
         const operations = keys.slice(start, start + most).map((key) => ({ KV: { Verb: 'get-or-empty', Key: key } }));
@@ -142,19 +142,19 @@ export function readsFor(keys: readonly string[], most = MOST_OPERATIONS): reado
     return bodies;
 }
 
-interface Refusal {
+interface TransactionErrors {
     readonly Errors: readonly { readonly OpIndex: number; readonly What: string }[] | null;
 }
 
 /** Returns the per-key errors of a failed transaction, or the body unchanged if it has another format. */
-export function refusalText(answer: string): string {
+export function transactionErrorText(body: string): string {
     try {
-        const { Errors } = JSON.parse(answer) as Refusal;
+        const { Errors } = JSON.parse(body) as TransactionErrors;
         const texts = (Errors ?? []).map(({ What }) =>
             What.replace(/^failed to (?:set|delete) key (".*"), index is stale$/s, '$1 was changed by someone else.'),
         );
-        return [...new Set(texts)].join('\n') || answer;
+        return [...new Set(texts)].join('\n') || body;
     } catch {
-        return answer;
+        return body;
     }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { escapeName, missingRule, refusalKind, unescapeName } from './missingRule';
+import { denialKind, escapeName, missingRule, unescapeName } from './missingRule';
 
 const token = "Permission denied: token with AccessorID '1b2c' lacks permission";
 
@@ -11,8 +11,8 @@ describe('the missing rule', () => {
         [`${token} 'node:read' on "any node"`, 'node_prefix "" {\n  policy = "read"\n}'],
         [`${token} 'intention:write' on "web"`, 'service "web" {\n  policy = "read"\n  intentions = "write"\n}'],
         ['Permission denied', undefined],
-    ])('for %s', (refusal, rule) => {
-        expect(missingRule(refusal)).toBe(rule);
+    ])('for %s', (denial, rule) => {
+        expect(missingRule(denial)).toBe(rule);
     });
     it.each(['app/colour', 'a"b', 'a\\b', 'ü\n', ''])('round-trips the name %s', (name) => {
         expect(unescapeName(escapeName(name))).toBe(name);
@@ -32,6 +32,6 @@ describe('the kind of an ACL error', () => {
         ],
         [`${token} 'acl:read'`, 'denied'],
     ])('%s', (message, kind) => {
-        expect(refusalKind(message)).toBe(kind);
+        expect(denialKind(message)).toBe(kind);
     });
 });

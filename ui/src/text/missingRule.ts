@@ -1,11 +1,11 @@
 /** Matches server messages such as "… lacks permission 'key:write' on "app/colour"". */
-const REFUSAL = /lacks permission '([a-z-]+):([a-z-]+)'(?: on "((?:[^"\\]|\\.)*)")?/;
+const DENIAL = /lacks permission '([a-z-]+):([a-z-]+)'(?: on "((?:[^"\\]|\\.)*)")?/;
 
 /** Resources whose rules take a quoted name. The others apply to the whole cluster. */
 const NAMED = new Set(['agent', 'event', 'key', 'node', 'query', 'service', 'session']);
 
 /** A permission that a server denied. */
-export interface Refused {
+export interface Denial {
     readonly resource: string;
     readonly access: string;
     /** The resource name, escaped as in rules. Empty if there is none or it applies to all names. */
@@ -13,8 +13,8 @@ export interface Refused {
 }
 
 /** Parses a permission error. Returns undefined if it does not name a permission. */
-export function refusedBy(refusal: string): Refused | undefined {
-    const [, resource, access, name = ''] = REFUSAL.exec(refusal) ?? [];
+export function parseDenial(denial: string): Denial | undefined {
+    const [, resource, access, name = ''] = DENIAL.exec(denial) ?? [];
     if (resource === undefined || access === undefined) {
         return undefined;
     }
@@ -22,7 +22,7 @@ export function refusedBy(refusal: string): Refused | undefined {
 }
 
 /** Returns the narrowest policy rule that grants a permission. An empty name covers all names. */
-export function ruleFor({ resource, access, name }: Refused): string {
+export function ruleFor({ resource, access, name }: Denial): string {
     const isIntention = resource === 'intention';
     if (!isIntention && !NAMED.has(resource)) {
         return `${resource} = "${access}"`;
@@ -35,9 +35,9 @@ export function ruleFor({ resource, access, name }: Refused): string {
 }
 
 /** Returns the rule that would allow a denied request, or undefined if the error names no permission. */
-export function missingRule(refusal: string): string | undefined {
-    const refused = refusedBy(refusal);
-    return refused && ruleFor(refused);
+export function missingRule(denial: string): string | undefined {
+    const denied = parseDenial(denial);
+    return denied && ruleFor(denied);
 }
 
 /** Escapes a name for use between the quotes of a rule. */
@@ -58,9 +58,9 @@ export function unescapeName(name: string): string {
  * The reason for a denial: ACLs are disabled, ACLs are not bootstrapped, the token is no longer valid, or it lacks
  * permission.
  */
-export type RefusalKind = 'off' | 'no-tokens-yet' | 'token-lost' | 'denied';
+export type DenialKind = 'off' | 'no-tokens-yet' | 'token-lost' | 'denied';
 
-export function refusalKind(message: string): RefusalKind {
+export function denialKind(message: string): DenialKind {
     // A client agent adds a prefix to the server's message.
     const text = message.replace(/^(?:rpc error making call: )+/, '');
     if (text.startsWith('ACL support disabled')) {

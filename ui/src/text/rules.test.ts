@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { checkRules, placeOf } from './rules';
 
 /** Formats each diagnostic as line:column and the marked text. Warnings start with a question mark. */
-function faults(text: string): readonly string[] {
-    return checkRules(text).map((fault) => {
-        const { line, column } = placeOf(text, fault.at);
-        return `${fault.isHint ? '?' : ''}${line}:${column} ${text.slice(fault.at, fault.end)}`;
+function diagnostics(text: string): readonly string[] {
+    return checkRules(text).map((diagnostic) => {
+        const { line, column } = placeOf(text, diagnostic.at);
+        return `${diagnostic.isHint ? '?' : ''}${line}:${column} ${text.slice(diagnostic.at, diagnostic.end)}`;
     });
 }
 
@@ -25,7 +25,7 @@ describe('checkRules', () => {
         '{"key": [{"x": [{"policy": "read"}]}]}',
         '{}',
     ])('accepts %j', (text) => {
-        expect(faults(text)).toEqual([]);
+        expect(diagnostics(text)).toEqual([]);
     });
     it.each([
         ['acl = "list"', '1:7 "list"'],
@@ -43,8 +43,8 @@ describe('checkRules', () => {
         ['service "web" { intentions = "write" }', '1:1 service'],
         ['key "x" { policy = "read" policy = "write" }', '1:27 policy'],
         ['{"key": {"x": {"policy": "read"} "y": 1}}', '1:34 "y"'],
-    ])('finds the error in %j', (text, fault) => {
-        expect(faults(text)).toEqual([fault]);
+    ])('finds the error in %j', (text, diagnostic) => {
+        expect(diagnostics(text)).toEqual([diagnostic]);
     });
     it.each([
         ['keys "a" { policy = "read" }', '?1:1 keys'],
@@ -53,6 +53,6 @@ describe('checkRules', () => {
         ['key { policy = "read" }', '?1:1 key'],
         ['node "n" { policy = "read" intentions = "read" }', '?1:28 intentions'],
     ])('warns about the ineffective rule in %j', (text, hint) => {
-        expect(faults(text)).toEqual([hint]);
+        expect(diagnostics(text)).toEqual([hint]);
     });
 });

@@ -1,4 +1,4 @@
-import { type Braces, type Fault, HclFault, type Item, parseHcl, type Token, textOf, type Value } from './hcl';
+import { type Braces, type Diagnostic, HclError, type Item, parseHcl, type Token, textOf, type Value } from './hcl';
 
 /**
  * Validates policy rules during editing. Servers also reject every error reported here. Warnings cover rules that
@@ -7,7 +7,7 @@ import { type Braces, type Fault, HclFault, type Item, parseHcl, type Token, tex
 
 const WHOLE = ['acl', 'keyring', 'mesh', 'operator', 'peering'];
 const NAMED = ['agent', 'event', 'key', 'node', 'query', 'service', 'session'];
-const PAID = [
+const ENTERPRISE = [
     'identity',
     'identity_prefix',
     'namespace',
@@ -18,25 +18,26 @@ const PAID = [
 ];
 const LEVELS = ['deny', 'read', 'write'];
 
-export function checkRules(text: string): readonly Fault[] {
+export function checkRules(text: string): readonly Diagnostic[] {
     let items: readonly Item[];
     try {
         items = parseHcl(text);
-    } catch (fault) {
-        if (fault instanceof HclFault) {
-            return [{ ...span(fault.token), message: fault.message, isHint: false }];
+    } catch (diagnostic) {
+        if (diagnostic instanceof HclError) {
+            return [{ ...span(diagnostic.token), message: diagnostic.message, isHint: false }];
         }
-        throw fault;
+        throw diagnostic;
     }
-    const faults: Fault[] = [];
-    const report = (token: Token, message: string, isHint = false) => faults.push({ ...span(token), message, isHint });
+    const diagnostics: Diagnostic[] = [];
+    const report = (token: Token, message: string, isHint = false) =>
+        diagnostics.push({ ...span(token), message, isHint });
     if (!text.trimStart().startsWith('{')) {
         checkRepeats(items, report);
     }
     for (const item of items) {
         checkRule(item, report);
     }
-    return faults.sort((a, b) => a.at - b.at);
+    return diagnostics.sort((a, b) => a.at - b.at);
 }
 
 type Report = (token: Token, message: string, isHint?: boolean) => void;
@@ -80,7 +81,7 @@ function checkRule({ keys, value }: Item, report: Report): void {
         checkNamed(resource, first, names, value, report);
     } else {
         const known = [...WHOLE, ...NAMED].sort().join(', ');
-        const message = PAID.includes(word)
+        const message = ENTERPRISE.includes(word)
             ? `${word} is a Consul Enterprise feature and has no effect.`
             : `Unknown rule ${word} has no effect. Valid rules: ${known}.`;
         report(first, message, true);

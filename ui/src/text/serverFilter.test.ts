@@ -14,8 +14,8 @@ describe('server-side filters', () => {
         ['meta.version:/^1[.]/', `(${has('"version"', '^1[.]')})`, ''],
         ['meta.version:/(/', `(${has('"version"', '\\\\(')})`, ''],
         ['meta.a:x meta.b:"y z"', `(${has('"a"', 'x')}) and (${has('"b"', 'y z')})`, ''],
-    ])('%s', (filter, asked, rest) => {
-        expect(splitFilter(filter, 'Service.Meta')).toEqual({ asked, rest });
+    ])('%s', (filter, serverExpression, rest) => {
+        expect(splitFilter(filter, 'Service.Meta')).toEqual({ serverExpression, rest });
     });
 
     it('escape quotes inside values', () => {

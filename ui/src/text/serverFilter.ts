@@ -3,7 +3,7 @@ import { TERM } from './match';
 /** A filter split into an expression for the server and the terms that the UI evaluates. */
 export interface SplitFilter {
     /** The expression for the `filter` parameter. Undefined if the server has nothing to evaluate. */
-    readonly asked: string | undefined;
+    readonly serverExpression: string | undefined;
     readonly rest: string;
 }
 
@@ -14,7 +14,7 @@ const META = 'meta.';
  * `Service.Meta`. Pure.
  */
 export function splitFilter(filter: string, selector: string): SplitFilter {
-    const asked: string[] = [];
+    const serverExpression: string[] = [];
     const rest = filter.replace(TERM, (term, minus, property, expression, quoted, word) => {
         if (!property?.toLowerCase().startsWith(META)) {
             return term;
@@ -23,10 +23,13 @@ export function splitFilter(filter: string, selector: string): SplitFilter {
         const pattern = isExpression(expression) ? expression : escaped(expression ?? quoted ?? word ?? '');
         // Servers treat a pattern as matching if the key is missing, so also require the key.
         const found = `${selector} contains ${name} and ${selector}[${name}] matches ${quote(`(?i)${pattern}`)}`;
-        asked.push(minus === '-' ? `not (${found})` : `(${found})`);
+        serverExpression.push(minus === '-' ? `not (${found})` : `(${found})`);
         return '';
     });
-    return { asked: asked.length === 0 ? undefined : asked.join(' and '), rest: rest.trim() };
+    return {
+        serverExpression: serverExpression.length === 0 ? undefined : serverExpression.join(' and '),
+        rest: rest.trim(),
+    };
 }
 
 /** Combines two conditions with `and`. The first is optional. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { obstacle, targetOf, wishesFor } from './transfer';
+import { desiredKeysFor, destinationError, targetOf } from './transfer';
 
 describe('the destination', () => {
     it.each([
@@ -20,7 +20,7 @@ describe('the destination', () => {
         ['a/', 'ab/', undefined],
         ['a/b/', 'a/', undefined],
     ])('from %j to %j: %s', (from, to, expected) => {
-        expect(obstacle(from, to)).toBe(expected);
+        expect(destinationError(from, to)).toBe(expected);
     });
 });
 
@@ -28,16 +28,16 @@ describe('copied or moved keys', () => {
     const pair = (Key: string) => ({ Key, Value: 'eA==', Flags: 3, LockIndex: 0, CreateIndex: 1, ModifyIndex: 5 });
 
     it('keep their value and flags', () => {
-        expect(wishesFor([pair('a/x'), pair('a/b/y')], 'a/', 'c/', false)).toEqual([
+        expect(desiredKeysFor([pair('a/x'), pair('a/b/y')], 'a/', 'c/', false)).toEqual([
             { key: 'c/x', value: 'eA==', flags: 3 },
             { key: 'c/b/y', value: 'eA==', flags: 3 },
         ]);
-        expect(wishesFor([pair('a')], 'a', 'c', true)).toEqual([
+        expect(desiredKeysFor([pair('a')], 'a', 'c', true)).toEqual([
             { key: 'c', value: 'eA==', flags: 3, from: { key: 'a', index: 5 } },
         ]);
     });
 
     it('cannot overwrite each other', () => {
-        expect(() => wishesFor([pair('a/b/x'), pair('a/b/b/x')], 'a/b/', 'a/', true)).toThrow('"a/b/x"');
+        expect(() => desiredKeysFor([pair('a/b/x'), pair('a/b/b/x')], 'a/b/', 'a/', true)).toThrow('"a/b/x"');
     });
 });

@@ -1,5 +1,5 @@
 import type { KeyPair } from '../api/records';
-import type { Wish } from './keyTransactions';
+import type { DesiredKey } from './keyTransactions';
 
 /** Computes the destinations of copied or moved keys and folders. Pure. */
 
@@ -12,7 +12,7 @@ export function targetOf(from: string, typed: string): string {
 }
 
 /** Returns the reason that a destination is invalid, or undefined if it is valid. */
-export function obstacle(from: string, to: string): string | undefined {
+export function destinationError(from: string, to: string): string | undefined {
     if (to === '') {
         return 'Enter a name.';
     }
@@ -26,7 +26,12 @@ export function obstacle(from: string, to: string): string | undefined {
 }
 
 /** Returns the desired state of the keys after the transfer. */
-export function wishesFor(pairs: readonly KeyPair[], from: string, to: string, isMove: boolean): readonly Wish[] {
+export function desiredKeysFor(
+    pairs: readonly KeyPair[],
+    from: string,
+    to: string,
+    isMove: boolean,
+): readonly DesiredKey[] {
     const targets = new Set(pairs.map(({ Key }) => to + Key.slice(from.length)));
     return pairs.map(({ Key, Value, Flags, ModifyIndex, Session }) => {
         if (targets.has(Key)) {
@@ -35,8 +40,8 @@ export function wishesFor(pairs: readonly KeyPair[], from: string, to: string, i
                 `${JSON.stringify(Key)} would be overwritten by another key from the same folder. Use a different destination first.`,
             );
         }
-        const wish = { key: to + Key.slice(from.length), value: Value ?? '', flags: Flags };
+        const desired = { key: to + Key.slice(from.length), value: Value ?? '', flags: Flags };
         const old = { key: Key, index: ModifyIndex, ...(Session && { isLocked: true as const }) };
-        return isMove ? { ...wish, from: old } : wish;
+        return isMove ? { ...desired, from: old } : desired;
     });
 }

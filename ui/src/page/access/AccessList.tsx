@@ -7,7 +7,7 @@ import { type Column, List } from '../../part/List';
 import { Empty, Loading } from '../../part/Problem';
 import { Search } from '../../part/Search';
 import { Link, useDatacenter, useParameter } from '../../route/router';
-import { useMay } from '../../session/useMay';
+import { usePermission } from '../../session/usePermission';
 import { filterOf, type Properties } from '../../text/match';
 import { AccessPage, type AccessTab } from './AccessPage';
 
@@ -47,7 +47,7 @@ export function AccessList<Row>(props: AccessListProps<Row>): JSX.Element {
         const found = (value ?? []).filter((row) => (isWanted?.(row) ?? true) && matches(propertiesOf(row)));
         return found.sort(direction === 'desc' && order ? (a, b) => order(b, a) : order);
     }, [value, filter, propertiesOf, orders, isWanted, sort[0]]);
-    const mayCreate = useMay('acl', 'write') === true;
+    const mayCreate = usePermission('acl', 'write') === true;
     const button = mayCreate && create !== undefined && (
         <Link to={`acls/${tab}/create`} class="button main">
             <Icon name="plus" size={16} />

@@ -3,7 +3,7 @@ import type { ApiError } from '../../api/client';
 import { Page } from '../../part/Page';
 import { Problem } from '../../part/Problem';
 import { Tabs } from '../../part/Tabs';
-import { refusalKind } from '../../text/missingRule';
+import { denialKind } from '../../text/missingRule';
 import { AccessOff } from './AccessOff';
 
 const TABS = [
@@ -25,7 +25,7 @@ interface AccessPageProps {
 
 /** The shared layout of the ACL lists. */
 export function AccessPage({ tab, actions, error, children }: AccessPageProps): JSX.Element {
-    const isOff = error !== undefined && refusalKind(error.message) === 'off';
+    const isOff = error !== undefined && denialKind(error.message) === 'off';
     return (
         <Page title={TABS.find((each) => each.path === tab)?.name ?? ''} actions={!isOff && actions}>
             <Tabs base="acls" tabs={TABS} current={tab} />

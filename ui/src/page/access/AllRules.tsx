@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { ExpandedToken, Policy } from '../../api/acl';
 import { read, withQuery } from '../../api/client';
-import { Fault } from '../../part/Fault';
+import { FormError } from '../../part/FormError';
 import { pathOf } from '../../route/address';
 import { Link, useDatacenter } from '../../route/router';
 import { RulesText } from './RulesText';
@@ -12,17 +12,17 @@ export function AllRules({ id, version }: { id: string; version: number }): JSX.
     const datacenter = useDatacenter();
     const [isOpen, setOpen] = useState(false);
     const [policies, setPolicies] = useState<readonly Policy[] | undefined>(undefined);
-    const [fault, setFault] = useState<unknown>(undefined);
+    const [error, setError] = useState<unknown>(undefined);
     useEffect(() => {
         if (isOpen && version > 0) {
             const path = withQuery(`/v1/acl/token/${encodeURIComponent(id)}`, { expanded: true, dc: datacenter });
-            read<ExpandedToken>(path).then(({ value }) => setPolicies(value.ExpandedPolicies ?? []), setFault);
+            read<ExpandedToken>(path).then(({ value }) => setPolicies(value.ExpandedPolicies ?? []), setError);
         }
     }, [id, version, datacenter, isOpen]);
     return (
         <details class="card access-rules" onToggle={(event) => setOpen(event.currentTarget.open)}>
             <summary>Effective rules</summary>
-            <Fault fault={fault} />
+            <FormError error={error} />
             {policies?.length === 0 && <p class="soft">None.</p>}
             {policies?.map((policy) => (
                 <section key={policy.ID}>

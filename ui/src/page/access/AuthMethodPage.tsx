@@ -6,7 +6,7 @@ import { Facts } from '../../part/Facts';
 import { Page } from '../../part/Page';
 import { Loading, Problem } from '../../part/Problem';
 import { Link, useDatacenter } from '../../route/router';
-import { lifeOf } from './AuthMethods';
+import { tokenTtlOf } from './AuthMethods';
 import { BindingRules } from './BindingRules';
 import { Gone } from './Gone';
 import { RulesText } from './RulesText';
@@ -45,7 +45,7 @@ export function AuthMethodPage({ id }: { id: string }): JSX.Element {
                         ['Name', method.Name],
                         ['Type', method.Type],
                         ['Description', method.Description || undefined],
-                        ['Token TTL', lifeOf(method)],
+                        ['Token TTL', tokenTtlOf(method)],
                         ['Token scope', method.TokenLocality === 'global' ? 'Global' : 'Local'],
                     ]}
                 />

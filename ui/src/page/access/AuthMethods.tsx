@@ -19,11 +19,11 @@ const COLUMNS: readonly Column<AuthMethodStub>[] = [
             <span class="text soft">{[method.DisplayName, method.Description].filter(Boolean).join(' · ')}</span>
         ),
     },
-    { name: 'Token TTL', width: '150px', cell: lifeOf },
+    { name: 'Token TTL', width: '150px', cell: tokenTtlOf },
 ];
 
 /** The token TTL of an auth method. Servers append zero units and use `0s` for no TTL. */
-export function lifeOf({ MaxTokenTTL = '' }: AuthMethodStub): string {
+export function tokenTtlOf({ MaxTokenTTL = '' }: AuthMethodStub): string {
     return MaxTokenTTL === '' || MaxTokenTTL === '0s'
         ? 'None'
         : MaxTokenTTL.replace(/(?<=\D)0s$/, '').replace(/(?<=\D)0m$/, '');

@@ -3,7 +3,7 @@ import type { BindingRule } from '../../api/acl';
 import { pathOf } from '../../route/address';
 import { Link } from '../../route/router';
 
-const GIVES: Readonly<Record<string, string>> = {
+const BIND_TYPES: Readonly<Record<string, string>> = {
     service: 'Service identity',
     node: 'Node identity',
     role: 'Role',
@@ -35,7 +35,7 @@ export function BindingRules({ rules }: { rules: readonly BindingRule[] }): JSX.
                             {rules.map((rule) => (
                                 <tr key={rule.ID}>
                                     <td class="text">
-                                        {GIVES[rule.BindType] ?? rule.BindType} <BindName rule={rule} />
+                                        {BIND_TYPES[rule.BindType] ?? rule.BindType} <BindName rule={rule} />
                                         {rule.BindVars?.name && (
                                             <>
                                                 {' for '}

@@ -2,8 +2,8 @@ import type { JSX } from 'preact';
 import { read } from '../../api/client';
 import { refresh, stop } from '../../api/live';
 import { confirm } from '../../part/dialogs';
-import { attempt, tell } from '../../part/notices';
-import { useMay } from '../../session/useMay';
+import { attempt, notify } from '../../part/notices';
+import { usePermission } from '../../session/usePermission';
 import { useReplace } from './useReplace';
 
 interface DeleteButtonProps {
@@ -21,28 +21,28 @@ interface DeleteButtonProps {
 /** Deletes an ACL object after confirmation. Hidden if the token lacks permission. */
 export function DeleteButton({ what, name, path, back, warning }: DeleteButtonProps): JSX.Element | null {
     const go = useReplace();
-    if (useMay('acl', 'write') === false) {
+    if (usePermission('acl', 'write') === false) {
         return null;
     }
     const remove = async () => {
-        const isSure = await confirm({
+        const isConfirmed = await confirm({
             title: `Delete ${what} ${name}?`,
             text: await warning(),
             action: `Delete ${what}`,
             danger: true,
         });
-        if (!isSure) {
+        if (!isConfirmed) {
             return;
         }
         stop('/v1/acl/');
         try {
             await read(path, { method: 'DELETE' });
-        } catch (fault) {
+        } catch (error) {
             refresh('/v1/acl/');
-            throw fault;
+            throw error;
         }
         go(back);
-        tell(`Deleted ${name}.`);
+        notify(`Deleted ${name}.`);
     };
     return (
         <button type="button" class="button danger" onClick={() => attempt(remove)}>

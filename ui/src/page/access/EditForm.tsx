@@ -1,11 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { confirm } from '../../part/dialogs';
-import { Fault } from '../../part/Fault';
+import { FormError } from '../../part/FormError';
 import { Missing } from '../../part/Missing';
-import { tell } from '../../part/notices';
+import { notify } from '../../part/notices';
+import { useSubmit } from '../../part/useSubmit';
 import { useUnsaved } from '../../part/useUnsaved';
-import { useWork } from '../../part/useWork';
-import { useMay } from '../../session/useMay';
+import { usePermission } from '../../session/usePermission';
 import './EditForm.css';
 
 interface EditFormProps {
@@ -24,11 +24,11 @@ interface EditFormProps {
 /** A form for an ACL object. Without write permission, it is read-only and shows the missing rule. */
 export function EditForm(props: EditFormProps): JSX.Element {
     const { what, isChanged, isOutdated = false, onSave, onDiscard, isNew = false, children } = props;
-    const mayWrite = useMay('acl', 'write') !== false;
-    const { run, fault, isBusy, forget } = useWork();
+    const mayWrite = usePermission('acl', 'write') !== false;
+    const { run, error, isBusy, forget } = useSubmit();
     useUnsaved(isChanged && !isBusy);
     const save = async () => {
-        const isSure =
+        const isConfirmed =
             !isOutdated ||
             (await confirm({
                 title: 'Overwrite the other changes?',
@@ -36,8 +36,8 @@ export function EditForm(props: EditFormProps): JSX.Element {
                 action: 'Overwrite',
                 danger: true,
             }));
-        if (isSure && (await run(onSave))) {
-            tell(isNew ? 'Created.' : 'Saved.');
+        if (isConfirmed && (await run(onSave))) {
+            notify(isNew ? 'Created.' : 'Saved.');
         }
     };
     const discard = () => {
@@ -56,7 +56,7 @@ export function EditForm(props: EditFormProps): JSX.Element {
                 {children}
             </fieldset>
             {!mayWrite && <Missing resource="acl" access="write" what={`edit this ${what}`} />}
-            <Fault fault={fault} />
+            <FormError error={error} />
             {isOutdated && (
                 <p class="edit-form-news" role="status">
                     Someone else changed this {what} while you were editing.

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import type { ApiError } from '../../api/client';
 import { Empty, Problem } from '../../part/Problem';
-import { refusalKind } from '../../text/missingRule';
+import { denialKind } from '../../text/missingRule';
 import { AccessOff } from './AccessOff';
 
 /** Explains why an ACL object cannot be shown. */
 export function Gone({ error, what }: { error: ApiError; what: string }): JSX.Element {
-    if (refusalKind(error.message) === 'off') {
+    if (denialKind(error.message) === 'off') {
         return <AccessOff />;
     }
     // Servers report a missing token as a permission error.

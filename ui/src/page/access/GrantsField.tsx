@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { Icon } from '../../part/Icon';
 import { pathOf } from '../../route/address';
 import { Link } from '../../route/router';
-import { useMay } from '../../session/useMay';
+import { usePermission } from '../../session/usePermission';
 import { AddGrant } from './AddGrant';
 import { type Grant, type GrantKind, isSameGrant, KINDS } from './grants';
 import './GrantsField.css';
@@ -16,7 +16,7 @@ interface GrantsFieldProps {
 
 /** Edits the permissions of a token or role, one per line. */
 export function GrantsField({ grants, onChange, kinds }: GrantsFieldProps): JSX.Element {
-    const mayWrite = useMay('acl', 'write') === true;
+    const mayWrite = usePermission('acl', 'write') === true;
     const add = (grant: Grant) => onChange([...grants.filter((each) => !isSameGrant(each, grant)), grant]);
     return (
         <fieldset class="field grants">

@@ -11,7 +11,7 @@ import { GrantsField } from './GrantsField';
 import { type Grant, holderOf } from './grants';
 import { useReplace } from './useReplace';
 
-const LIVES = ['1h', '8h', '1d', '7d', '30d', '365d'];
+const TTLS = ['1h', '8h', '1d', '7d', '30d', '365d'];
 
 export function NewToken(): JSX.Element {
     const datacenter = useDatacenter();
@@ -19,7 +19,7 @@ export function NewToken(): JSX.Element {
     const [description, setDescription] = useState('');
     const [grants, setGrants] = useState<readonly Grant[]>([]);
     const [isLocal, setLocal] = useState(false);
-    const [life, setLife] = useState('');
+    const [ttl, setTtl] = useState('');
     const create = async () => {
         const { value } = await read<Token>(withQuery('/v1/acl/token', { dc: datacenter }), {
             method: 'PUT',
@@ -27,7 +27,7 @@ export function NewToken(): JSX.Element {
                 Description: description,
                 Local: isLocal,
                 ...holderOf(grants),
-                ...(life.trim() && { ExpirationTTL: goDuration(life) }),
+                ...(ttl.trim() && { ExpirationTTL: goDuration(ttl) }),
             },
         });
         go(`acls/tokens/${value.AccessorID}`);
@@ -60,11 +60,11 @@ export function NewToken(): JSX.Element {
                         pattern="(\s*[0-9.]+\s*[dhms])+\s*"
                         title="A duration such as 8h or 30d"
                         autocomplete="off"
-                        value={life}
-                        onInput={(event) => setLife(event.currentTarget.value)}
+                        value={ttl}
+                        onInput={(event) => setTtl(event.currentTarget.value)}
                     />
                     <datalist id="token-lives">
-                        {LIVES.map((each) => (
+                        {TTLS.map((each) => (
                             <option key={each} value={each} />
                         ))}
                     </datalist>

@@ -4,8 +4,8 @@ import { read, withQuery } from '../../api/client';
 import { attempt } from '../../part/notices';
 import { Link, useDatacenter, useNavigate } from '../../route/router';
 import { showSecret } from '../../session/NewSecret';
-import { takeToken } from '../../session/ownToken';
-import { useMay } from '../../session/useMay';
+import { switchToken } from '../../session/ownToken';
+import { usePermission } from '../../session/usePermission';
 import { useSession } from '../../session/useSession';
 import { DeleteButton } from './DeleteButton';
 import { isReadable } from './Secret';
@@ -22,7 +22,7 @@ export function TokenActions({ token, path }: TokenActionsProps): JSX.Element {
     const own = useSession();
     const go = useNavigate();
     const datacenter = useDatacenter();
-    const mayWrite = useMay('acl', 'write') !== false;
+    const mayWrite = usePermission('acl', 'write') !== false;
     const name = tokenName(token);
     const isOwn = own?.accessor === token.AccessorID;
     const copyToken = () =>
@@ -41,7 +41,7 @@ export function TokenActions({ token, path }: TokenActionsProps): JSX.Element {
                 <button
                     type="button"
                     class="button"
-                    onClick={() => takeToken({ secret: token.SecretID, accessor: token.AccessorID, name })}
+                    onClick={() => switchToken({ secret: token.SecretID, accessor: token.AccessorID, name })}
                 >
                     Use this token
                 </button>

@@ -5,7 +5,7 @@ import { refresh, useLive } from '../../api/live';
 import { Page } from '../../part/Page';
 import { Loading } from '../../part/Problem';
 import { useDatacenter } from '../../route/router';
-import { useMay } from '../../session/useMay';
+import { usePermission } from '../../session/usePermission';
 import { useSession } from '../../session/useSession';
 import { AllRules } from './AllRules';
 import { EditForm } from './EditForm';
@@ -28,7 +28,7 @@ export function TokenPage({ id }: { id: string }): JSX.Element {
     const { value: current, error } = useLive<Token>(
         isOwn ? withQuery('/v1/acl/token/self', { dc: datacenter }) : path,
     );
-    const mayReadRules = useMay('acl', 'read') === true;
+    const mayReadRules = usePermission('acl', 'read') === true;
     const draft = useDraft(current);
     const token = draft.value;
     if (token === undefined) {

@@ -39,7 +39,7 @@ export const RESOURCES: readonly Resource[] = [
     { id: 'peering', name: 'Peering', levels: BOTH },
 ];
 
-interface Question {
+interface AccessQuery {
     readonly resource: Resource;
     readonly segment: string;
     /** The token to check. Empty for the current token. */
@@ -48,26 +48,26 @@ interface Question {
 }
 
 /** Checks all access levels of a resource in one request. The results are in the order of the levels. */
-export async function explain(question: Question): Promise<readonly Explanation[]> {
-    const { resource, segment, accessor, datacenter } = question;
+export async function explain(query: AccessQuery): Promise<readonly Explanation[]> {
+    const { resource, segment, accessor, datacenter } = query;
     const body = resource.levels.map((Access) => ({ Resource: resource.id, Segment: segment, Access }));
     const path = withQuery('/v1/praetor/explain/access', { dc: datacenter, accessor: accessor || undefined });
     try {
         return (await read<readonly Explanation[]>(path, { method: 'POST', body })).value;
-    } catch (fault) {
+    } catch (error) {
         // Consul servers cannot explain a decision. They return only allow or deny, and only for the calling token.
-        if (!(fault instanceof ApiError && (fault.status === 404 || fault.status === 501))) {
-            throw fault;
+        if (!(error instanceof ApiError && (error.status === 404 || error.status === 501))) {
+            throw error;
         }
         if (accessor !== '') {
             throw new Error('These servers can check access only for the token you are logged in with.');
         }
     }
-    const answer = await read<readonly { readonly Allow: boolean }[]>(
+    const response = await read<readonly { readonly Allow: boolean }[]>(
         withQuery('/v1/internal/acl/authorize', { dc: datacenter }),
         { method: 'POST', body },
     );
-    return answer.value.map(({ Allow }, index) => ({
+    return response.value.map(({ Allow }, index) => ({
         Allowed: Allow,
         Reason: '',
         Policy: '',

@@ -6,6 +6,7 @@ import { AccessOff } from './AccessOff';
 import './access.css';
 import { AuthMethodPage } from './AuthMethodPage';
 import { AuthMethods } from './AuthMethods';
+import { CheckAccess } from './CheckAccess';
 import { NewPolicy } from './NewPolicy';
 import { NewRole } from './NewRole';
 import { NewToken } from './NewToken';
@@ -16,7 +17,6 @@ import { Roles } from './Roles';
 import { Settings } from './Settings';
 import { TokenPage } from './TokenPage';
 import { Tokens } from './Tokens';
-import { Why } from './Why';
 
 /** Routes between the list, detail and create pages of one kind of object. */
 function pagesOf(List: ComponentType, One: ComponentType<{ id: string }>, New?: ComponentType): ComponentType {
@@ -33,7 +33,7 @@ const PAGES: Readonly<Record<string, ComponentType>> = {
     policies: pagesOf(Policies, PolicyPage, NewPolicy),
     roles: pagesOf(Roles, RolePage, NewRole),
     'auth-methods': pagesOf(AuthMethods, AuthMethodPage),
-    why: Why,
+    why: CheckAccess,
 };
 
 function Off(): JSX.Element {

@@ -5,14 +5,14 @@ import { useDatacenter } from '../../route/router';
 import type { GrantKind } from './grants';
 
 /** An object that a grant can refer to. */
-export interface Known {
+export interface Suggestion {
     readonly name: string;
     readonly id?: string;
     /** Whether a template requires a name variable. */
     readonly needsName?: boolean;
 }
 
-type Reader = (value: never) => readonly Known[];
+type Reader = (value: never) => readonly Suggestion[];
 
 const links: Reader = (value: readonly AclLink[] | null) =>
     (value ?? []).map(({ ID, Name }) => ({ id: ID, name: Name }));
@@ -30,9 +30,9 @@ const SOURCES: Readonly<Record<GrantKind, readonly [string, Reader]>> = {
 };
 
 /** Loads name suggestions once per kind. Returns none on error, because the user can still type a name. */
-export function useNames(kind: GrantKind): readonly Known[] {
+export function useNames(kind: GrantKind): readonly Suggestion[] {
     const datacenter = useDatacenter();
-    const [names, setNames] = useState<{ kind: GrantKind; known: readonly Known[] }>();
+    const [names, setNames] = useState<{ kind: GrantKind; known: readonly Suggestion[] }>();
     useEffect(() => {
         const [path, reader] = SOURCES[kind];
         let isWanted = true;

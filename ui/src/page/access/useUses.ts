@@ -30,11 +30,11 @@ export async function usesOf(kind: Kind, id: string, name: string, dc: string): 
 }
 
 /** A datacenter without token replication has no logins, and its servers reject requests for binding rules. */
-function noLogins(fault: unknown): readonly BindingRule[] {
-    if (fault instanceof ApiError && fault.message.includes('Token replication is required')) {
+function noLogins(error: unknown): readonly BindingRule[] {
+    if (error instanceof ApiError && error.message.includes('Token replication is required')) {
         return [];
     }
-    throw fault;
+    throw error;
 }
 
 /** Loads the dependents once per version of a policy or role. Undefined until loaded. */

@@ -5,7 +5,7 @@ import { useLive } from '../../api/live';
 import type { Instance as Registered } from '../../api/records';
 import { Copy } from '../../part/Copy';
 import { FactRow } from '../../part/FactRow';
-import { MeshLater } from '../../part/MeshLater';
+import { MeshPlaceholder } from '../../part/MeshPlaceholder';
 import { Page } from '../../part/Page';
 import { Pairs } from '../../part/Pairs';
 import { Empty, Loading } from '../../part/Problem';
@@ -19,13 +19,13 @@ import { placeOf } from '../../text/place';
 import { quote } from '../../text/serverFilter';
 import { NotFound } from '../NotFound';
 import { Checks } from './Checks';
-import { instanceRow, wholeHealth } from './instanceRows';
+import { combinedHealth, instanceRow } from './instanceRows';
 import { Listing } from './Listing';
 import { NamedProblem } from './NamedProblem';
 import { RemoveInstance } from './Remove';
 import { nameOf } from './serviceRows';
 
-const OF_MESH = ['upstreams', 'exposed-paths'];
+const MESH_TABS = ['upstreams', 'exposed-paths'];
 const TABS = ['health-checks', 'addresses', 'metadata'];
 
 /** A service instance with its checks, addresses and metadata. */
@@ -43,14 +43,14 @@ export function Instance(): JSX.Element {
     const row = found && instanceRow(found);
     const failing = (found?.Checks ?? []).filter((check) => check.Status !== 'passing');
     const causes = useCauses(withQuery('/v1/praetor/explain/health', { dc, node, id }), failing);
-    if (!OF_MESH.includes(current) && !TABS.includes(current)) {
+    if (!MESH_TABS.includes(current) && !TABS.includes(current)) {
         return <NotFound />;
     }
     return (
         <Page
             title={id}
             parent={{ to: pathOf('services', service, 'instances'), name: service }}
-            beside={row && <Status health={wholeHealth(row)} />}
+            beside={row && <Status health={combinedHealth(row)} />}
             actions={row && <RemoveInstance row={row} />}
         >
             {error && <NamedProblem error={error} name={service} />}
@@ -96,12 +96,12 @@ export function Instance(): JSX.Element {
                     {current === 'health-checks' && (
                         <>
                             <Checks checks={found.Checks} causes={causes} marksNode />
-                            {wholeHealth(row) === 'critical' && <Listing node={node} id={id} news={found} />}
+                            {combinedHealth(row) === 'critical' && <Listing node={node} id={id} trigger={found} />}
                         </>
                     )}
                     {current === 'addresses' && <Pairs what="tagged addresses" pairs={placesOf(found)} />}
                     {current === 'metadata' && <Pairs what="metadata" pairs={found.Service.Meta} />}
-                    {OF_MESH.includes(current) && <MeshLater what="Upstreams and exposed paths" />}
+                    {MESH_TABS.includes(current) && <MeshPlaceholder what="Upstreams and exposed paths" />}
                 </>
             )}
         </Page>

@@ -13,7 +13,7 @@ import { useNarrow } from '../../part/useNarrow';
 import { pathOf } from '../../route/address';
 import { Link, useParameter } from '../../route/router';
 import { causeOf } from '../../text/checks';
-import { INSTANCE_ORDERS, type InstanceRow, propertiesOfInstance, wholeHealth } from './instanceRows';
+import { combinedHealth, INSTANCE_ORDERS, type InstanceRow, propertiesOfInstance } from './instanceRows';
 import './catalog.css';
 import './InstanceList.css';
 import { Visible } from '../../part/Visible';
@@ -32,7 +32,7 @@ export function InstanceList({ rows, causes, isOfNode = false }: InstanceListPro
     const [status] = useParameter('status');
     const sort = useParameter('sort', 'Status:asc');
     const isNarrow = useNarrow();
-    const isWanted = useMemo(() => (row: InstanceRow) => isAmong(wholeHealth(row), status), [status]);
+    const isWanted = useMemo(() => (row: InstanceRow) => isAmong(combinedHealth(row), status), [status]);
     const shown = useRows({
         rows,
         filter,
@@ -100,7 +100,7 @@ function columnsOf(causes: Causes, isOfNode: boolean, isNarrow: boolean): readon
             width: isNarrow ? '124px' : 'minmax(0, 4fr)',
             sort: 'Status',
             onPhone: true,
-            cell: (row) => <State row={row} health={isNarrow ? wholeHealth(row) : row.health} causes={causes} />,
+            cell: (row) => <State row={row} health={isNarrow ? combinedHealth(row) : row.health} causes={causes} />,
         },
         ...(isOfNode ? [] : [NODE]),
         {
@@ -141,7 +141,7 @@ function State({ row, health, causes }: { row: InstanceRow; health: Health; caus
         <>
             <Status health={health} />
             {cause && (
-                <span class="lasting soft">
+                <span class="duration soft">
                     <Since since={cause.Since} before={cause.Before} />
                 </span>
             )}

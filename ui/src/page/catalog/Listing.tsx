@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { withQuery } from '../../api/client';
-import { useFollowed } from '../../api/useFollowed';
+import { useFetched } from '../../api/useFetched';
 import { Copy } from '../../part/Copy';
 import { useNow } from '../../part/useNow';
 import { useDatacenter } from '../../route/router';
@@ -22,14 +22,14 @@ interface ListingProps {
     /** The instance ID, or undefined for the node itself. */
     readonly id?: string;
     /** A change of this value reloads the explanation. */
-    readonly news: unknown;
+    readonly trigger: unknown;
 }
 
 /** Explains why a failed node or instance is still listed and how to remove it. */
-export function Listing({ node, id, news }: ListingProps): JSX.Element | null {
+export function Listing({ node, id, trigger }: ListingProps): JSX.Element | null {
     const dc = useDatacenter();
     const now = useNow();
-    const found = useFollowed<Explanation>(withQuery('/v1/praetor/explain/listing', { dc, node, id }), news, 2);
+    const found = useFetched<Explanation>(withQuery('/v1/praetor/explain/listing', { dc, node, id }), trigger, 2);
     if (found === undefined) {
         return null;
     }

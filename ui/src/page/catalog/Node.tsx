@@ -43,7 +43,7 @@ const PARTS: Readonly<Record<string, (parts: Parts) => JSX.Element>> = {
         return (
             <>
                 <Checks checks={own} causes={causes} />
-                {worstOf(own) === 'critical' && <Listing node={node.Node} news={node} />}
+                {worstOf(own) === 'critical' && <Listing node={node.Node} trigger={node} />}
             </>
         );
     },

@@ -1,21 +1,21 @@
 import type { JSX } from 'preact';
 import { useCallback, useMemo } from 'preact/hooks';
 import { Copy } from '../../part/Copy';
+import { FilteredByAcls } from '../../part/FilteredByAcls';
 import { type Column, List } from '../../part/List';
 import { Page } from '../../part/Page';
 import { Empty, Loading, Problem } from '../../part/Problem';
 import { Choice, Search } from '../../part/Search';
 import { Status } from '../../part/Status';
-import { Unseen } from '../../part/Unseen';
 import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { useParameter } from '../../route/router';
-import { gistOf } from '../../text/checks';
-import { count } from '../../text/figures';
+import { summaryOf } from '../../text/checks';
+import { count } from '../../text/numbers';
 import { compareVersions } from '../../text/version';
-import { Lasting, useCause } from './Lasting';
 import { Leader } from './Leader';
 import { NODE_ORDERS, type NodeRow, propertiesOfNode } from './nodeRows';
+import { StatusDuration, useCause } from './StatusDuration';
 import { useNodes } from './useNodes';
 import { HEALTHS, isAmong, useRows } from './useRows';
 import './catalog.css';
@@ -61,7 +61,7 @@ function State({ node }: { node: NodeRow }): JSX.Element {
     return (
         <>
             <Status health={node.health} />
-            <Lasting cause={cause} />
+            <StatusDuration cause={cause} />
             {node.failing > 0 && (
                 <span class="line on-phone">
                     <Failing {...node} />
@@ -69,7 +69,7 @@ function State({ node }: { node: NodeRow }): JSX.Element {
             )}
             {node.worst && (
                 <span class="line off-phone soft cut" title={node.worst.Output}>
-                    <Visible text={gistOf(node.worst)} />
+                    <Visible text={summaryOf(node.worst)} />
                 </span>
             )}
         </>
@@ -119,7 +119,7 @@ export function Nodes(): JSX.Element {
             </Search>
             {error && <Problem error={error} />}
             {rows === undefined && !error && <Loading />}
-            {rows?.length === 0 && <Unseen what="nodes" rule={'node_prefix "" {\n  policy = "read"\n}'} />}
+            {rows?.length === 0 && <FilteredByAcls what="nodes" rule={'node_prefix "" {\n  policy = "read"\n}'} />}
             {rows !== undefined && rows.length > 0 && shown.length === 0 && <Empty title="No matching nodes" />}
             {shown.length > 0 && (
                 <List label="Nodes" rows={shown} columns={COLUMNS} keyOf={keyOf} to={addressOfNode} sort={sort} />

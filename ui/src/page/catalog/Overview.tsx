@@ -8,10 +8,10 @@ import { Page } from '../../part/Page';
 import { Empty, Loading, Problem } from '../../part/Problem';
 import { Link, useDatacenter } from '../../route/router';
 import { settings } from '../../settings';
-import { count } from '../../text/figures';
+import { count } from '../../text/numbers';
+import { IssueList } from './IssueList';
+import { issuesOf } from './issues';
 import { Servers } from './Servers';
-import { TroubleList } from './TroubleList';
-import { troublesOf } from './troubles';
 
 interface Count {
     readonly Name?: string;
@@ -35,12 +35,12 @@ export function Overview(): JSX.Element {
         withQuery('/v1/internal/ui/services', { dc, filter: 'Checks.Status != "passing"' }),
     );
     const counts = useLive<Counts>(withQuery('/v1/internal/ui/catalog-overview', { dc })).value;
-    const troubles = useMemo(() => {
+    const issues = useMemo(() => {
         const totals = counts?.Services && new Map(counts.Services.map(({ Name = '', Total }) => [Name, Total]));
         return (
             checks.value &&
             services.value &&
-            troublesOf({ checks: checks.value, services: services.value, totals: totals ?? undefined })
+            issuesOf({ checks: checks.value, services: services.value, totals: totals ?? undefined })
         );
     }, [checks.value, services.value, counts]);
     const error = checks.error ?? services.error;
@@ -56,10 +56,10 @@ export function Overview(): JSX.Element {
                     ]}
                 />
             )}
-            <h2>{troubles?.length ? `Not passing: ${count(troubles.length)}` : 'Health'}</h2>
+            <h2>{issues?.length ? `Not passing: ${count(issues.length)}` : 'Health'}</h2>
             {error && <Problem error={error} />}
-            {troubles === undefined && !error && <Loading />}
-            {troubles?.length === 0 && (
+            {issues === undefined && !error && <Loading />}
+            {issues?.length === 0 && (
                 <Empty
                     title={
                         settings.aclsEnabled ? 'All checks visible to your token are passing' : 'All checks are passing'
@@ -68,7 +68,7 @@ export function Overview(): JSX.Element {
                     Checks appear here as soon as they turn warning or critical.
                 </Empty>
             )}
-            {troubles !== undefined && troubles.length > 0 && <TroubleList troubles={troubles} />}
+            {issues !== undefined && issues.length > 0 && <IssueList issues={issues} />}
             <h2>Servers</h2>
             <Servers />
         </Page>

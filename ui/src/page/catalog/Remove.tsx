@@ -5,7 +5,7 @@ import type { NodeDetail } from '../../api/records';
 import { type Removal, remove } from '../../api/removal';
 import { confirm } from '../../part/dialogs';
 import { Icon } from '../../part/Icon';
-import { attempt, tell } from '../../part/notices';
+import { attempt, notify } from '../../part/notices';
 import { pathOf } from '../../route/address';
 import { useDatacenter, useNavigate } from '../../route/router';
 import { visible } from '../../text/visible';
@@ -32,15 +32,15 @@ function Remove({ target, name, text, action, reading, then }: RemoveProps): JSX
             return;
         }
         stop(reading);
-        const note = await removeOrAsk(target).catch((fault) => {
+        const note = await removeOrConfirmForce(target).catch((error) => {
             refresh(reading);
-            throw fault;
+            throw error;
         });
         if (note === undefined) {
             refresh(reading);
             return;
         }
-        tell(`Removed ${name}. ${note}`.trim());
+        notify(`Removed ${name}. ${note}`.trim());
         go(then, true);
     };
     return (
@@ -55,21 +55,21 @@ function Remove({ target, name, text, action, reading, then }: RemoveProps): JSX
 const FORCE = / *\("Force": true[^)]*\)$/;
 
 /** Removes the target, confirming again if its agent would re-register it. Returns undefined if nothing was removed. */
-async function removeOrAsk(target: Removal): Promise<string | undefined> {
+async function removeOrConfirmForce(target: Removal): Promise<string | undefined> {
     try {
         return await remove(target);
-    } catch (fault) {
-        if (!(fault instanceof ApiError && FORCE.test(fault.message))) {
-            throw fault;
+    } catch (error) {
+        if (!(error instanceof ApiError && FORCE.test(error.message))) {
+            throw error;
         }
-        const text = fault.message.replace(FORCE, '');
-        const isSure = await confirm({
+        const text = error.message.replace(FORCE, '');
+        const isConfirmed = await confirm({
             title: 'The agent will register it again',
             text,
             action: 'Remove anyway',
             danger: true,
         });
-        return isSure ? remove({ ...target, isForced: true }) : undefined;
+        return isConfirmed ? remove({ ...target, isForced: true }) : undefined;
     }
 }
 

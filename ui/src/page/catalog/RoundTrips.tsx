@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { withQuery } from '../../api/client';
-import { useFollowed } from '../../api/useFollowed';
+import { useFetched } from '../../api/useFetched';
 import { FactRow } from '../../part/FactRow';
 import { type Column, List } from '../../part/List';
 import { Empty } from '../../part/Problem';
@@ -9,10 +9,10 @@ import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { useDatacenter, useParameter } from '../../route/router';
 import { type Coordinate, quantile, roundTrip } from '../../text/distance';
-import { Spread } from './Spread';
+import { Histogram } from './Histogram';
 import { useRows } from './useRows';
 
-interface Placed {
+interface NodeCoordinate {
     readonly Node: string;
     readonly Segment: string;
     readonly Coord: Coordinate;
@@ -27,7 +27,7 @@ const byTime = (a: Distance, b: Distance) => a.milliseconds - b.milliseconds;
 const ORDERS = { Time: byTime, Name: (a: Distance, b: Distance) => (a.node < b.node ? -1 : 1) };
 
 /** Formats milliseconds with a precision that suits an estimate. */
-const written = (milliseconds: number) => `${milliseconds.toFixed(milliseconds < 10 ? 2 : 1)} ms`;
+const format = (milliseconds: number) => `${milliseconds.toFixed(milliseconds < 10 ? 2 : 1)} ms`;
 
 const COLUMNS: readonly Column<Distance>[] = [
     { name: 'Node', width: 'minmax(0, 1fr)', sort: 'Name', cell: ({ node }) => <Visible text={node} /> },
@@ -36,7 +36,7 @@ const COLUMNS: readonly Column<Distance>[] = [
         width: '160px',
         sort: 'Time',
         onPhone: true,
-        cell: ({ milliseconds }) => written(milliseconds),
+        cell: ({ milliseconds }) => format(milliseconds),
     },
 ];
 
@@ -44,7 +44,7 @@ const COLUMNS: readonly Column<Distance>[] = [
 export function RoundTrips({ node }: { node: string }): JSX.Element | null {
     const dc = useDatacenter();
     const sort = useParameter('sort', 'Time:asc');
-    const places = useFollowed<readonly Placed[]>(withQuery('/v1/coordinate/nodes', { dc }), node);
+    const places = useFetched<readonly NodeCoordinate[]>(withQuery('/v1/coordinate/nodes', { dc }), node);
     const distances = useMemo(() => distancesFrom(node, places ?? []), [places, node]);
     const rows = useRows({ rows: distances, filter: '', propertiesOf, orders: ORDERS, sort: sort[0] });
     if (places === undefined) {
@@ -63,13 +63,13 @@ export function RoundTrips({ node }: { node: string }): JSX.Element | null {
         <>
             <FactRow
                 facts={[
-                    ['Minimum', written(sorted[0] ?? 0)],
-                    ['Median', written(quantile(sorted, 0.5))],
-                    ['95th percentile', written(quantile(sorted, 0.95))],
-                    ['Maximum', written(sorted.at(-1) ?? 0)],
+                    ['Minimum', format(sorted[0] ?? 0)],
+                    ['Median', format(quantile(sorted, 0.5))],
+                    ['95th percentile', format(quantile(sorted, 0.95))],
+                    ['Maximum', format(sorted.at(-1) ?? 0)],
                 ]}
             />
-            {sorted.length > 2 && <Spread sorted={sorted} written={written} />}
+            {sorted.length > 2 && <Histogram sorted={sorted} format={format} />}
             <List
                 label="Round-trip times"
                 rows={rows}
@@ -88,7 +88,7 @@ const to = ({ node }: Distance) => pathOf('nodes', node, 'round-trip-time');
 const propertiesOf = ({ node }: Distance) => ({ name: [node] });
 
 /** Coordinates from different network segments are not comparable. */
-function distancesFrom(node: string, places: readonly Placed[]): readonly Distance[] {
+function distancesFrom(node: string, places: readonly NodeCoordinate[]): readonly Distance[] {
     const own = places.find((place) => place.Node === node);
     return own === undefined
         ? []

@@ -5,7 +5,7 @@ import { useCauses } from '../../api/explain';
 import { useLive } from '../../api/live';
 import type { Instance } from '../../api/records';
 import { Icon } from '../../part/Icon';
-import { MeshLater } from '../../part/MeshLater';
+import { MeshPlaceholder } from '../../part/MeshPlaceholder';
 import { Page } from '../../part/Page';
 import { Empty, Loading } from '../../part/Problem';
 import { Status } from '../../part/Status';
@@ -17,13 +17,13 @@ import { dashboardAddress } from '../../text/dashboard';
 import { worst } from '../../text/health';
 import { NotFound } from '../NotFound';
 import { InstanceList } from './InstanceList';
-import { instanceRow, wholeHealth } from './instanceRows';
+import { combinedHealth, instanceRow } from './instanceRows';
 import { Metrics } from './metrics/Metrics';
 import { NamedProblem } from './NamedProblem';
 import { ServiceTags, tagCounts } from './ServiceTags';
 
 /** The service mesh tabs of Consul's UI. */
-const OF_MESH = ['topology', 'intentions', 'routing', 'services', 'upstreams'];
+const MESH_TABS = ['topology', 'intentions', 'routing', 'services', 'upstreams'];
 
 const PARENT = { to: 'services', name: 'Services' };
 
@@ -40,10 +40,10 @@ export function Service(): JSX.Element {
     const failing = useMemo(() => rows.flatMap((row) => row.worst ?? []), [rows]);
     const causes = useCauses(withQuery('/v1/praetor/explain/health', { dc, service: name }), failing);
     const current = tab || 'instances';
-    if (OF_MESH.includes(current)) {
+    if (MESH_TABS.includes(current)) {
         return (
             <Page title={name} parent={{ to: pathOf('services', name), name }}>
-                <MeshLater what="Topology, intentions and routing" />
+                <MeshPlaceholder what="Topology, intentions and routing" />
             </Page>
         );
     }
@@ -54,7 +54,7 @@ export function Service(): JSX.Element {
         <Page
             title={name}
             parent={PARENT}
-            beside={rows.length > 0 && <Status health={worst(rows.map(wholeHealth))} />}
+            beside={rows.length > 0 && <Status health={worst(rows.map(combinedHealth))} />}
             actions={<Dashboard datacenter={dc} name={name} />}
         >
             {error && <NamedProblem error={error} name={name} />}

@@ -5,7 +5,7 @@ import { Search } from '../../part/Search';
 import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { useParameter } from '../../route/router';
-import { count } from '../../text/figures';
+import { count } from '../../text/numbers';
 import type { InstanceRow } from './instanceRows';
 import { useRows } from './useRows';
 

@@ -1,16 +1,16 @@
 import type { JSX } from 'preact';
 import { useCallback, useMemo } from 'preact/hooks';
+import { FilteredByAcls } from '../../part/FilteredByAcls';
 import { type Column, List } from '../../part/List';
 import { Page } from '../../part/Page';
 import { Empty, Loading, Problem } from '../../part/Problem';
 import { Choice, Search } from '../../part/Search';
 import { Status } from '../../part/Status';
 import { Tags } from '../../part/Tags';
-import { Unseen } from '../../part/Unseen';
 import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { useParameter } from '../../route/router';
-import { count } from '../../text/figures';
+import { count } from '../../text/numbers';
 import { splitFilter } from '../../text/serverFilter';
 import { isFrom, isOfKind, nameOf, SERVICE_ORDERS, type ServiceRow } from './serviceRows';
 import { HEALTHS, isAmong, useRows } from './useRows';
@@ -92,8 +92,8 @@ export function Services(): JSX.Element {
     const [kind] = useParameter('kind');
     const [source] = useParameter('source');
     const sort = useParameter('sort', 'Status:asc');
-    const { asked, rest } = splitFilter(filter, 'Service.Meta');
-    const { rows, error } = useServices(asked);
+    const { serverExpression, rest } = splitFilter(filter, 'Service.Meta');
+    const { rows, error } = useServices(serverExpression);
     const isWanted = useCallback(
         (row: ServiceRow) =>
             isAmong(row.health, status) &&
@@ -113,7 +113,7 @@ export function Services(): JSX.Element {
             {error && <Problem error={error} />}
             {rows === undefined && !error && <Loading />}
             {rows !== undefined && shown.length === 0 && (
-                <NoService isFiltered={rows.length > 0 || asked !== undefined} />
+                <NoService isFiltered={rows.length > 0 || serverExpression !== undefined} />
             )}
             {shown.length > 0 && (
                 <List label="Services" rows={shown} columns={COLUMNS} keyOf={keyOf} to={addressOfService} sort={sort} />
@@ -131,7 +131,7 @@ function NoService({ isFiltered }: { isFiltered: boolean }): JSX.Element {
         );
     }
     return (
-        <Unseen
+        <FilteredByAcls
             what="services"
             rule={'service_prefix "" {\n  policy = "read"\n}\nnode_prefix "" {\n  policy = "read"\n}'}
         />

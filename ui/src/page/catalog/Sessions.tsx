@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { ask, withQuery } from '../../api/client';
+import { request, withQuery } from '../../api/client';
 import { useLive } from '../../api/live';
 import type { Session } from '../../api/records';
 import { Copy } from '../../part/Copy';
@@ -84,7 +84,7 @@ function columnsOf(dc: string): readonly Column<Session>[] {
             cell: (session) => (
                 <button type="button" class="button" onClick={() => void end(session, dc)}>
                     Destroy
-                    <span class="unseen"> session {session.Name || session.ID}</span>
+                    <span class="visually-hidden"> session {session.Name || session.ID}</span>
                 </button>
             ),
         },
@@ -98,14 +98,14 @@ function endsWith({ NodeChecks, ServiceChecks }: Session): string {
 }
 
 async function end(session: Session, dc: string): Promise<void> {
-    const isSure = await confirm({
+    const isConfirmed = await confirm({
         title: 'Destroy this session?',
         text: `${session.Name || session.ID} will lose its locks. The locked keys will be ${session.Behavior === 'delete' ? 'deleted' : 'released, and other applications can acquire them'}.`,
         action: 'Destroy session',
         danger: true,
     });
-    if (isSure) {
+    if (isConfirmed) {
         const path = withQuery(`/v1/session/destroy/${session.ID}`, { dc });
-        await attempt(() => ask(path, { method: 'PUT' }), 'Session destroyed.');
+        await attempt(() => request(path, { method: 'PUT' }), 'Session destroyed.');
     }
 }

@@ -1,5 +1,5 @@
 import type { Check, Health, Instance } from '../../api/records';
-import { mostPressing } from '../../text/checks';
+import { mostUrgentCheck } from '../../text/checks';
 import { byUrgency, compareHealth, worstOf } from '../../text/health';
 import { placeOf } from '../../text/place';
 
@@ -27,7 +27,7 @@ export function instanceRow({ Node, Service, Checks }: Instance): InstanceRow {
         node: Node.Node,
         health: worstOf(own),
         nodeHealth: worstOf(ofNode),
-        worst: mostPressing(own, ofNode),
+        worst: mostUrgentCheck(own, ofNode),
         address: Service.SocketPath || placeOf(Service.Address || Node.Address, Service.Port),
         tags: Service.Tags ?? [],
         meta: Service.Meta ?? {},
@@ -35,7 +35,7 @@ export function instanceRow({ Node, Service, Checks }: Instance): InstanceRow {
 }
 
 /** The health that clients see: the worse of the instance's and its node's. */
-export function wholeHealth(row: InstanceRow): Health {
+export function combinedHealth(row: InstanceRow): Health {
     return compareHealth(row.health, row.nodeHealth) < 0 ? row.nodeHealth : row.health;
 }
 
@@ -46,7 +46,7 @@ const byName = by((row) => `${row.id}\n${row.node}`);
 /** Comparators by their name in the `sort` parameter. */
 export const INSTANCE_ORDERS: Readonly<Record<string, (a: InstanceRow, b: InstanceRow) => number>> = {
     Name: byName,
-    Status: (a, b) => byUrgency(wholeHealth(a), wholeHealth(b)) || byName(a, b),
+    Status: (a, b) => byUrgency(combinedHealth(a), combinedHealth(b)) || byName(a, b),
     Node: by((row) => `${row.node}\n${row.id}`),
     Address: by((row) => row.address),
 };
@@ -59,7 +59,7 @@ export function propertiesOfInstance(row: InstanceRow): Record<string, readonly 
         node: [row.node],
         address: [row.address],
         tag: row.tags,
-        status: [wholeHealth(row)],
+        status: [combinedHealth(row)],
     };
     for (const [name, value] of Object.entries(row.meta)) {
         properties[`meta.${name.toLowerCase()}`] = [value];

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'preact';
 import { Instance } from './Instance';
-import { Intentions, Peers } from './later';
+import { Intentions, Peers } from './meshPages';
 import { Node } from './Node';
 import { Nodes } from './Nodes';
 import { Overview } from './Overview';

@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { type ApiError, withQuery } from '../../api/client';
 import { useLive } from '../../api/live';
 import type { Check, Node, ServiceSummary } from '../../api/records';
-import { useFollowed } from '../../api/useFollowed';
+import { useFetched } from '../../api/useFetched';
 import { useDatacenter } from '../../route/router';
 import { settings } from '../../settings';
 import { type NodeRow, nodeRows, versionOf } from './nodeRows';
@@ -34,7 +34,7 @@ export function useNodes(): Nodes {
     const nodes = useLive<readonly Node[]>(withQuery('/v1/catalog/nodes', { dc }));
     const checks = useLive<readonly Check[]>(withQuery('/v1/health/state/any', { dc, filter: NOT_PASSING }));
     const isReady = nodes.value !== undefined && checks.value !== undefined;
-    const services = useFollowed<readonly ServiceSummary[]>(
+    const services = useFetched<readonly ServiceSummary[]>(
         isReady ? withQuery('/v1/internal/ui/services', { dc }) : undefined,
         checks,
         10,
@@ -54,7 +54,7 @@ export function useNodes(): Nodes {
 /** Returns the leader's node name. */
 export function useLeader(dc: string): string | undefined {
     const { value } = useLive<string>(withQuery('/v1/status/leader', { dc }));
-    const servers = useFollowed<readonly Server[]>(withQuery('/v1/catalog/service/consul', { dc }), value);
+    const servers = useFetched<readonly Server[]>(withQuery('/v1/catalog/service/consul', { dc }), value);
     const port = value?.slice(value.lastIndexOf(':') + 1);
     const host = value?.slice(0, value.lastIndexOf(':')).replace(/^\[|\]$/g, '');
     return servers?.find((server) => server.Address === host && String(server.ServicePort) === port)?.Node;
@@ -63,7 +63,7 @@ export function useLeader(dc: string): string | undefined {
 /** Agents older than Consul 1.16 publish their version only through gossip. */
 function useVersions(dc: string, nodes: readonly Node[] | undefined): ReadonlyMap<string, string> {
     const isNeeded = dc === settings.datacenter && nodes?.some((node) => versionOf(node) === '');
-    const members = useFollowed<readonly Member[]>(isNeeded ? '/v1/agent/members' : undefined, nodes, 30);
+    const members = useFetched<readonly Member[]>(isNeeded ? '/v1/agent/members' : undefined, nodes, 30);
     return useMemo(
         () => new Map((members ?? []).map((member) => [member.Name, member.Tags?.build?.split(':')[0] ?? ''])),
         [members],

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { type ApiError, withQuery } from '../../api/client';
 import { useLive } from '../../api/live';
 import type { ServiceSummary } from '../../api/records';
-import { useFollowed } from '../../api/useFollowed';
+import { useFetched } from '../../api/useFetched';
 import { useKept } from '../../part/useKept';
 import { useDatacenter } from '../../route/router';
 import { both } from '../../text/serverFilter';
@@ -28,7 +28,7 @@ export function useServices(condition: string | undefined): Services {
     const failing = useLive<readonly ServiceSummary[]>(
         withQuery(PATH, { dc, filter: both(condition, 'Checks.Status != "passing"') }),
     );
-    const all = useFollowed<readonly ServiceSummary[]>(
+    const all = useFetched<readonly ServiceSummary[]>(
         withQuery(PATH, { dc, filter: condition }),
         failing,
         isLarge ? 5 : 1,
@@ -42,5 +42,5 @@ export function useServices(condition: string | undefined): Services {
         () => (all && failing.value ? serviceRows(all, failing.value) : undefined),
         [all, failing.value],
     );
-    return { rows: useKept(rows, failing.error?.isRefusal ?? false), error: failing.error };
+    return { rows: useKept(rows, failing.error?.isDenied ?? false), error: failing.error };
 }

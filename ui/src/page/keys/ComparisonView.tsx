@@ -13,7 +13,7 @@ interface ComparisonViewProps {
 }
 
 /** The maximum number of names listed. The rest are only counted. */
-const MOST = 300;
+const MAX_ITEMS = 300;
 
 /** Shows which keys are new, which would be overwritten and which are unchanged. */
 export function ComparisonView({ comparison, overwrites, onOverwrite }: ComparisonViewProps): JSX.Element {
@@ -35,11 +35,13 @@ export function ComparisonView({ comparison, overwrites, onOverwrite }: Comparis
                     <details open>
                         <summary>{differing.length.toLocaleString('en')} with a different value</summary>
                         <ul>
-                            {differing.slice(0, MOST).map((difference) => (
+                            {differing.slice(0, MAX_ITEMS).map((difference) => (
                                 <DifferenceView key={difference.before.Key} difference={difference} />
                             ))}
                         </ul>
-                        {differing.length > MOST && <p>and {(differing.length - MOST).toLocaleString('en')} more</p>}
+                        {differing.length > MAX_ITEMS && (
+                            <p>and {(differing.length - MAX_ITEMS).toLocaleString('en')} more</p>
+                        )}
                     </details>
                 )}
                 {equal.length > 0 && <p>{equal.length.toLocaleString('en')} unchanged</p>}
@@ -63,13 +65,13 @@ function Names({ of }: { of: readonly string[] }): JSX.Element {
     return (
         <>
             <ul>
-                {of.slice(0, MOST).map((name) => (
+                {of.slice(0, MAX_ITEMS).map((name) => (
                     <li key={name}>
                         <Visible text={name} />
                     </li>
                 ))}
             </ul>
-            {of.length > MOST && <p>and {(of.length - MOST).toLocaleString('en')} more</p>}
+            {of.length > MAX_ITEMS && <p>and {(of.length - MAX_ITEMS).toLocaleString('en')} more</p>}
         </>
     );
 }

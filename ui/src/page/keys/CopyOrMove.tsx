@@ -5,7 +5,7 @@ import { Dialog } from '../../part/dialogs';
 import { Visible } from '../../part/Visible';
 import { keyPath, valuePath } from '../../route/address';
 import { useDatacenter, useNavigate } from '../../route/router';
-import { obstacle, targetOf, wishesFor } from '../../text/transfer';
+import { desiredKeysFor, destinationError, targetOf } from '../../text/transfer';
 import { visible } from '../../text/visible';
 import { TransferDialog } from './TransferDialog';
 
@@ -24,7 +24,7 @@ export function CopyOrMove({ from, isMove, onClose }: CopyOrMoveProps): JSX.Elem
     const [typed, setTyped] = useState(from);
     const [to, setTo] = useState<string | undefined>(undefined);
     const target = targetOf(from, typed);
-    const reason = obstacle(from, target);
+    const reason = destinationError(from, target);
     const isFolder = from.endsWith('/');
     const title = `${isMove ? 'Rename or move' : 'Duplicate'} ${visible(from)}`;
     if (to !== undefined) {
@@ -32,7 +32,7 @@ export function CopyOrMove({ from, isMove, onClose }: CopyOrMoveProps): JSX.Elem
             const pairs = isFolder
                 ? await readTree(from, datacenter)
                 : [...(await readKeys([from], datacenter)).values()];
-            return wishesFor(pairs, from, to, isMove);
+            return desiredKeysFor(pairs, from, to, isMove);
         };
         return (
             <TransferDialog

@@ -3,12 +3,12 @@ import { useEffect, useState } from 'preact/hooks';
 import { CodeEditor } from '../../part/code/CodeEditor';
 import { goTo } from '../../part/code/goTo';
 import { Hex } from '../../part/code/Hex';
-import { MOST_MARKED } from '../../part/code/painter';
+import { MAX_HIGHLIGHTED } from '../../part/code/painter';
 import { Icon } from '../../part/Icon';
 import { attempt } from '../../part/notices';
 import { sizeText } from '../../text/bytes';
 import { contentOf, hasMixedLineEnds } from '../../text/content';
-import { type Fault, faultOf, layOutJson } from '../../text/json';
+import { findJsonError, formatJson, type JsonError } from '../../text/json';
 import type { Format } from '../../text/languages';
 import './DraftEditor.css';
 import { FormatChoice } from './FormatChoice';
@@ -24,7 +24,7 @@ interface DraftEditorProps {
 /** The value editor with its format selector, flags field and file upload. */
 export function DraftEditor({ draft, format, onFormat, takesFocus = true }: DraftEditorProps): JSX.Element {
     const { text, content, flags, setText, setFlags, setContent } = draft;
-    const fault = useFault(format === 'json' ? text : undefined);
+    const error = useJsonError(format === 'json' ? text : undefined);
     return (
         <div class="draft card">
             <div class="draft-bar row">
@@ -33,8 +33,8 @@ export function DraftEditor({ draft, format, onFormat, takesFocus = true }: Draf
                     <button
                         type="button"
                         class="button bare"
-                        disabled={fault !== undefined || text.trim() === ''}
-                        onClick={() => setText(layOutJson(text))}
+                        disabled={error !== undefined || text.trim() === ''}
+                        onClick={() => setText(formatJson(text))}
                     >
                         Format
                     </button>
@@ -57,12 +57,12 @@ export function DraftEditor({ draft, format, onFormat, takesFocus = true }: Draf
                 <CodeEditor label="Value" text={text} format={format} onChange={setText} autoFocus={takesFocus} />
             )}
             <footer class="draft-foot row soft">
-                {fault && (
-                    <button type="button" class="draft-fault" onClick={() => goTo(fault.line, fault.column)}>
-                        Line {fault.line}, column {fault.column}: {fault.text}
+                {error && (
+                    <button type="button" class="draft-error" onClick={() => goTo(error.line, error.column)}>
+                        Line {error.line}, column {error.column}: {error.text}
                     </button>
                 )}
-                {text !== undefined && text.length > MOST_MARKED && (
+                {text !== undefined && text.length > MAX_HIGHLIGHTED && (
                     <span>Large value: highlighting and line numbers are off.</span>
                 )}
                 {hasMixedLineEnds(content) && <span>Mixed line endings will be normalized if you edit the value.</span>}
@@ -81,16 +81,16 @@ export function DraftEditor({ draft, format, onFormat, takesFocus = true }: Draf
 }
 
 /** The debounce delay before validation, in milliseconds. */
-const SETTLE = 250;
+const DEBOUNCE_MS = 250;
 
-function useFault(text: string | undefined): Fault | undefined {
-    const [fault, setFault] = useState<Fault | undefined>(undefined);
+function useJsonError(text: string | undefined): JsonError | undefined {
+    const [error, setError] = useState<JsonError | undefined>(undefined);
     useEffect(() => {
-        const check = () => setFault(text === undefined || text.trim() === '' ? undefined : faultOf(text));
-        const timer = setTimeout(check, SETTLE);
+        const check = () => setError(text === undefined || text.trim() === '' ? undefined : findJsonError(text));
+        const timer = setTimeout(check, DEBOUNCE_MS);
         return () => clearTimeout(timer);
     }, [text]);
-    return text === undefined ? undefined : fault;
+    return text === undefined ? undefined : error;
 }
 
 function FileButton({ onFile }: { onFile: (bytes: Uint8Array<ArrayBuffer>) => void }): JSX.Element {
@@ -100,7 +100,7 @@ function FileButton({ onFile }: { onFile: (bytes: Uint8Array<ArrayBuffer>) => vo
             Upload file
             <input
                 type="file"
-                class="unseen"
+                class="visually-hidden"
                 onChange={(event) => {
                     const input = event.currentTarget;
                     const file = input.files?.[0];

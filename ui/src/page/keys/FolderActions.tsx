@@ -6,7 +6,7 @@ import { Menu, type MenuItem } from '../../part/Menu';
 import { attempt } from '../../part/notices';
 import { folderOf, keyPath } from '../../route/address';
 import { Link, useDatacenter, useNavigate } from '../../route/router';
-import { fileOf } from '../../text/keyFile';
+import { exportFileOf } from '../../text/keyFile';
 import { CopyOrMove } from './CopyOrMove';
 import { download, fileName } from './download';
 import { ImportKeys } from './ImportKeys';
@@ -17,7 +17,7 @@ export function FolderActions({ folder }: { folder: string }): JSX.Element {
     const go = useNavigate();
     const [dialog, setDialog] = useState<'copy' | 'move' | 'import' | undefined>(undefined);
     const close = () => setDialog(undefined);
-    const save = async () => download(`${fileName(folder)}.json`, fileOf(await readTree(folder, datacenter)));
+    const save = async () => download(`${fileName(folder)}.json`, exportFileOf(await readTree(folder, datacenter)));
     const remove = async () => {
         if (await removeFolder(folder, datacenter)) {
             go(keyPath({ action: 'folder', key: folderOf(folder.slice(0, -1)) }));

@@ -19,7 +19,7 @@ interface FolderValuesProps {
 }
 
 /** The number of values loaded per batch. */
-const PORTION = 40;
+const BATCH_SIZE = 40;
 /** The maximum number of lines and characters in a preview. */
 const LINES = 12;
 const CHARACTERS = 600;
@@ -27,7 +27,7 @@ const CHARACTERS = 600;
 /** Previews the values of all keys directly in a folder. */
 export function FolderValues({ folder, keys }: FolderValuesProps): JSX.Element {
     const datacenter = useDatacenter();
-    const [most, setMost] = useState(PORTION);
+    const [most, setMost] = useState(BATCH_SIZE);
     const [pairs, setPairs] = useState<ReadonlyMap<string, KeyPair> | undefined>(undefined);
     const [error, setError] = useState<ApiError | undefined>(undefined);
     useEffect(() => {
@@ -40,7 +40,7 @@ export function FolderValues({ folder, keys }: FolderValuesProps): JSX.Element {
                     setError(undefined);
                 }
             },
-            (fault: ApiError) => isWanted && setError(fault),
+            (cause: ApiError) => isWanted && setError(cause),
         );
         return () => {
             isWanted = false;
@@ -57,8 +57,8 @@ export function FolderValues({ folder, keys }: FolderValuesProps): JSX.Element {
                 return pair && <Preview key={key} folder={folder} pair={pair} />;
             })}
             {all.length > most && (
-                <button type="button" class="button no-print" onClick={() => setMost(most + PORTION)}>
-                    Show {Math.min(PORTION, all.length - most)} more of {all.length.toLocaleString('en')} values
+                <button type="button" class="button no-print" onClick={() => setMost(most + BATCH_SIZE)}>
+                    Show {Math.min(BATCH_SIZE, all.length - most)} more of {all.length.toLocaleString('en')} values
                 </button>
             )}
         </section>

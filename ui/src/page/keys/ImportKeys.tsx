@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Dialog } from '../../part/dialogs';
-import { Fault } from '../../part/Fault';
-import { useWork } from '../../part/useWork';
-import { wishesIn } from '../../text/keyFile';
-import type { Wish } from '../../text/keyTransactions';
+import { FormError } from '../../part/FormError';
+import { useSubmit } from '../../part/useSubmit';
+import { parseExportFile } from '../../text/keyFile';
+import type { DesiredKey } from '../../text/keyTransactions';
 import { visible } from '../../text/visible';
 import { TransferDialog } from './TransferDialog';
 
@@ -17,14 +17,14 @@ interface ImportKeysProps {
 export function ImportKeys({ folder, onClose }: ImportKeysProps): JSX.Element {
     const [file, setFile] = useState<File | undefined>(undefined);
     const [isBelow, setBelow] = useState(false);
-    const [wishes, setWishes] = useState<readonly Wish[] | undefined>(undefined);
-    const { run, fault, isBusy } = useWork();
-    if (wishes !== undefined) {
+    const [desiredKeys, setDesiredKeys] = useState<readonly DesiredKey[] | undefined>(undefined);
+    const { run, error, isBusy } = useSubmit();
+    if (desiredKeys !== undefined) {
         return (
             <TransferDialog
                 title={`Import ${file?.name ?? ''}`}
                 verbs={['Import', 'Imported']}
-                read={async () => wishes}
+                read={async () => desiredKeys}
                 onClose={onClose}
                 onDone={onClose}
             />
@@ -32,8 +32,8 @@ export function ImportKeys({ folder, onClose }: ImportKeysProps): JSX.Element {
     }
     const next = async () => {
         if (file) {
-            const found = wishesIn(new Uint8Array(await file.arrayBuffer()));
-            setWishes(isBelow ? found.map((wish) => ({ ...wish, key: folder + wish.key })) : found);
+            const found = parseExportFile(new Uint8Array(await file.arrayBuffer()));
+            setDesiredKeys(isBelow ? found.map((desired) => ({ ...desired, key: folder + desired.key })) : found);
         }
     };
     return (
@@ -66,7 +66,7 @@ export function ImportKeys({ folder, onClose }: ImportKeysProps): JSX.Element {
                         Add the prefix {visible(folder)} to every key
                     </label>
                 )}
-                <Fault fault={fault} />
+                <FormError error={error} />
                 <footer class="row dialog-foot">
                     <button type="submit" class="button main" disabled={isBusy}>
                         Next

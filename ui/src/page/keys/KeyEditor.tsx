@@ -3,16 +3,16 @@ import { useState } from 'preact/hooks';
 import { changeKey } from '../../api/keyChanges';
 import { readKeys } from '../../api/keys';
 import type { KeyPair } from '../../api/records';
-import { attempt, tell } from '../../part/notices';
+import { attempt, notify } from '../../part/notices';
 import { Page } from '../../part/Page';
 import { useUnsaved } from '../../part/useUnsaved';
 import { folderOf, valuePath } from '../../route/address';
 import { Link, useDatacenter, useNavigate } from '../../route/router';
 import { toBase64 } from '../../text/bytes';
+import { ConcurrentChange } from './ConcurrentChange';
 import { Crumbs } from './Crumbs';
 import { DraftEditor } from './DraftEditor';
 import { Lock } from './Lock';
-import { Meanwhile } from './Meanwhile';
 import { Merge } from './Merge';
 import { Review } from './Review';
 import { useDraft } from './useDraft';
@@ -31,7 +31,7 @@ export function KeyEditor({ name, stored, isDeleted }: KeyEditorProps): JSX.Elem
     const datacenter = useDatacenter();
     const go = useNavigate();
     const draft = useDraft(stored);
-    const { base, before, flags, isChanged, beginWith } = draft;
+    const { base, before, flags, isChanged, resetTo } = draft;
     const [format, chooseFormat] = useFormat(name, before.text ?? '');
     const [step, setStep] = useState<'edit' | 'review' | 'merge'>('edit');
     const [isSaving, setSaving] = useState(false);
@@ -45,7 +45,7 @@ export function KeyEditor({ name, stored, isDeleted }: KeyEditorProps): JSX.Elem
         } else if (isChanged || isDeleted) {
             setStep('review');
         } else {
-            tell('No changes to save.');
+            notify('No changes to save.');
         }
     };
     const save = async (staysHere: boolean) => {
@@ -57,7 +57,7 @@ export function KeyEditor({ name, stored, isDeleted }: KeyEditorProps): JSX.Elem
             const pair = (await readKeys([name], datacenter)).get(name);
             // If someone else has already written again, keep the draft so that both versions are shown.
             if (pair !== undefined && (pair.Value ?? '') === value) {
-                beginWith(pair);
+                resetTo(pair);
             }
         }, 'Saved.');
         setSaving(false);
@@ -84,7 +84,11 @@ export function KeyEditor({ name, stored, isDeleted }: KeyEditorProps): JSX.Elem
             }
         >
             {!isSaving && (
-                <Meanwhile isDeleted={isDeleted} isChanged={theirs !== undefined} onCompare={() => setStep('merge')} />
+                <ConcurrentChange
+                    isDeleted={isDeleted}
+                    isChanged={theirs !== undefined}
+                    onCompare={() => setStep('merge')}
+                />
             )}
             {stored.Session && !isDeleted && <Lock id={stored.Session} name={name} />}
             <DraftEditor draft={draft} format={format} onFormat={chooseFormat} />

@@ -17,7 +17,7 @@ interface LevelProps {
 const self = (key: string) => key;
 
 /** How long keyboard focus must stay on a key before its value is loaded, in milliseconds. */
-const SETTLE = 90;
+const DEBOUNCE_MS = 90;
 
 /** Lists the folders and keys directly in a folder. */
 export function Level({ folder, keys, selected }: LevelProps): JSX.Element {
@@ -49,7 +49,7 @@ export function Level({ folder, keys, selected }: LevelProps): JSX.Element {
         const row = rows[Number(target.closest<HTMLElement>('[data-index]')?.dataset.index)];
         clearTimeout(timer.current);
         if (selected !== '' && row !== undefined && !isFolder(row, folder) && target.matches(':focus-visible')) {
-            timer.current = setTimeout(() => select(row), SETTLE);
+            timer.current = setTimeout(() => select(row), DEBOUNCE_MS);
         }
     };
     if (rows.length === 0) {

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { ask, read, withQuery } from '../../api/client';
+import { read, request, withQuery } from '../../api/client';
 import type { Session } from '../../api/records';
 import { Copy } from '../../part/Copy';
 import { confirm } from '../../part/dialogs';
@@ -26,7 +26,7 @@ export function Lock({ id, name }: { id: string; name: string }): JSX.Element {
 
     const end = async () => {
         const isDeleting = session?.Behavior === 'delete';
-        const isSure = await confirm({
+        const isConfirmed = await confirm({
             title: 'Destroy this session?',
             text: isDeleting
                 ? `This session deletes its keys when it ends. ${name} and every other key it has locked will be deleted.`
@@ -34,9 +34,9 @@ export function Lock({ id, name }: { id: string; name: string }): JSX.Element {
             action: isDeleting ? 'Destroy session and delete keys' : 'Destroy session',
             danger: true,
         });
-        if (isSure) {
+        if (isConfirmed) {
             const path = withQuery(`/v1/session/destroy/${id}`, { dc: datacenter });
-            await attempt(() => ask(path, { method: 'PUT' }), 'Session destroyed.');
+            await attempt(() => request(path, { method: 'PUT' }), 'Session destroyed.');
         }
     };
     return (

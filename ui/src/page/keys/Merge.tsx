@@ -16,7 +16,7 @@ interface MergeProps {
 
 /** Resolves an edit conflict. The user takes one version or picks a side for each change. Does not save. */
 export function Merge({ draft, theirs, onClose }: MergeProps): JSX.Element {
-    const { before, text: mine, beginWith, goOnWith } = draft;
+    const { before, text: mine, resetTo, rebaseOn } = draft;
     const their = useMemo(() => contentOf(fromBase64(theirs.Value ?? '')), [theirs]);
     const parts = useMemo(
         () =>
@@ -55,10 +55,10 @@ export function Merge({ draft, theirs, onClose }: MergeProps): JSX.Element {
                 />
             )}
             <footer class="row dialog-foot">
-                <button type="button" class="button" onClick={close(() => beginWith(theirs))}>
+                <button type="button" class="button" onClick={close(() => resetTo(theirs))}>
                     Use theirs
                 </button>
-                <button type="button" class="button" onClick={close(() => goOnWith(theirs, mine))}>
+                <button type="button" class="button" onClick={close(() => rebaseOn(theirs, mine))}>
                     Keep mine
                 </button>
                 {parts && (
@@ -66,7 +66,7 @@ export function Merge({ draft, theirs, onClose }: MergeProps): JSX.Element {
                         type="button"
                         class="button main"
                         data-focus
-                        onClick={close(() => goOnWith(theirs, mergedText(parts, takesTheirs)))}
+                        onClick={close(() => rebaseOn(theirs, mergedText(parts, takesTheirs)))}
                     >
                         Merge selected
                     </button>

@@ -10,7 +10,7 @@ interface MergePartsProps {
 }
 
 /** The number of context lines around a change. */
-const AROUND = 2;
+const CONTEXT_LINES = 2;
 
 /** Shows two versions part by part, with a choice of side wherever they differ. */
 export function MergeParts({ parts, takesTheirs, onChoose }: MergePartsProps): JSX.Element {
@@ -65,8 +65,8 @@ function Equal({
     isFirst: boolean;
     isLast: boolean;
 }): JSX.Element {
-    const start = isFirst ? 0 : AROUND;
-    const end = isLast ? 0 : AROUND;
+    const start = isFirst ? 0 : CONTEXT_LINES;
+    const end = isLast ? 0 : CONTEXT_LINES;
     const hidden = lines.length - start - end;
     if (hidden < 2) {
         return <pre>{lines.join('\n')}</pre>;

@@ -36,10 +36,10 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
         const create = async () => {
             try {
                 await changeKey({ write }, datacenter);
-            } catch (fault) {
-                throw fault instanceof ApiError && fault.status === 409
+            } catch (error) {
+                throw error instanceof ApiError && error.status === 409
                     ? new Error(`${visible(name)} already exists. Open the key to edit it.`)
-                    : fault;
+                    : error;
             }
         };
         if (await attempt(create, `Created ${visible(name)}.`)) {

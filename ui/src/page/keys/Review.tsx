@@ -3,7 +3,7 @@ import { useMemo } from 'preact/hooks';
 import { DiffView } from '../../part/code/DiffView';
 import { Dialog } from '../../part/dialogs';
 import { sizeText, textOf } from '../../text/bytes';
-import { faultOf } from '../../text/json';
+import { findJsonError } from '../../text/json';
 import type { Format } from '../../text/languages';
 import type { Draft } from './useDraft';
 
@@ -23,7 +23,7 @@ export function Review({ draft, format, isSaving, onSave, onClose }: ReviewProps
     const after = useMemo(bytes, []);
     const [old, next] = useMemo(() => [textOf(before.original), textOf(after)], [before, after]);
     const oldFlags = String(base?.Flags ?? 0);
-    const fault = useMemo(() => (format === 'json' && next ? faultOf(next) : undefined), [format, next]);
+    const error = useMemo(() => (format === 'json' && next ? findJsonError(next) : undefined), [format, next]);
     return (
         <Dialog title="Review changes" onClose={onClose} wide>
             {draft.flags !== oldFlags && (
@@ -43,9 +43,9 @@ export function Review({ draft, format, isSaving, onSave, onClose }: ReviewProps
                     <DiffView before={old} after={next} format={format} names={['Stored', 'Yours']} />
                 </div>
             )}
-            {fault && (
-                <p class="review-fault">
-                    Invalid JSON at line {fault.line}, column {fault.column}: {fault.text}
+            {error && (
+                <p class="review-error">
+                    Invalid JSON at line {error.line}, column {error.column}: {error.text}
                 </p>
             )}
             <footer class="row dialog-foot">

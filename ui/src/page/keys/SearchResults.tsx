@@ -7,7 +7,7 @@ import type { KeySearch, Match } from './useKeySearch';
 
 /** Shows matches from all keys and values, not only the current folder. */
 export function SearchResults({ text, search }: { text: string; search: KeySearch }): JSX.Element {
-    const { matches, isAsking, goOn } = search;
+    const { matches, isSearching, loadMore } = search;
     return (
         <section class="found card" aria-label="Search results in all keys and values">
             <h2>Results in all keys and values</h2>
@@ -26,10 +26,10 @@ export function SearchResults({ text, search }: { text: string; search: KeySearc
                 ))}
             </ul>
             <div class="found-foot row soft" role="status">
-                {matches.length === 0 && !isAsking && 'No results.'}
-                {isAsking && 'Searching…'}
-                {goOn && !isAsking && (
-                    <button type="button" class="button" onClick={goOn}>
+                {matches.length === 0 && !isSearching && 'No results.'}
+                {isSearching && 'Searching…'}
+                {loadMore && !isSearching && (
+                    <button type="button" class="button" onClick={loadMore}>
                         Load more
                     </button>
                 )}

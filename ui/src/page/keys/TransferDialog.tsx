@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { Dialog } from '../../part/dialogs';
-import { tell } from '../../part/notices';
-import { stepsFor, type Wish } from '../../text/keyTransactions';
+import { notify } from '../../part/notices';
+import { type DesiredKey, stepsFor } from '../../text/keyTransactions';
 import { ComparisonView } from './ComparisonView';
 import './TransferDialog.css';
 import { changesOf, useTransfer } from './useTransfer';
@@ -12,7 +12,7 @@ interface TransferDialogProps {
     /** The action and its past tense, such as "Move" and "Moved". */
     readonly verbs: readonly [string, string];
     /** Loads the desired keys. Called again after a failure. */
-    readonly read: () => Promise<readonly Wish[]>;
+    readonly read: () => Promise<readonly DesiredKey[]>;
     readonly onClose: () => void;
     readonly onDone: () => void;
 }
@@ -33,7 +33,7 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
     // biome-ignore lint/correctness/useExhaustiveDependencies: runs once, on completion
     useEffect(() => {
         if (transfer.state === 'done') {
-            tell(`${past} ${count(transfer.done)}.`);
+            notify(`${past} ${count(transfer.done)}.`);
             onDone();
         }
     }, [isDone]);

@@ -2,7 +2,7 @@ import type { JSX, TargetedKeyboardEvent } from 'preact';
 import { useCallback, useEffect, useMemo, useState } from 'preact/hooks';
 import { readLevel } from '../../api/keys';
 import { Icon } from '../../part/Icon';
-import { tellFault } from '../../part/notices';
+import { notifyError } from '../../part/notices';
 import { Visible } from '../../part/Visible';
 import { keyPath } from '../../route/address';
 import { Link, useDatacenter } from '../../route/router';
@@ -15,7 +15,7 @@ interface TreeProps {
 }
 
 /** The maximum number of subfolders shown per folder. The list shows the rest. */
-const MOST = 200;
+const MAX_ITEMS = 200;
 
 /** The folder tree. Each folder is loaded when it is expanded. */
 export function Tree({ folder, level }: TreeProps): JSX.Element {
@@ -30,8 +30,8 @@ export function Tree({ folder, level }: TreeProps): JSX.Element {
             try {
                 const folders = foldersIn(await readLevel(each, datacenter), each);
                 setRead((old) => new Map(old).set(each, folders));
-            } catch (fault) {
-                tellFault(fault);
+            } catch (error) {
+                notifyError(error);
             }
         },
         [datacenter],
@@ -56,7 +56,7 @@ export function Tree({ folder, level }: TreeProps): JSX.Element {
         const folders = known.get(parent) ?? [];
         return folders.length === 0 ? null : (
             <ul>
-                {folders.slice(0, MOST).map((each) => (
+                {folders.slice(0, MAX_ITEMS).map((each) => (
                     <li key={each}>
                         <div class={each === folder ? 'tree-row current' : 'tree-row'} data-folder={each}>
                             <button
@@ -79,8 +79,8 @@ export function Tree({ folder, level }: TreeProps): JSX.Element {
                         {open.has(each) && branch(each)}
                     </li>
                 ))}
-                {folders.length > MOST && (
-                    <li class="tree-more soft">and {(folders.length - MOST).toLocaleString('en')} more</li>
+                {folders.length > MAX_ITEMS && (
+                    <li class="tree-more soft">and {(folders.length - MAX_ITEMS).toLocaleString('en')} more</li>
                 )}
             </ul>
         );

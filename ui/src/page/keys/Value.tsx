@@ -3,8 +3,8 @@ import { useMemo, useState } from 'preact/hooks';
 import { Copy } from '../../part/Copy';
 import { CodeView } from '../../part/code/CodeView';
 import { Hex } from '../../part/code/Hex';
-import { MOST_MARKED } from '../../part/code/painter';
-import { faultOf, layOutJson } from '../../text/json';
+import { MAX_HIGHLIGHTED } from '../../part/code/painter';
+import { findJsonError, formatJson } from '../../text/json';
 import { FormatChoice } from './FormatChoice';
 import { useFormat } from './useFormat';
 import './Value.css';
@@ -32,19 +32,19 @@ function Text({ name, text }: { name: string; text: string }): JSX.Element {
     const [format, choose] = useFormat(name, text);
     const [isAsStored, setAsStored] = useState(false);
     // Applications often store JSON on a single line.
-    const laidOut = useMemo(
+    const formatted = useMemo(
         () =>
-            format === 'json' && text.length > 60 && !text.trimEnd().includes('\n') && !faultOf(text)
-                ? layOutJson(text)
+            format === 'json' && text.length > 60 && !text.trimEnd().includes('\n') && !findJsonError(text)
+                ? formatJson(text)
                 : undefined,
         [format, text],
     );
-    const isLaidOut = laidOut !== undefined && !isAsStored;
+    const isFormatted = formatted !== undefined && !isAsStored;
     return (
         <>
             <div class="value-bar row">
                 <FormatChoice format={format} onChoose={choose} />
-                {laidOut !== undefined && (
+                {formatted !== undefined && (
                     <label class="row">
                         <input
                             type="checkbox"
@@ -54,7 +54,7 @@ function Text({ name, text }: { name: string; text: string }): JSX.Element {
                         Formatted
                     </label>
                 )}
-                {text.length > MOST_MARKED && (
+                {text.length > MAX_HIGHLIGHTED && (
                     <span class="soft">Large value: highlighting and line numbers are off.</span>
                 )}
                 {text.includes('\r\n') && <span class="soft">Windows line endings</span>}
@@ -62,7 +62,7 @@ function Text({ name, text }: { name: string; text: string }): JSX.Element {
                     <Copy text={text} what="value" />
                 </div>
             </div>
-            <CodeView text={isLaidOut ? laidOut : text} format={format} />
+            <CodeView text={isFormatted ? formatted : text} format={format} />
         </>
     );
 }

@@ -7,7 +7,7 @@ import { visible } from '../../text/visible';
 
 /** Deletes a key after confirmation, unless it has changed since it was read. Returns whether it was deleted. */
 export async function removeKey({ Key, ModifyIndex, Session }: KeyPair, datacenter: string): Promise<boolean> {
-    const isSure = await confirm({
+    const confirmDeletion = await confirm({
         title: `Delete ${visible(Key)}?`,
         text: Session
             ? 'This key is locked, and its holder will lose the lock. This cannot be undone.'
@@ -16,7 +16,7 @@ export async function removeKey({ Key, ModifyIndex, Session }: KeyPair, datacent
         danger: true,
     });
     return (
-        isSure &&
+        confirmDeletion &&
         attempt(() => changeKey({ remove: { key: Key, index: ModifyIndex } }, datacenter), `Deleted ${visible(Key)}.`)
     );
 }
@@ -28,13 +28,13 @@ export async function removeKey({ Key, ModifyIndex, Session }: KeyPair, datacent
 export async function removeFolder(folder: string, datacenter: string): Promise<boolean> {
     let isGone = false;
     const remove = async () => {
-        for (let asked = -1; !isGone; ) {
+        for (let confirmedIndex = -1; !isGone; ) {
             const { value, index } = await readNames(folder, datacenter);
-            if (index === asked) {
+            if (index === confirmedIndex) {
                 await deleteTree(folder, datacenter);
                 isGone = true;
-            } else if (await isSure(folder, value.length, asked >= 0)) {
-                asked = index;
+            } else if (await confirmDeletion(folder, value.length, confirmedIndex >= 0)) {
+                confirmedIndex = index;
             } else {
                 return;
             }
@@ -44,7 +44,7 @@ export async function removeFolder(folder: string, datacenter: string): Promise<
     return isGone;
 }
 
-function isSure(folder: string, count: number, isAgain: boolean): Promise<boolean> {
+function confirmDeletion(folder: string, count: number, isAgain: boolean): Promise<boolean> {
     const keys = count === 1 ? '1 key' : `${count.toLocaleString('en')} keys`;
     return confirm({
         title: `Delete ${visible(folder)} (${keys})?`,

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'preact/hooks';
 import type { KeyPair } from '../../api/records';
-import { tell } from '../../part/notices';
+import { notify } from '../../part/notices';
 import { fromBase64 } from '../../text/bytes';
 import { type Content, contentOf, editedBytes } from '../../text/content';
 
@@ -25,9 +25,9 @@ export interface Draft extends State {
     /** Replaces the whole value, for example with an uploaded file. */
     readonly setContent: (content: Content) => void;
     /** Discards the edits and starts from the given version. */
-    readonly beginWith: (pair: KeyPair) => void;
+    readonly resetTo: (pair: KeyPair) => void;
     /** Rebases the draft on another version, optionally with new text. */
-    readonly goOnWith: (pair: KeyPair, text: string | undefined) => void;
+    readonly rebaseOn: (pair: KeyPair, text: string | undefined) => void;
     /** The value as it would be saved. */
     readonly bytes: () => Uint8Array<ArrayBuffer>;
 }
@@ -37,7 +37,7 @@ function begin(base: KeyPair | undefined): State {
     return { base, before: content, content, text: content.text, flags: String(base?.Flags ?? 0) };
 }
 
-function goOn(old: State, pair: KeyPair, text: string | undefined): State {
+function rebase(old: State, pair: KeyPair, text: string | undefined): State {
     const next = begin(pair);
     const hasOwnFlags = old.flags !== String(old.base?.Flags ?? 0);
     return {
@@ -56,10 +56,10 @@ export function useDraft(stored: KeyPair | undefined): Draft {
     const [state, setState] = useState(() => begin(stored));
     const { base, before, content, text, flags } = state;
     const isChanged = content !== before || text !== before.text || flags !== String(base?.Flags ?? 0);
-    const isNews = stored !== undefined && base !== undefined && stored.ModifyIndex > base.ModifyIndex;
+    const hasNewVersion = stored !== undefined && base !== undefined && stored.ModifyIndex > base.ModifyIndex;
 
     useEffect(() => {
-        if (!isNews) {
+        if (!hasNewVersion) {
             return;
         }
         if (hasSameValue(stored, base)) {
@@ -67,20 +67,20 @@ export function useDraft(stored: KeyPair | undefined): Draft {
             setState((old) => ({ ...old, base: stored }));
         } else if (!isChanged) {
             setState(begin(stored));
-            tell('This key was changed by someone else. The editor now shows the new value.');
+            notify('This key was changed by someone else. The editor now shows the new value.');
         }
-    }, [stored, base, isNews, isChanged]);
+    }, [stored, base, hasNewVersion, isChanged]);
 
     const change = useCallback((part: Partial<State>) => setState((old) => ({ ...old, ...part })), []);
     return {
         ...state,
         isChanged,
-        theirs: isNews && isChanged ? stored : undefined,
+        theirs: hasNewVersion && isChanged ? stored : undefined,
         setText: useCallback((next) => change({ text: next }), [change]),
         setFlags: useCallback((next) => change({ flags: next }), [change]),
         setContent: useCallback((next) => change({ content: next, text: next.text }), [change]),
-        beginWith: useCallback((pair) => setState(begin(pair)), []),
-        goOnWith: useCallback((pair, next) => setState((old) => goOn(old, pair, next)), []),
+        resetTo: useCallback((pair) => setState(begin(pair)), []),
+        rebaseOn: useCallback((pair, next) => setState((old) => rebase(old, pair, next)), []),
         bytes: () => editedBytes(content, text),
     };
 }

@@ -4,7 +4,7 @@ import type { Format } from '../../text/languages';
 
 const STORED = 'praetor-formats';
 /** The number of most recent choices to remember. */
-const MOST = 300;
+const MAX_ITEMS = 300;
 
 type Choices = readonly (readonly [key: string, format: Format])[];
 
@@ -25,7 +25,7 @@ export function useFormat(key: string, text: string): [Format, (format: Format) 
     const choose = useCallback(
         (format: Format) => {
             const others = choices().filter(([each]) => each !== key);
-            localStorage.setItem(STORED, JSON.stringify([[key, format], ...others].slice(0, MOST)));
+            localStorage.setItem(STORED, JSON.stringify([[key, format], ...others].slice(0, MAX_ITEMS)));
             setChanges((count) => count + 1);
         },
         [key],

@@ -17,19 +17,19 @@ interface Found {
 
 export interface KeySearch {
     readonly matches: readonly Match[];
-    readonly isAsking: boolean;
+    readonly isSearching: boolean;
     /** Loads more results. Undefined when there are no more. */
-    readonly goOn: (() => void) | undefined;
+    readonly loadMore: (() => void) | undefined;
 }
 
-const PORTION = 50;
+const BATCH_SIZE = 50;
 
 /** Searches all keys and values. Returns undefined if the text is empty or the servers do not support search. */
 export function useKeySearch(text: string): KeySearch | undefined {
     const datacenter = useDatacenter();
     const [matches, setMatches] = useState<readonly Match[] | undefined>(undefined);
     const [next, setNext] = useState('');
-    const [isAsking, setAsking] = useState(false);
+    const [isSearching, setSearching] = useState(false);
     const running = useRef<AbortController>(undefined);
 
     const search = useCallback(
@@ -37,7 +37,7 @@ export function useKeySearch(text: string): KeySearch | undefined {
             running.current?.abort();
             const abort = new AbortController();
             running.current = abort;
-            setAsking(true);
+            setSearching(true);
             const found = [...known];
             let after = cursor;
             try {
@@ -46,7 +46,7 @@ export function useKeySearch(text: string): KeySearch | undefined {
                     const path = withQuery('/v1/praetor/search', {
                         q: text,
                         in: 'keys,values',
-                        limit: PORTION,
+                        limit: BATCH_SIZE,
                         dc: datacenter,
                         after: after || undefined,
                     });
@@ -55,14 +55,14 @@ export function useKeySearch(text: string): KeySearch | undefined {
                     after = value.Next;
                     setMatches([...found]);
                     setNext(after);
-                } while (after !== '' && found.length < known.length + PORTION);
+                } while (after !== '' && found.length < known.length + BATCH_SIZE);
             } catch {
                 if (!abort.signal.aborted && found.length === 0) {
                     setMatches(undefined);
                 }
             }
             if (!abort.signal.aborted) {
-                setAsking(false);
+                setSearching(false);
             }
         },
         [text, datacenter],
@@ -79,5 +79,5 @@ export function useKeySearch(text: string): KeySearch | undefined {
     if (text === '' || matches === undefined) {
         return undefined;
     }
-    return { matches, isAsking, goOn: next === '' ? undefined : () => void search(matches, next) };
+    return { matches, isSearching, loadMore: next === '' ? undefined : () => void search(matches, next) };
 }

@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
-import { takeStep } from '../../api/keyChanges';
+import { applyStep } from '../../api/keyChanges';
 import { readKeys } from '../../api/keys';
 import { useDatacenter } from '../../route/router';
-import { type Change, type Comparison, compare, stepsFor, type Wish } from '../../text/keyTransactions';
+import { type Change, type Comparison, compare, type DesiredKey, stepsFor } from '../../text/keyTransactions';
 
 export type Transfer =
     | { readonly state: 'reading' }
@@ -20,7 +20,7 @@ interface Actions {
 }
 
 /** Compares the desired keys with the stored ones and writes them. Can resume after a partial failure. */
-export function useTransfer(read: () => Promise<readonly Wish[]>): [Transfer, Actions] {
+export function useTransfer(read: () => Promise<readonly DesiredKey[]>): [Transfer, Actions] {
     const datacenter = useDatacenter();
     const [transfer, setTransfer] = useState<Transfer>({ state: 'reading' });
     const isStopped = useRef(false);
@@ -29,14 +29,14 @@ export function useTransfer(read: () => Promise<readonly Wish[]>): [Transfer, Ac
     const again = useCallback(async () => {
         setTransfer({ state: 'reading' });
         try {
-            const wishes = await source.current();
+            const desiredKeys = await source.current();
             const existing = await readKeys(
-                wishes.map(({ key }) => key),
+                desiredKeys.map(({ key }) => key),
                 datacenter,
             );
-            setTransfer({ state: 'compared', comparison: compare(wishes, existing) });
-        } catch (fault) {
-            setTransfer({ state: 'stopped', done: 0, of: 0, reason: (fault as Error).message });
+            setTransfer({ state: 'compared', comparison: compare(desiredKeys, existing) });
+        } catch (error) {
+            setTransfer({ state: 'stopped', done: 0, of: 0, reason: (error as Error).message });
         }
     }, [datacenter]);
     useEffect(() => {
@@ -57,12 +57,12 @@ export function useTransfer(read: () => Promise<readonly Wish[]>): [Transfer, Ac
                     return;
                 }
                 setTransfer({ state: 'writing', done, of });
-                await takeStep(step, datacenter);
+                await applyStep(step, datacenter);
                 done += step.changes.length;
             }
             setTransfer({ state: 'done', done });
-        } catch (fault) {
-            setTransfer({ state: 'stopped', done, of, reason: (fault as Error).message });
+        } catch (error) {
+            setTransfer({ state: 'stopped', done, of, reason: (error as Error).message });
         }
     };
     const writeCompared = (overwrites: boolean) => {

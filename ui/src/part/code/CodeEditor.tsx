@@ -3,7 +3,7 @@ import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { breakLine, type Edit, shiftLines } from '../../text/indent';
 import type { Format } from '../../text/languages';
 import './code.css';
-import { MOST_MARKED } from './painter';
+import { MAX_HIGHLIGHTED } from './painter';
 import { useLines } from './useLines';
 
 interface CodeEditorProps {
@@ -21,7 +21,7 @@ interface CodeEditorProps {
  */
 export function CodeEditor({ label, text, format, onChange, autoFocus = false }: CodeEditorProps): JSX.Element {
     const area = useRef<HTMLTextAreaElement>(null);
-    const isLong = text.length > MOST_MARKED;
+    const isLong = text.length > MAX_HIGHLIGHTED;
     const { lines, numbers } = useLines(isLong ? '' : text, format);
     const leaves = useRef(false);
     const hint = useId();
@@ -68,7 +68,7 @@ export function CodeEditor({ label, text, format, onChange, autoFocus = false }:
                     leaves.current = false;
                 }}
             />
-            <span id={hint} class="unseen">
+            <span id={hint} class="visually-hidden">
                 Tab indents lines. Press Escape, then Tab, to leave the editor.
             </span>
         </div>
@@ -76,11 +76,11 @@ export function CodeEditor({ label, text, format, onChange, autoFocus = false }:
 }
 
 /** The largest undoable edit, in characters. Browsers are slow to record larger ones. */
-const MOST_UNDONE = 100_000;
+const MAX_UNDOABLE = 100_000;
 
 /** Applies an edit as if it were typed, so that the browser can undo it. */
 function change(area: HTMLTextAreaElement, { from, to, text, start, end }: Edit): void {
-    const isTyped = area === document.activeElement && to - from < MOST_UNDONE && text.length < MOST_UNDONE;
+    const isTyped = area === document.activeElement && to - from < MAX_UNDOABLE && text.length < MAX_UNDOABLE;
     if (isTyped) {
         area.setSelectionRange(from, to);
     }

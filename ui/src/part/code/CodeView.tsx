@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import type { Format } from '../../text/languages';
 import './code.css';
-import { MOST_MARKED } from './painter';
+import { MAX_HIGHLIGHTED } from './painter';
 import { useLines } from './useLines';
 
 /** Read-only text with syntax highlighting and line numbers. Very long text is shown plain. */
 export function CodeView({ text, format }: { text: string; format: Format }): JSX.Element {
-    const isLong = text.length > MOST_MARKED;
+    const isLong = text.length > MAX_HIGHLIGHTED;
     // A trailing newline ends the last line; it does not start another.
     const { lines, numbers } = useLines(isLong ? '' : text.replace(/\n$/, ''), format);
     return (

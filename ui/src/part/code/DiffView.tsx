@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { blocksOf, type Cell, cutTokens, type Row } from '../../text/diffRows';
-import { markLines, type Token } from '../../text/highlight';
+import { highlightLines, type Token } from '../../text/highlight';
 import type { Format } from '../../text/languages';
 import { useNarrow } from '../useNarrow';
 import './code.css';
 import './DiffView.css';
-import { MOST_MARKED } from './painter';
+import { MAX_HIGHLIGHTED } from './painter';
 
 interface DiffViewProps {
     readonly before: string;
@@ -17,7 +17,7 @@ interface DiffViewProps {
 }
 
 /** Rows beyond this limit are rendered only on request. */
-const MOST_ROWS = 1_500;
+const MAX_ROWS = 1_500;
 
 /** Shows a diff side by side, or unified on a phone. */
 export function DiffView({ before, after, format, names }: DiffViewProps): JSX.Element {
@@ -27,7 +27,7 @@ export function DiffView({ before, after, format, names }: DiffViewProps): JSX.E
     const blocks = useMemo(() => blocksOf(before.split('\n'), after.split('\n')), [before, after]);
     const [opened, setOpened] = useState<ReadonlySet<number>>(new Set());
     const [isWhole, setWhole] = useState(false);
-    let room = isWhole ? Number.POSITIVE_INFINITY : MOST_ROWS;
+    let room = isWhole ? Number.POSITIVE_INFINITY : MAX_ROWS;
     const columns = isNarrow ? 2 : 4;
     return (
         <table class="diff">
@@ -87,7 +87,9 @@ export function DiffView({ before, after, format, names }: DiffViewProps): JSX.E
 type Lines = readonly (readonly Token[])[];
 
 function lines(text: string, format: Format): Lines {
-    return markLines(text.split('\n'), text.length > MOST_MARKED ? 'text' : format).map(({ tokens }) => tokens);
+    return highlightLines(text.split('\n'), text.length > MAX_HIGHLIGHTED ? 'text' : format).map(
+        ({ tokens }) => tokens,
+    );
 }
 
 function beside(rows: readonly Row[], old: Lines, next: Lines): readonly JSX.Element[] {

@@ -1,8 +1,8 @@
-import { type Line, markLine, type Open, type Token } from '../../text/highlight';
+import { highlightLine, type Line, type Open, type Token } from '../../text/highlight';
 import type { Format } from '../../text/languages';
 
 /** Text with more characters gets no highlighting or line numbers. Browsers are too slow with that many elements. */
-export const MOST_MARKED = 100_000;
+export const MAX_HIGHLIGHTED = 100_000;
 
 /** Renders text with one element per line. Updates only the lines that changed, so typing in a long text stays fast. */
 export class Painter {
@@ -15,8 +15,8 @@ export class Painter {
 
     paint(text: string, format: Format): void {
         const lines = text.split('\n');
-        const isAnew = format !== this.format;
-        const most = isAnew ? 0 : Math.min(lines.length, this.lines.length);
+        const isNewFormat = format !== this.format;
+        const most = isNewFormat ? 0 : Math.min(lines.length, this.lines.length);
         let start = 0;
         while (start < most && lines[start] === this.lines[start]) {
             start += 1;
@@ -77,7 +77,7 @@ export class Painter {
     }
 
     private mark(index: number, open: Open | undefined): Line {
-        return markLine(this.lines[index] ?? '', this.format, open);
+        return highlightLine(this.lines[index] ?? '', this.format, open);
     }
 }
 

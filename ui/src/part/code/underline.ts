@@ -1,19 +1,19 @@
-interface Stretch {
+interface TextRange {
     readonly at: number;
     readonly end: number;
 }
 
-const NAME = 'code-fault';
+const NAME = 'code-error';
 
 /**
  * Underlines ranges of line-by-line text with the CSS Highlight API, if available, without changing the DOM. Returns a
  * function that removes the underlines.
  */
-export function underline(lines: Element, text: string, stretches: readonly Stretch[]): (() => void) | undefined {
+export function underline(lines: Element, text: string, textRanges: readonly TextRange[]): (() => void) | undefined {
     if (!('highlights' in CSS)) {
         return undefined;
     }
-    const ranges = stretches.map(({ at, end }) => {
+    const ranges = textRanges.map(({ at, end }) => {
         const range = document.createRange();
         range.setStart(...pointAt(lines, text, at));
         range.setEnd(...pointAt(lines, text, Math.min(end, text.length)));

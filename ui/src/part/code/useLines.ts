@@ -3,7 +3,7 @@ import type { Format } from '../../text/languages';
 import { Painter } from './painter';
 
 /** Line numbers are rendered this many pixels beyond the viewport. */
-const SPARE = 200;
+const OVERSCAN = 200;
 
 interface Lines {
     readonly lines: { current: HTMLPreElement | null };
@@ -52,14 +52,14 @@ function numberLines(lines: HTMLElement | null, numbers: HTMLElement | null): vo
     let end = all.length - 1;
     while (first < end) {
         const middle = (first + end + 1) >> 1;
-        if (place(middle) + top <= -SPARE) {
+        if (place(middle) + top <= -OVERSCAN) {
             first = middle;
         } else {
             end = middle - 1;
         }
     }
     const places: number[] = [];
-    for (let index = first; index < all.length && place(index) + top < window.innerHeight + SPARE; index++) {
+    for (let index = first; index < all.length && place(index) + top < window.innerHeight + OVERSCAN; index++) {
         places.push(place(index));
     }
     // Most events come from the page scrolling past short texts. Rewriting the same numbers would force a full layout

@@ -1,6 +1,6 @@
 import type { JSX, TargetedPointerEvent } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { withUnit } from '../../../text/figures';
+import { withUnit } from '../../../text/numbers';
 import { labelsOf, stack } from './layers';
 import type { Series } from './provider';
 import './Chart.css';
@@ -11,7 +11,7 @@ const HEIGHT = 72;
 /** A stacked time series chart. The legend shows the values under the pointer, or else the latest values. */
 export function Chart({ series }: { series: Series }): JSX.Element {
     const [pointed, setPointed] = useState<number | undefined>(undefined);
-    const { layers, most } = useMemo(() => stack(series, WIDTH, HEIGHT), [series]);
+    const { layers, peak } = useMemo(() => stack(series, WIDTH, HEIGHT), [series]);
     const last = series.data.length - 1;
     const index = Math.min(pointed ?? last, last);
     const point = series.data[index];
@@ -19,7 +19,7 @@ export function Chart({ series }: { series: Series }): JSX.Element {
         const { left, width } = event.currentTarget.getBoundingClientRect();
         setPointed(Math.round(((event.clientX - left) / width) * last));
     };
-    const written = (value: number) => withUnit(value, series.unitSuffix);
+    const format = (value: number) => withUnit(value, series.unitSuffix);
     return (
         <figure class="chart">
             <svg
@@ -39,12 +39,12 @@ export function Chart({ series }: { series: Series }): JSX.Element {
                 {labelsOf(series).map((label, place) => (
                     <span key={label} title={series.labels[label]}>
                         <i class={`chart-mark ${classOf(label, place)}`} />
-                        {label} <span class="chart-value">{written(Number(point?.[label]) || 0)}</span>
+                        {label} <span class="chart-value">{format(Number(point?.[label]) || 0)}</span>
                     </span>
                 ))}
                 <span class="push">
                     {pointed === undefined || point === undefined
-                        ? `peak ${written(most)}`
+                        ? `peak ${format(peak)}`
                         : new Date(point.time).toLocaleTimeString()}
                 </span>
             </figcaption>

@@ -7,7 +7,7 @@ import { Chart } from './Chart';
 import { metricsProvider, type Series, type Stat } from './provider';
 import './Metrics.css';
 
-interface Figures {
+interface MetricsData {
     readonly series: Series;
     readonly stats: readonly Stat[];
 }
@@ -18,8 +18,8 @@ const PACE = 10_000;
 /** Shows a service's recent traffic from the configured metrics provider. */
 export function Metrics({ service }: { service: string }): JSX.Element | null {
     const dc = useDatacenter();
-    const [figures, setFigures] = useState<Figures | undefined>(undefined);
-    const [fault, setFault] = useState('');
+    const [metrics, setMetrics] = useState<MetricsData | undefined>(undefined);
+    const [error, setError] = useState('');
     useEffect(() => {
         let isOver = false;
         let timer: ReturnType<typeof setTimeout>;
@@ -27,13 +27,13 @@ export function Metrics({ service }: { service: string }): JSX.Element | null {
         const again = async () => {
             if (document.visibilityState === 'visible') {
                 try {
-                    const next = await ask(service, dc, await protocol);
+                    const next = await loadMetrics(service, dc, await protocol);
                     if (!isOver) {
-                        setFigures(next);
-                        setFault('');
+                        setMetrics(next);
+                        setError('');
                     }
                 } catch (thrown) {
-                    setFault(thrown instanceof Error ? thrown.message : String(thrown));
+                    setError(thrown instanceof Error ? thrown.message : String(thrown));
                 }
             }
             if (!isOver) {
@@ -46,23 +46,23 @@ export function Metrics({ service }: { service: string }): JSX.Element | null {
             clearTimeout(timer);
         };
     }, [service, dc]);
-    if (fault !== '') {
-        return <p class="soft text">Metrics unavailable: {fault}</p>;
+    if (error !== '') {
+        return <p class="soft text">Metrics unavailable: {error}</p>;
     }
-    if (figures === undefined) {
+    if (metrics === undefined) {
         // Reserve the space so that the list below does not jump.
         return <div class="metrics card" aria-busy="true" />;
     }
-    if (figures.series.data.length === 0 && figures.stats.length === 0) {
+    if (metrics.series.data.length === 0 && metrics.stats.length === 0) {
         return (
             <p class="soft">No recent metrics for this service. Check that metrics are collected from its proxies.</p>
         );
     }
     return (
         <section class="metrics card" aria-label="Recent metrics">
-            {figures.series.data.length > 0 && <Chart series={figures.series} />}
+            {metrics.series.data.length > 0 && <Chart series={metrics.series} />}
             <FactRow
-                facts={figures.stats.map((stat) => [
+                facts={metrics.stats.map((stat) => [
                     textOf(stat.label),
                     <span title={textOf(stat.desc)}>{stat.value}</span>,
                 ])}
@@ -81,7 +81,7 @@ async function protocolOf(service: string, dc: string): Promise<string> {
     }
 }
 
-async function ask(service: string, dc: string, protocol: string): Promise<Figures> {
+async function loadMetrics(service: string, dc: string, protocol: string): Promise<MetricsData> {
     const provider = await metricsProvider();
     const [series, { stats = [] }] = await Promise.all([
         provider.serviceRecentSummarySeries(service, dc, 'default', protocol, {}),

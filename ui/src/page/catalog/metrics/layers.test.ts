@@ -9,7 +9,7 @@ it('stacks values up to the highest sum', () => {
         { time: 2000, Successes: 1 },
     ] as never;
     expect(stack({ unitSuffix: '', labels, data }, 100, 40)).toEqual({
-        most: 4,
+        peak: 4,
         layers: [
             { label: 'Successes', path: 'M0 10L100 30L100 40L0 40Z' },
             { label: 'Errors', path: 'M0 0L100 30L100 30L0 10Z' },
@@ -18,7 +18,7 @@ it('stacks values up to the highest sum', () => {
 });
 
 it('draws nothing without data', () => {
-    const { most, layers } = stack({ unitSuffix: '', labels, data: [] }, 100, 40);
-    expect(most).toBe(0);
+    const { peak, layers } = stack({ unitSuffix: '', labels, data: [] }, 100, 40);
+    expect(peak).toBe(0);
     expect(layers.map((layer) => layer.path)).toEqual(['', '']);
 });

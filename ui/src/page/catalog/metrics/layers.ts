@@ -10,7 +10,7 @@ export interface Layer {
 export interface Layers {
     readonly layers: readonly Layer[];
     /** The largest total, which is drawn at the top of the chart. */
-    readonly most: number;
+    readonly peak: number;
 }
 
 /** The series names, excluding the total. */
@@ -25,9 +25,9 @@ export function stack(series: Series, width: number, height: number): Layers {
     const first = data[0]?.time ?? 0;
     const span = (data.at(-1)?.time ?? 0) - first || 1;
     const heightOf = (point: Series['data'][number], label: string) => Math.max(0, Number(point[label]) || 0);
-    const most = Math.max(0, ...data.map((point) => labels.reduce((sum, label) => sum + heightOf(point, label), 0)));
+    const peak = Math.max(0, ...data.map((point) => labels.reduce((sum, label) => sum + heightOf(point, label), 0)));
     const at = (point: Series['data'][number], sum: number) =>
-        `${round(((point.time - first) / span) * width)} ${round(height - (sum / (most || 1)) * height)}`;
+        `${round(((point.time - first) / span) * width)} ${round(height - (sum / (peak || 1)) * height)}`;
     let floor = data.map(() => 0);
     const layers = labels.map((label) => {
         const ceiling = data.map((point, index) => (floor[index] ?? 0) + heightOf(point, label));
@@ -36,7 +36,7 @@ export function stack(series: Series, width: number, height: number): Layers {
         floor = ceiling;
         return { label, path: data.length === 0 ? '' : `M${[...upper, ...lower].join('L')}Z` };
     });
-    return { layers, most };
+    return { layers, peak };
 }
 
 const round = (value: number) => Math.round(value * 10) / 10;

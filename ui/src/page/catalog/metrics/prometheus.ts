@@ -1,4 +1,4 @@
-import { shortNumber, shortTime, withUnit } from '../../../text/figures';
+import { shortNumber, shortTime, withUnit } from '../../../text/numbers';
 import type { Provider, ProviderOptions, Series, Stat } from './provider';
 
 /** Queries Prometheus for Envoy metrics, using the labels that Consul's Envoy configuration adds. */
@@ -41,7 +41,7 @@ async function series(queries: Readonly<Record<string, string>>): Promise<Series
     const end = Date.now() / 1000;
     const range = { start: String(end - SPAN), end: String(end), step: '10s', timeout: '8s' };
     const points = new Map<number, Series['data'][number] & Record<string, number>>();
-    const answers = Object.entries(queries).map(async ([label, text]) => {
+    const responses = Object.entries(queries).map(async ([label, text]) => {
         for (const { values } of await query('/api/v1/query_range', { query: text, ...range })) {
             for (const [seconds, value] of values ?? []) {
                 const time = Math.round(seconds * 1000);
@@ -51,7 +51,7 @@ async function series(queries: Readonly<Record<string, string>>): Promise<Series
             }
         }
     });
-    await Promise.all(answers);
+    await Promise.all(responses);
     return [...points.values()].sort((a, b) => a.time - b.time);
 }
 
@@ -59,10 +59,10 @@ const perSecond = (value: number) => withUnit(value, '/s').replace(' /', '/');
 const bits = (value: number) => withUnit(value, 'bit/s');
 
 /** Omits a statistic that has no data. */
-async function stat(label: string, desc: string, text: string, written: (value: number) => string): Promise<Stat[]> {
+async function stat(label: string, desc: string, text: string, format: (value: number) => string): Promise<Stat[]> {
     const [result] = await query('/api/v1/query', { query: text });
     const value = Number(result?.value?.[1] ?? Number.NaN);
-    return Number.isFinite(value) ? [{ label, desc, value: written(value) }] : [];
+    return Number.isFinite(value) ? [{ label, desc, value: format(value) }] : [];
 }
 
 export const prometheus: Provider = {

@@ -24,7 +24,7 @@ export interface ProviderOptions {
     readonly fetch: (path: string, init?: RequestInit) => Promise<Response>;
 }
 
-type Question<T> = (
+type ProviderQuery<T> = (
     service: string,
     datacenter: string,
     namespace: string,
@@ -35,8 +35,8 @@ type Question<T> = (
 /** The part of Consul's public metrics provider interface that this UI uses. */
 export interface Provider {
     readonly init: (options: ProviderOptions) => void;
-    readonly serviceRecentSummarySeries: Question<Series>;
-    readonly serviceRecentSummaryStats: Question<{ readonly stats?: readonly Stat[] }>;
+    readonly serviceRecentSummarySeries: ProviderQuery<Series>;
+    readonly serviceRecentSummaryStats: ProviderQuery<{ readonly stats?: readonly Stat[] }>;
 }
 
 const METHODS = ['init', 'serviceRecentSummarySeries', 'serviceRecentSummaryStats'] as const;
@@ -68,7 +68,7 @@ function loadScripts(): Promise<void> {
     });
 }
 
-async function askMetrics(path: string, init: RequestInit = {}): Promise<Response> {
+async function fetchMetrics(path: string, init: RequestInit = {}): Promise<Response> {
     const headers = new Headers(init.headers);
     const token = session()?.secret;
     if (token) {
@@ -88,7 +88,7 @@ async function start(): Promise<Provider> {
     provider.init({
         ...settings.metricsProviderOptions,
         metrics_proxy_enabled: settings.metricsProxy,
-        fetch: askMetrics,
+        fetch: fetchMetrics,
     });
     return provider;
 }

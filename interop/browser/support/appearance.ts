@@ -1,0 +1,73 @@
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { expect, type Page } from '@playwright/test';
+import type { AxeResults, RunOptions } from 'axe-core';
+import { RESULTS } from './directories';
+
+const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
+const WIDTHS = { computer: { width: 1280, height: 800 }, phone: { width: 390, height: 844 } } as const;
+const COLOR_SCHEMES = ['light', 'dark'] as const;
+
+/**
+ * Checks the open page in four variants: desktop and phone, light and dark. Each must fit the viewport width and have
+ * no serious axe-core violations. Failures are soft, so the test continues. Saves screenshots to
+ * `interop/target/browser/pictures`.
+ */
+export async function checkAppearance(page: Page, name: string): Promise<void> {
+    const problems: string[] = [];
+    for (const [device, size] of Object.entries(WIDTHS)) {
+        await page.setViewportSize(size);
+        for (const colorScheme of COLOR_SCHEMES) {
+            await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+            await page.screenshot({ path: `${RESULTS}/pictures/${name}-${device}-${colorScheme}.png` });
+            const found = [...(await axeViolations(page)), ...(await overflowingElements(page))];
+            problems.push(...found.map((problem) => `${device}, ${colorScheme}: ${problem}`));
+        }
+    }
+    expect.soft(problems, `${name}: no serious axe-core violations or horizontal overflow`).toEqual([]);
+}
+
+/** Checks that the page fits desktop and phone widths, and saves a screenshot of each. */
+export async function fitsInAllWidths(page: Page, name: string): Promise<void> {
+    const problems: string[] = [];
+    for (const [device, size] of Object.entries(WIDTHS)) {
+        await page.setViewportSize(size);
+        await page.screenshot({ path: `${RESULTS}/pictures/${name}-${device}.png` });
+        problems.push(...(await overflowingElements(page)).map((problem) => `${device}: ${problem}`));
+    }
+    expect.soft(problems, `${name}: no horizontal overflow`).toEqual([]);
+}
+
+/** Returns the serious and critical axe-core violations with the affected elements. */
+async function axeViolations(page: Page): Promise<readonly string[]> {
+    if (!(await page.evaluate(() => 'axe' in window))) {
+        await page.evaluate(AXE);
+    }
+    const { violations } = await page.evaluate((options) => {
+        const { axe } = window as unknown as { axe: { run(options: RunOptions): Promise<AxeResults> } };
+        return axe.run(options);
+    }, RUN);
+    return violations
+        .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+        .flatMap(({ id, help, nodes }) => nodes.map(({ html }) => `${id} (${help}): ${html.slice(0, 200)}`));
+}
+
+const RUN: RunOptions = { resultTypes: ['violations'] };
+
+/** Returns the elements that cause horizontal scrolling. */
+async function overflowingElements(page: Page): Promise<readonly string[]> {
+    return page.evaluate(() => {
+        const root = document.documentElement;
+        if (root.scrollWidth <= root.clientWidth) {
+            return [];
+        }
+        const wide = [...document.body.querySelectorAll('*')].filter(
+            (element) => element.getBoundingClientRect().right > root.clientWidth + 1,
+        );
+        return [
+            `horizontal overflow, ${root.scrollWidth} pixels wide`,
+            ...wide.slice(0, 5).map((element) => element.outerHTML.slice(0, 200)),
+        ];
+    });
+}

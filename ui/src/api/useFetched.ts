@@ -1,0 +1,53 @@
+import { useEffect, useState } from 'preact/hooks';
+import { ApiError, read } from './client';
+import { ThrottledTask } from './ThrottledTask';
+import { whenShown } from './whenShown';
+
+interface State<T> {
+    readonly path: string;
+    readonly value: T;
+}
+
+/**
+ * Whether a retry may succeed. If the agent itself is unreachable, the blocking queries detect that and trigger a
+ * reload when it returns.
+ */
+function isTransient(error: unknown): boolean {
+    return error instanceof ApiError && error.status >= 500 && error.status !== 501;
+}
+
+/**
+ * Loads a path once, and again whenever `trigger` changes. Use it for endpoints that do not support blocking queries or
+ * whose responses are too large for them. Requests are at least `seconds` apart, and the first waits `delay`
+ * milliseconds. Returns undefined on error, so the page omits the data.
+ */
+export function useFetched<T>(path: string | undefined, trigger: unknown, seconds = 1, delay = 0): T | undefined {
+    const [task, setTask] = useState<ThrottledTask | undefined>(undefined);
+    const [state, setState] = useState<State<T> | undefined>(undefined);
+    useEffect(() => {
+        if (path === undefined) {
+            return undefined;
+        }
+        const next: ThrottledTask = new ThrottledTask(
+            (signal) =>
+                whenShown(signal)
+                    .then(() => read<T>(path, { signal }))
+                    .then(
+                        ({ value }) => setState({ path, value }),
+                        (error) => {
+                            if (!signal.aborted) {
+                                setState(undefined);
+                                isTransient(error) && next.trigger();
+                            }
+                        },
+                    ),
+            seconds * 1000,
+            delay,
+        );
+        setTask(next);
+        return () => next.end();
+    }, [path, seconds, delay]);
+    // biome-ignore lint/correctness/useExhaustiveDependencies: a change of the trigger causes a reload
+    useEffect(() => task?.trigger(), [task, trigger]);
+    return state?.path === path ? state?.value : undefined;
+}

@@ -1,0 +1,61 @@
+import type { JSX } from 'preact';
+import { Copy } from '../../part/Copy';
+import { Icon } from '../../part/Icon';
+import { pathOf } from '../../route/address';
+import { Link } from '../../route/router';
+import { usePermission } from '../../session/usePermission';
+import type { Explanation } from './explain';
+
+/** Shows whether each access level is allowed, with the deciding rule or the missing one. */
+export function AccessDecisions({
+    levels,
+    decisions,
+}: {
+    levels: readonly string[];
+    decisions: readonly Explanation[];
+}): JSX.Element {
+    return (
+        <ul class="card decisions">
+            {decisions.map((decision, index) => (
+                <li key={levels[index]}>
+                    <h2>{levels[index]}</h2>
+                    <span class={decision.Allowed ? 'decision yes' : 'decision no'}>
+                        <Icon name={decision.Allowed ? 'check' : 'close'} size={16} />
+                        {decision.Allowed ? 'Allowed' : 'Denied'}
+                    </span>
+                    <DecisionReason decision={decision} />
+                </li>
+            ))}
+        </ul>
+    );
+}
+
+function DecisionReason({ decision }: { decision: Explanation }): JSX.Element {
+    const { Reason, Policy, Rule, Missing } = decision;
+    const mayWrite = usePermission('acl', 'write') === true;
+    return (
+        <div class="decision-reason">
+            {Reason && <p class="text">{Reason}</p>}
+            {Rule && <pre class="text">{Rule}</pre>}
+            {Policy && (
+                <p>
+                    <Link to={pathOf('acls', 'policies', Policy)}>Policy {Policy}</Link>
+                </p>
+            )}
+            {Missing && (
+                <>
+                    <p class="soft">To allow this, add the following rule to one of the token’s policies:</p>
+                    <div class="row">
+                        <pre class="text">{Missing}</pre>
+                        <Copy text={Missing} what="rule" />
+                        {mayWrite && (
+                            <Link to={`acls/policies/create?rules=${encodeURIComponent(Missing)}`}>
+                                Create a policy with this rule
+                            </Link>
+                        )}
+                    </div>
+                </>
+            )}
+        </div>
+    );
+}

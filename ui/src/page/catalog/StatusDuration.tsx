@@ -1,0 +1,28 @@
+import type { JSX } from 'preact';
+import { withQuery } from '../../api/client';
+import { type Cause, useCauses } from '../../api/explain';
+import type { Check } from '../../api/records';
+import { Since } from '../../part/Since';
+import { useDatacenter } from '../../route/router';
+import './catalog.css';
+
+/** The delay in milliseconds before a row sends its request, so that rows scrolling past send none. */
+const SCROLL_DELAY_MS = 200;
+
+/** Loads the cause of one failing check, for lists that span many services and nodes. */
+export function useCause(check: Check | undefined): Cause | undefined {
+    const dc = useDatacenter();
+    const about = check?.ServiceID === '' ? { node: check.Node } : { service: check?.ServiceName };
+    const path = withQuery('/v1/praetor/explain/health', { dc, ...about });
+    const causes = useCauses(path, check === undefined ? [] : [check], SCROLL_DELAY_MS);
+    return check && causes(check);
+}
+
+/** Shows how long a status has lasted, if known. */
+export function StatusDuration({ cause }: { cause: Cause | undefined }): JSX.Element | null {
+    return cause === undefined ? null : (
+        <span class="duration soft">
+            <Since since={cause.Since} before={cause.Before} />
+        </span>
+    );
+}
