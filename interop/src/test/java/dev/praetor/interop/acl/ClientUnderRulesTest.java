@@ -13,6 +13,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A client agent and a server that both deny by default. The client knows no token itself and learns from the server what each allows. The tests with a real Consul
  * on either side need its executable in the environment variable {@code CONSUL_BINARY}.
  */
+@Tag("slow")
 final class ClientUnderRulesTest {
 
     private static final String AS_ROOT = DenyingAgents.AS_ROOT;

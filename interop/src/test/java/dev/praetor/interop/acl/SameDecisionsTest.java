@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tokens with random policies may do what a real Consul says that they may, 10,000 questions in all. Needs the executable of a Consul in the environment
  * variable {@code CONSUL_BINARY}. {@code -Dpraetor.seed=N} takes other policies.
  */
+@Tag("slow")
 final class SameDecisionsTest {
 
     private static final int TOKENS = 40;

@@ -18,6 +18,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -28,6 +29,7 @@ import org.xml.sax.SAXException;
  * what failed tests leave, are in {@code interop/target/browser}. Only the profile {@code browser} runs it; without that, Node or Chromium it says so and counts as
  * skipped.
  */
+@Tag("slow")
 class BrowserTest {
 
     private static final long LIMIT_MINUTES = 10;

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Consul's own tests of its API client for Go, against the packaged program. What runs and why some tests are listed as failing: {@code
  * interop/go-api-suite}. Takes some minutes, so only the profile {@code go-api-suite} runs it; without that this test says so and counts as skipped.
  */
+@Tag("slow")
 class GoApiSuiteTest {
 
     private static final long LIMIT_MINUTES = 15;

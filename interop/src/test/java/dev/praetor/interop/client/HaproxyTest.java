@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** HAProxy finds its servers by SRV records and follows while instances come and go. */
+@Tag("slow")
 class HaproxyTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

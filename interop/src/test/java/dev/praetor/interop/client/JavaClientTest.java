@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kiwiproject.consul.Consul;
@@ -22,6 +23,7 @@ import org.kiwiproject.consul.model.kv.Value;
 import org.kiwiproject.consul.model.session.ImmutableSession;
 
 /** A Java client from Maven Central, {@code org.kiwiproject:consul-client}, does its everyday work against the packaged program. */
+@Tag("slow")
 class JavaClientTest {
 
     @TempDir

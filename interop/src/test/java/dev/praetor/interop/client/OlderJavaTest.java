@@ -16,11 +16,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client and the test server in a program that runs on Java 17, where the server has a process of its own. */
+@Tag("slow")
 final class OlderJavaTest {
 
     private static final Path INSTALLED = Path.of("/usr/lib/jvm");

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples of the Java client's documentation: all compile, and those that a class begins with run. */
+@Tag("slow")
 final class OwnClientExamplesTest {
 
     private static final String BEGIN = "{@snippet lang = java :";

@@ -4,8 +4,10 @@ import dev.praetor.interop.agent.RealConsul;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** The Java client with a real Consul. */
+@Tag("slow")
 final class OwnClientWithConsulTest extends OwnClientContract {
 
     @Override

@@ -23,10 +23,12 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Patroni keeps two PostgreSQL servers by the agent's sessions and keys, and clients find the master by its DNS name. */
+@Tag("slow")
 class PatroniTest {
 
     private static final String OWNER = "postgres";

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * documentation promises. The application is the Maven project in {@code interop/spring}, which the profile
  * {@code spring} builds first; without it this test says so and counts as skipped.
  */
+@Tag("slow")
 class SpringCloudTest {
 
     private static final Path APPLICATION = Executable.root().resolve("interop/spring/target/application.jar");

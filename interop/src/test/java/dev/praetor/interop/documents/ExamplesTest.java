@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Files as people have them and events as they happen, with the right result of each. The pages stand in the test resources ({@code examples/}) and are
  * written like those of the manual; what they show counts to the digit.
  */
+@Tag("slow")
 final class ExamplesTest {
 
     private static final Path EXAMPLES =

@@ -18,10 +18,12 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers that acknowledge too early are found out by the same clients and the same judgement that find nothing wrong with ours. */
+@Tag("slow")
 final class BrokenBuildTest {
 
     @TempDir

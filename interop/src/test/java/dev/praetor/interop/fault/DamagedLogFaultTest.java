@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A byte of the log changes on disk: the server refuses to start and names the file, or has everything; it never starts with less than it acknowledged. */
+@Tag("slow")
 final class DamagedLogFaultTest {
 
     private static final int KEYS = 300;

@@ -7,11 +7,13 @@ import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.Layout;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One durable server under every fault that one server can have. */
 @LongRun
+@Tag("slow")
 final class OneServerFaultTest {
 
     private static final int DISK_MEGABYTES = 128;

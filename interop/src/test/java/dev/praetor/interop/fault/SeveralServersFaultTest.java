@@ -7,11 +7,13 @@ import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.Layout;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three and five durable servers, each with a network namespace and a small disk of its own, under every fault. */
 @LongRun
+@Tag("slow")
 final class SeveralServersFaultTest {
 
     /** Room for the log, its snapshots and some more: filled by hand when it is to be full. */

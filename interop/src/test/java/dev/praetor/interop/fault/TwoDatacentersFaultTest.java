@@ -7,11 +7,13 @@ import dev.praetor.interop.fault.cluster.TwoSites;
 import dev.praetor.interop.fault.workload.Judgement;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two datacenters of three durable servers each, on a line as it is between cities, which is cut now and then. */
 @LongRun
+@Tag("slow")
 final class TwoDatacentersFaultTest {
 
     @TempDir

@@ -7,20 +7,23 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * As {@link GoldenTest}, with every request and reply inside the program carried as Consul's RPC messages. Commands are left out: they make the requests of the other
- * scenarios. Only the profile {@code recorded} runs it.
+ * Replays the scenarios with every internal request and response encoded as a Consul RPC message. Runs only in the
+ * {@code recorded} profile. Skips CLI scenarios, which repeat the requests of the others, and scenarios with several
+ * agents, which already use RPC.
  */
+@Tag("slow")
 final class GoldenOverRpcTest {
 
     @TestFactory
-    Stream<DynamicTest> answersAsConsulDid(@TempDir Path scratch) {
+    Stream<DynamicTest> matchesRecordedResponses(@TempDir Path scratch) {
         Profile.require("recorded");
-        assumeTrue(System.getProperty("praetor.golden.executable") == null, "another program has no such router");
+        assumeTrue(System.getProperty("praetor.golden.executable") == null, "only Praetor has the msgpack test router");
         return new Scenarios(scratch, Map.of("PRAETOR_TEST_ROUTER", "msgpack"))
-                .tests(name -> !name.startsWith("cli-") && !name.equals("shapes-cli"));
+                .tests(transcript -> !transcript.testsCli() && !transcript.hasSeveralAgents());
     }
 }

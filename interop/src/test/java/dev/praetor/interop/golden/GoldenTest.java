@@ -8,14 +8,16 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The program answers as the recorded Consul did, scenario by scenario.
+ * Replays the fast scenarios and compares the responses with those recorded from Consul. {@link SlowGoldenTest} replays
+ * the rest.
  *
- * <p>{@code -Dpraetor.golden.executable=PATH} replays against another program, {@code -Dpraetor.golden.scenarios=a,b} only some scenarios.
+ * <p>{@code -Dpraetor.golden.executable=PATH} replays against another binary. {@code -Dpraetor.golden.scenarios=a,b}
+ * makes this class replay exactly the named scenarios, fast or slow.
  */
 final class GoldenTest {
 
     @TestFactory
-    Stream<DynamicTest> answersAsConsulDid(@TempDir Path scratch) {
-        return new Scenarios(scratch, Map.of()).tests(_ -> true);
+    Stream<DynamicTest> matchesRecordedResponses(@TempDir Path scratch) {
+        return new Scenarios(scratch, Map.of()).tests(transcript -> Scenarios.areSelected() || !transcript.isSlow());
     }
 }

@@ -40,12 +40,12 @@ final class Replay {
         this.dnsStep = new DnsStep(agents, masks);
     }
 
-    List<Outcome> run(Map<String, @Nullable Object> scenario) throws InterruptedException {
+    List<Outcome> run(Transcript transcript) throws InterruptedException {
         List<Outcome> outcomes = new ArrayList<>();
-        List<@Nullable Object> steps = Paths.list(scenario.get("steps"));
+        List<Map<String, @Nullable Object>> steps = transcript.steps();
         for (int number = 0; number < steps.size(); number++) {
-            Map<String, @Nullable Object> step = Paths.map(steps.get(number));
-            String key = scenario.get("name") + "[" + number + "]";
+            Map<String, @Nullable Object> step = steps.get(number);
+            String key = transcript.name() + "[" + number + "]";
             awaitListed(key, step);
             Map<String, @Nullable Object> got = answer(step);
             boolean failed = got != null && (got.containsKey("never") || got.containsKey("broken"));

@@ -4,21 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.Executable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
@@ -29,6 +25,7 @@ import org.junit.jupiter.api.DynamicTest;
  */
 record Scenarios(Path scratch, Map<String, String> environment) {
 
+    private static final String SELECTION = "praetor.golden.scenarios";
     private static final int SIDE_BY_SIDE = 4;
 
     /**
@@ -190,15 +187,16 @@ record Scenarios(Path scratch, Map<String, String> environment) {
             "primary-config");
 
     /** A test for each scenario whose name is wanted; it waits for the scenario's replay. Closing the stream ends those that still run. */
-    Stream<DynamicTest> tests(Predicate<String> wanted) {
-        String chosen = System.getProperty("praetor.golden.scenarios");
+    Stream<DynamicTest> tests(Predicate<Transcript> wanted) {
+        String chosen = System.getProperty(SELECTION);
         ExecutorService replays = Executors.newFixedThreadPool(SIDE_BY_SIDE);
         List<DynamicTest> tests = (chosen == null ? SCENARIOS.stream() : Arrays.stream(chosen.split(",")))
+                .map(Transcript::read)
                 .filter(wanted)
-                .map(name -> {
-                    Future<List<String>> problems = replays.submit(() -> replay(name));
+                .map(transcript -> {
+                    Future<List<String>> problems = replays.submit(() -> replay(transcript));
                     return DynamicTest.dynamicTest(
-                            name,
+                            transcript.name(),
                             () -> assertThat(problems.get())
                                     .as(() -> "\n" + String.join("\n", problems.resultNow()) + "\n")
                                     .isEmpty());
@@ -209,10 +207,10 @@ record Scenarios(Path scratch, Map<String, String> environment) {
     }
 
     /** What is wrong with the answers. */
-    private List<String> replay(String name) throws IOException, InterruptedException, Json.Malformed {
+    private List<String> replay(Transcript transcript) throws IOException, InterruptedException {
+        String name = transcript.name();
         String executable = System.getProperty("praetor.golden.executable");
         ListedSteps listed = ListedSteps.read();
-        Map<String, @Nullable Object> scenario = Paths.map(Json.parse(resource(name)));
         Path folder = Files.createDirectory(scratch.resolve(name));
         // Users run it under this name, where the output must be Consul's.
         Path program = Files.createSymbolicLink(
@@ -220,8 +218,8 @@ record Scenarios(Path scratch, Map<String, String> environment) {
                 Path.of(executable == null ? Executable.path() : executable).toAbsolutePath());
         List<String> problems = new ArrayList<>();
         try (Agents agents = new Agents(program, folder, environment)) {
-            agents.start(Agents.FIRST, scenario.get("config"), true);
-            for (Replay.Outcome outcome : new Replay(agents, listed).run(scenario)) {
+            agents.start(Agents.FIRST, transcript.config(), true);
+            for (Replay.Outcome outcome : new Replay(agents, listed).run(transcript)) {
                 if (executable != null || !listed.contains(outcome.key())) {
                     outcome.differences().forEach(difference -> problems.add(outcome.label() + "\n" + difference));
                     continue;
@@ -234,9 +232,8 @@ record Scenarios(Path scratch, Map<String, String> environment) {
         return problems;
     }
 
-    private static String resource(String name) throws IOException {
-        try (InputStream in = Scenarios.class.getResourceAsStream("/golden/" + name + ".json")) {
-            return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
-        }
+    /** Returns whether a system property selects the scenarios to replay. */
+    static boolean areSelected() {
+        return System.getProperty(SELECTION) != null;
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The package and the archive with its own Java runtime, on a fresh Debian system without Java. Only the profile {@code packages} runs it; without root or
  * {@code debootstrap}, which makes such a system in a folder, it says so and counts as skipped.
  */
+@Tag("slow")
 final class DebianTest {
 
     /** An upgrade creates the startup cache again, which is slow and the same on every release, so only one release runs it. */

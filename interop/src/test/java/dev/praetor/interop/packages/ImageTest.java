@@ -7,6 +7,7 @@ import dev.praetor.interop.agent.Profile;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The image for containers, unpacked and run as an engine does it, and by the runtime {@code runc}. Only the profile {@code packages} runs it; without
  * root it says so and counts as skipped.
  */
+@Tag("slow")
 final class ImageTest {
 
     @Test

@@ -23,10 +23,12 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With {@code auto_reload_config} an agent applies changed files by itself: definitions, and certificates under the same names. */
+@Tag("slow")
 final class AutoReloadTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

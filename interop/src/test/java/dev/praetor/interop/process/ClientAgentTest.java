@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A client agent beside a server, with encrypted gossip: it joins, carries calls, brings its services into the catalog, leaves, and is missed. The test with a
  * server that is a real Consul needs its executable in the environment variable {@code CONSUL_BINARY}.
  */
+@Tag("slow")
 final class ClientAgentTest {
 
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";

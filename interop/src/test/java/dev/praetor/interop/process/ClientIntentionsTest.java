@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Client agents write and read intentions through a server (wire-rpc.md section 5): those of a real Consul, whose executable the environment variable
  * {@code CONSUL_BINARY} names, and ours.
  */
+@Tag("slow")
 final class ClientIntentionsTest {
 
     /** Whose client agent asks whose server. */

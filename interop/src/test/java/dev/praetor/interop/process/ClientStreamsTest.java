@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Client agents, with their default settings, answer cached and blocking health reads from a stream of a server (wire-grpc.md section 5.4): those of a real Consul, whose
  * executable the environment variable {@code CONSUL_BINARY} names, and ours.
  */
+@Tag("slow")
 final class ClientStreamsTest {
 
     /** Whose client agent follows whose server. */

@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Datacenters answer for each other, whether their servers are ours or those of a real Consul. */
+@Tag("slow")
 final class DatacentersTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

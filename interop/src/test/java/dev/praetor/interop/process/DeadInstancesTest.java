@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.xbill.DNS.Type;
  * 200 services with HTTP checks in one agent: an instance that dies or hangs is gone from health answers and from DNS after one interval and the check's
  * timeout (semantics.md 5.1, 5.2). What that costs the agent is printed.
  */
+@Tag("slow")
 final class DeadInstancesTest {
 
     private static final int SERVICES = 200;

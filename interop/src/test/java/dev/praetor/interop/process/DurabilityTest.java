@@ -8,10 +8,12 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing acknowledged is lost: {@code agent -server -bootstrap -data-dir} killed with signal 9 in the middle of writes. */
+@Tag("slow")
 final class DurabilityTest {
 
     private static final int ROUNDS = 3;

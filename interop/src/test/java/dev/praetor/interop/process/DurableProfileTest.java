@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processor profiles of a durable server. The JVM samples by SIGUSR2, which the Raft engine would like to have for itself. */
+@Tag("slow")
 final class DurableProfileTest {
 
     @TempDir

@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers that come back with their data and other addresses are the members that they were: Raft knows them by their node IDs. */
+@Tag("slow")
 final class MovedServersTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -15,6 +15,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code PUT /v1/praetor/remove} takes out what it names so that it does not come back, whoever has it registered. The tests with agents of a real Consul need its
  * executable in the environment variable {@code CONSUL_BINARY}.
  */
+@Tag("slow")
 final class RemovalTest {
 
     private static final String WEB = "{\"ID\": \"web-1\", \"Name\": \"web\", \"Check\": {\"TTL\": \"1h\"}}";

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two servers that each bootstrapped a cluster meet in one gossip pool, and troubleshooting.md's fix merges them. */
+@Tag("slow")
 final class SplitClusterTest {
 
     private static final String HEADER = "X-Praetor-Raft-Clusters";

@@ -28,10 +28,12 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An agent tells who started it what it does (sd_notify(3); docs/install.md). */
+@Tag("slow")
 final class SystemdTest {
 
     @TempDir

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs of users that the agent and commands start: whatever they do with signals and terminals, who started them goes on. */
+@Tag("slow")
 final class UserProgramsTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

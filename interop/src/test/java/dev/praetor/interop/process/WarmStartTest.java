@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What makes a server quick from its first request. How quick it is, {@code bench} measures. */
+@Tag("slow")
 final class WarmStartTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -25,6 +25,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The whole state of three durable servers is replaced, by a restore or by a snapshot from the leader, while clients watch all of them: each sees the new data, no
  * index goes backwards, and a restore that is cut off changes nothing (ARCHITECTURE.md section 3).
  */
+@Tag("slow")
 final class ClusterRestoreTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

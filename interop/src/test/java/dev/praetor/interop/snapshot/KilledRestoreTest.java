@@ -8,10 +8,12 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that is killed with signal 9 in the middle of a restore has the old state or the new one, never a mix. */
+@Tag("slow")
 final class KilledRestoreTest {
 
     private static final int ROUNDS = Integer.getInteger("praetor.restore.kills", 4);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a Consul 1.21.4 answered to the restore of good and bad archives, in the order in which it was asked (restore-answers.json), is what agents answer. Where it
  * died of an archive they refuse it with the reason that its log gave, and keep what they have.
  */
+@Tag("slow")
 final class RestoreAnswersTest {
 
     @TempDir

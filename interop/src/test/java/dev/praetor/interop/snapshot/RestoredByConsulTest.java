@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that Praetor had restored, objects of features that Praetor has not yet among them. Needs the executable of a Consul in
  * the environment variable {@code CONSUL_BINARY}. One older than 1.21 is not given what it does not know: the archive of a 1.21.4.
  */
+@Tag("slow")
 final class RestoredByConsulTest {
 
     @TempDir

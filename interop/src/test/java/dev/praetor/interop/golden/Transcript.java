@@ -1,0 +1,48 @@
+package dev.praetor.interop.golden;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scenario recorded from Consul.
+ *
+ * @param config the configuration of the first agent, applied over the defaults
+ * @param steps the requests, commands and DNS queries, each with Consul's response
+ */
+record Transcript(String name, @Nullable Object config, List<Map<String, @Nullable Object>> steps) {
+
+    /** Reads the resource {@code golden/NAME.json}. */
+    static Transcript read(String name) {
+        String resource = "/golden/" + name + ".json";
+        try (InputStream in = Objects.requireNonNull(Transcript.class.getResourceAsStream(resource), resource)) {
+            Map<String, @Nullable Object> json =
+                    Paths.map(Json.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
+            return new Transcript(
+                    name,
+                    json.get("config"),
+                    Paths.list(json.get("steps")).stream().map(Paths::map).toList());
+        } catch (IOException | Json.Malformed e) {
+            throw new IllegalStateException("cannot read " + resource, e);
+        }
+    }
+
+    /** Returns whether the scenario starts further agents, as all multi-datacenter scenarios do. */
+    boolean hasSeveralAgents() {
+        return steps.stream().anyMatch(step -> step.containsKey("start"));
+    }
+
+    /** Returns whether most steps are CLI commands. Each command starts a JVM. */
+    boolean testsCli() {
+        return steps.stream().filter(step -> step.containsKey("cli")).count() * 2 > steps.size();
+    }
+
+    /** Returns whether the scenario starts many processes or is one of the exhaustive {@code shapes} scenarios. */
+    boolean isSlow() {
+        return hasSeveralAgents() || testsCli() || name.startsWith("shapes-");
+    }
+}
