@@ -6,9 +6,11 @@ import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.consensus.Submission;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.MessageType;
+import dev.praetor.state.command.Refusal;
 
 /** Proposes what clients want written, and says in Consul's words why it was not. Any thread. */
 public final class Proposals {
@@ -36,6 +38,11 @@ public final class Proposals {
      *     again
      */
     public Reply<Submission.Applied> propose(MessageType type, Record request, String errorPrefix) {
+        try {
+            CatalogLimits.check(request, state());
+        } catch (Refusal tooLarge) {
+            return Reply.failed(new RpcException(tooLarge.text()));
+        }
         return consensus.apply(new Command(type, request), Consensus.ANY_TERM).map(submission -> switch (submission) {
             case Submission.Applied applied -> accepted(applied, errorPrefix);
             case Submission.NotAccepted refused -> throw refusal(refused, errorPrefix);

@@ -293,6 +293,12 @@ final class Generators {
                             .config(Map.of("a", "b"))
                             .build());
         }
+        if (random.nextInt(8) == 0) {
+            service.kind("mesh-gateway")
+                    .proxy(new ConnectProxyConfigBuilder()
+                            .config(Map.of("a", "b"))
+                            .build());
+        }
         return service.build();
     }
 

@@ -20,6 +20,7 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
 
     @Override
     public @Nullable Object apply(RegisterRequest command, Transaction transaction) {
+        CatalogLimits.check(command, transaction);
         List<HealthCheck> checks = checks(command);
         for (HealthCheck check : checks) {
             requireService(check, command, transaction);
@@ -50,7 +51,8 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
         }
     }
 
-    private static List<HealthCheck> checks(RegisterRequest command) {
+    /** The checks of both fields of a request, in a new list. */
+    static List<HealthCheck> givenChecks(RegisterRequest command) {
         List<HealthCheck> checks = new ArrayList<>();
         if (command.checks() != null) {
             checks.addAll(command.checks());
@@ -58,6 +60,11 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
         if (command.check() != null) {
             checks.add(command.check());
         }
+        return checks;
+    }
+
+    private static List<HealthCheck> checks(RegisterRequest command) {
+        List<HealthCheck> checks = givenChecks(command);
         checks.replaceAll(check -> complete(check, command));
         for (HealthCheck check : checks) {
             if (!Names.same(check.node(), command.node())) {

@@ -9,7 +9,9 @@ import dev.praetor.state.system.Marks;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Transaction;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class Touches {
 
     private final Transaction transaction;
+
+    /** Nodes whose services a node check has touched already. Without this, the work would be checks times services. */
+    private final Set<String> checkedNodes = new HashSet<>();
 
     private Touches(Transaction transaction) {
         this.transaction = transaction;
@@ -71,8 +76,8 @@ public final class Touches {
             raise(MarkKind.SERVICE_CHECKS, check.serviceName());
         }
         if (check.serviceId().isEmpty()) {
-            for (ServiceInstance instance : CatalogReads.services(transaction, check.node())) {
-                health(instance);
+            if (checkedNodes.add(check.node())) {
+                CatalogReads.services(transaction, check.node()).forEach(this::health);
             }
             return;
         }

@@ -2,6 +2,7 @@ package dev.praetor.state.txn;
 
 import dev.praetor.model.request.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
+import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.table.Transaction;
 
@@ -13,6 +14,7 @@ public final class ApplyTxn implements CommandHandler<TxnRequest> {
 
     @Override
     public TxnResponse apply(TxnRequest command, Transaction transaction) {
+        CatalogLimits.check(command, transaction);
         transaction.protect();
         WriteOperations operations = new WriteOperations(transaction);
         TxnResponse response = Operations.run(command.ops(), operations);

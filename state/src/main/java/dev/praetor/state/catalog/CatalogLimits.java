@@ -1,0 +1,90 @@
+package dev.praetor.state.catalog;
+
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.request.RegisterRequest;
+import dev.praetor.model.request.TxnRequest;
+import dev.praetor.model.txn.TxnOp;
+import dev.praetor.state.command.Refusal;
+import dev.praetor.state.table.StateReader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bounds how much a catalog write can grow when it is applied. Every check stores a copy of its node's name and of its service's name and tags, so a
+ * request with one long name and many checks could otherwise fill the heap of every server. An instance checks one request on one thread.
+ */
+public final class CatalogLimits {
+
+    private static final List<String> WRITES = List.of("set", "cas");
+
+    /** Characters that one write may copy into checks. */
+    private static final long MAX_COPIED = 8 << 20;
+
+    /** The size of a tag besides its characters, once a snapshot has been loaded. */
+    private static final int TAG_OVERHEAD = 48;
+
+    private final StateReader state;
+
+    /** The largest service that the request has written so far. */
+    private long largestService;
+
+    private long copied;
+
+    private CatalogLimits(StateReader state) {
+        this.state = state;
+    }
+
+    /**
+     * Checks a request before it is proposed, and again when it is applied because an earlier version may have proposed it. Requests that write no checks
+     * always pass.
+     *
+     * @throws Refusal when it exceeds the limit
+     */
+    public static void check(Record request, StateReader state) {
+        if (request instanceof RegisterRequest register) {
+            CatalogLimits limits = new CatalogLimits(state);
+            limits.addService(register.service());
+            ApplyRegister.givenChecks(register).forEach(check -> limits.addCheck(register.node(), check));
+        } else if (request instanceof TxnRequest transaction && transaction.ops() != null) {
+            transaction.ops().forEach(new CatalogLimits(state)::addOperation);
+        }
+    }
+
+    private void addOperation(TxnOp operation) {
+        if (operation.service() != null) {
+            addService(operation.service().service());
+        }
+        if (operation.check() != null && WRITES.contains(operation.check().verb())) {
+            addCheck(operation.check().check().node(), operation.check().check());
+        }
+    }
+
+    private void addService(@Nullable NodeService service) {
+        largestService = Math.max(largestService, service == null ? 0 : size(service));
+    }
+
+    private void addCheck(String node, HealthCheck check) {
+        copied += node.length();
+        if (!check.serviceId().isEmpty()) {
+            ServiceInstance stored = CatalogReads.service(state, node, check.serviceId());
+            copied += Math.max(largestService, stored == null ? 0 : size(stored.service()));
+        }
+        if (copied > MAX_COPIED) {
+            throw new Refusal(
+                    "Request is too large: every check stores its node name, service name and service tags, and these"
+                            + " copies may total at most "
+                            + MAX_COPIED + " bytes per request; use fewer checks or tags");
+        }
+    }
+
+    private static long size(NodeService service) {
+        long size = service.service().length();
+        if (service.tags() != null) {
+            for (String tag : service.tags()) {
+                size += TAG_OVERHEAD + tag.length();
+            }
+        }
+        return size;
+    }
+}
