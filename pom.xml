@@ -124,6 +124,26 @@
       </build>
     </profile>
     <profile>
+      <!-- The build that ./praetor starts. Maven runs on the JDK 25 there, so one warm compiler inside of it serves all modules. -->
+      <id>launcher</id>
+      <properties>
+        <praetor.toolchain>IfMatch</praetor.toolchain>
+        <maven.test.skip>true</maven.test.skip>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>false</fork>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Signs the artifacts with the default key of gpg, as Maven Central requires. -->
       <id>release</id>
       <build>
@@ -150,6 +170,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Equal sources give equal archives. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <praetor.toolchain>Never</praetor.toolchain>
     <praetor.format.skip>false</praetor.format.skip>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <maven.compiler.release>25</maven.compiler.release>
@@ -580,7 +601,7 @@
             <configuration>
               <version>[25,26)</version>
               <!-- Also when Maven runs on a JDK 25: what exec runs would otherwise be the java of the PATH. -->
-              <useJdk>Never</useJdk>
+              <useJdk>${praetor.toolchain}</useJdk>
             </configuration>
           </execution>
         </executions>
