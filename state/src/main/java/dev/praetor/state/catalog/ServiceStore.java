@@ -7,11 +7,8 @@ import dev.praetor.model.catalog.Weights;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.state.command.Refusal;
 import dev.praetor.state.table.Transaction;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,12 +121,8 @@ public final class ServiceStore {
             transaction.remove(CatalogTables.SERVICE_NAMES, key);
             return;
         }
-        SortedMap<String, Integer> tags =
-                new TreeMap<>(present == null ? Collections.emptySortedMap() : present.tags());
-        List<String> own = service.tags() == null ? List.of() : service.tags();
-        for (String tag : own) {
-            tags.merge(tag, change, (left, right) -> left + right == 0 ? null : Integer.valueOf(left + right));
-        }
+        TagCounts before = present == null ? TagCounts.EMPTY : present.tags();
+        TagCounts tags = before.plus(service.tags() == null ? List.of() : service.tags(), change);
         transaction.put(CatalogTables.SERVICE_NAMES, new ServiceSummary(service.service(), instances, tags));
     }
 }

@@ -5,17 +5,15 @@ import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.table.RowForm;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * What all instances of a service name, in one spelling, have together. Kept so that listing names need not visit
  * instances.
  *
  * @param instances how many there are, at least 1
- * @param tags how many of them carry each tag; never changed once the record is made
+ * @param tags how many of them carry each tag
  */
-public record ServiceSummary(String name, int instances, SortedMap<String, Integer> tags) {
+public record ServiceSummary(String name, int instances, TagCounts tags) {
 
     static final RowForm<ServiceSummary> FORM = RowForm.of(ServiceSummary::write, ServiceSummary::read);
 
@@ -33,10 +31,6 @@ public record ServiceSummary(String name, int instances, SortedMap<String, Integ
         String name = in.string();
         int instances = in.int32();
         Map<String, Integer> read = in.map(Codecs.INT);
-        SortedMap<String, Integer> tags = new TreeMap<>();
-        if (read != null) {
-            tags.putAll(read);
-        }
-        return new ServiceSummary(name, instances, tags);
+        return new ServiceSummary(name, instances, read == null ? TagCounts.EMPTY : TagCounts.of(read));
     }
 }
