@@ -1,5 +1,5 @@
-/** Finds the servers of gRPC channels in a Praetor or Consul cluster. */
-@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"}) // gRPC describes no module
+/** Service discovery for gRPC channels through a Praetor or Consul cluster. */
+@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"}) // gRPC has no module descriptor.
 module dev.praetor.client.grpc {
     requires transitive dev.praetor.client;
     requires transitive io.grpc;

@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The command: measures one program or address, or two side by side, and prints a table. See {@link Options#USAGE}. */
+/** Benchmarks one executable or address, or two side by side, and prints a table. See {@link Options#USAGE}. */
 public final class Main {
 
     private Main() {}
@@ -37,7 +37,7 @@ public final class Main {
         if (options.servers() == 0) {
             measurePrograms(options, table);
         }
-        // One scenario after another, both programs in turn, so that a machine whose speed drifts drifts for both.
+        // Alternate between the subjects for each scenario, so that drift in machine speed affects both equally.
         for (Scenario scenario : scenarios(options)) {
             if (options.wants(scenario.name())) {
                 for (Options.Subject subject : options.subjects()) {
@@ -53,7 +53,7 @@ public final class Main {
         table.print(System.out);
     }
 
-    /** What concerns executables and not agents that run already. */
+    /** Runs the scenarios that need an executable and cannot use a running agent. */
     private static void measurePrograms(Options options, Table table) throws IOException, InterruptedException {
         List<Options.Subject> programs =
                 options.subjects().stream().filter(subject -> !subject.remote()).toList();
@@ -91,7 +91,7 @@ public final class Main {
                 : Servers.start(subject.place(), options.servers());
     }
 
-    /** Runs a scenario on a program started for it, so that no scenario sees what another one left in memory. */
+    /** Runs a scenario on a fresh process, so that memory left over from one scenario does not affect the next. */
     private static List<Figure> run(Scenario scenario, Options.Subject subject, Options options)
             throws IOException, InterruptedException {
         try (Target target = start(subject, options, scenario)) {

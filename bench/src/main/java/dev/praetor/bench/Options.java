@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the command line asks for.
+ * The command-line options.
  *
- * @param subjects one or two programs or addresses
- * @param scenarios the names to run; empty means all
- * @param time how long each closed loop measures
- * @param warmUp how long each closed loop runs before that
- * @param warmUpRounds how many writes wake all watchers before those that are measured
- * @param servers how many durable servers that join each other; 0 for one agent
- * @param keys how many keys are saved and restored
- * @param kills how often the leader is killed
- * @param steady how long the load without faults lasts
+ * @param subjects one or two executables or addresses
+ * @param scenarios the scenarios to run; empty means all
+ * @param time the measurement time of each closed loop
+ * @param warmUp the warm-up time of each closed loop
+ * @param warmUpRounds the number of unmeasured writes that wake all watchers first
+ * @param servers the number of durable servers in the cluster; 0 for a single agent
+ * @param keys the number of keys to save and restore
+ * @param kills the number of times to kill the leader
+ * @param steady the duration of the fault-free load
  */
 record Options(
         List<Subject> subjects,
@@ -34,30 +34,34 @@ record Options(
 
     static final String USAGE = """
         Usage: bench [options] SUBJECT [SUBJECT]
-          SUBJECT        an executable that takes Consul's agent flags, or host:port of a running agent
-          -scenarios=A,B only these: start, kv-get, kv-put, kv-list-1000, health-service-10, dns-srv-3, dnsperf-srv-3,
-                         dns-a-3, dns-query-a-3, key-watchers, flap-100-instances, checks-200; only for programs that
-                         are started here: commands, client-memory, streams-2000, dc-kv-get, dc-kv-get-consistent,
-                         dc-health-service-10, dc-health-service-10-consistent, dc-copying, acl-kv-get,
-                         acl-health-service-10, acl-watchers-1, acl-watchers-50, acl-tokens, and https-new,
-                         https-new-certificates, https-kept, whose certificates they make themselves;
-                         costly, or some of it: costly/key-path, costly/filter, costly/unfinished-bodies,
-                         costly/registration, costly/unseen-names
-          -seconds=N     how long each loop measures (default 5)
-          -warmup=N      how many seconds each loop runs before it measures, on both subjects (default 3 times -seconds):
-                         a program that compiles while it runs reaches its pace after 10 to 20 seconds of load
-          -watchers=N    blocking queries parked on one key (default 4000)
-          -rounds=N      writes that wake all watchers before those that are measured (default 40)
-          -durable       one bootstrapped server with a data directory rather than -dev
-          -servers=N     N durable servers that join each other, and other scenarios: cold-put, put-64, put-256,
-                         get-default, get-stale, get-consistent, many-keys; with more than one also put-64-follower,
+          SUBJECT        an executable that accepts Consul's agent flags, or the host:port of a running agent
+          -scenarios=A,B run only these scenarios (default all)
+                         any subject: kv-get, kv-put, kv-list-1000, health-service-10, dns-srv-3, dnsperf-srv-3,
+                           dns-a-3, dns-query-a-3, key-watchers, flap-100-instances, checks-200
+                         executables only: start, commands, client-memory, streams-2000, dc-kv-get,
+                           dc-kv-get-consistent, dc-health-service-10, dc-health-service-10-consistent, dc-copying,
+                           acl-kv-get, acl-health-service-10, acl-watchers-1, acl-watchers-50, acl-tokens,
+                           https-new, https-new-certificates, https-kept (the subject generates the certificates)
+                         expensive requests: costly for all of them, or costly/key-path, costly/filter,
+                           costly/unfinished-bodies, costly/registration, costly/unseen-names, costly/regexp-groups,
+                           costly/template-expansion, costly/body-elements, costly/transaction-trees,
+                           costly/intention-names, costly/cache-keys, costly/unknown-tokens, costly/policy-versions,
+                           costly/explain-segment
+          -seconds=N     measurement time of each loop, in seconds (default 5)
+          -warmup=N      warm-up time of each loop for both subjects, in seconds (default 3 times -seconds);
+                         a JIT-compiled subject reaches full speed after 10 to 20 seconds of load
+          -watchers=N    number of blocking queries on one key (default 4000)
+          -rounds=N      number of unmeasured writes that wake all watchers first (default 40)
+          -durable       run one bootstrapped server with a data directory instead of -dev
+          -servers=N     run a cluster of N durable servers with the cluster scenarios: cold-put, put-64, put-256,
+                         get-default, get-stale, get-consistent, many-keys; if N > 1, also put-64-follower,
                          get-default-follower, get-stale-follower, get-consistent-follower, leader-kill, steady
-          -keys=N        keys of many-keys (default 1000000)
-          -kills=N       kills of leader-kill (default 10)
-          -steady=N      seconds of steady (default 300)\
+          -keys=N        number of keys in many-keys (default 1000000)
+          -kills=N       number of kills in leader-kill (default 10)
+          -steady=N      duration of steady, in seconds (default 300)\
         """;
 
-    /** What is measured: a place, and whether it is an address rather than an executable. */
+    /** A system under test. {@code place} is an address if {@code remote} is set, and an executable otherwise. */
     record Subject(String name, String place, boolean remote) {
 
         InetSocketAddress address() {
@@ -66,14 +70,14 @@ record Options(
         }
     }
 
-    /** Whether a scenario is to run: it is named, or its group is, which is what stands before a slash. */
+    /** Returns whether a scenario is selected, either by name or by group (the part of its name before the slash). */
     boolean wants(String scenario) {
         return scenarios.isEmpty()
                 || scenarios.contains(scenario)
                 || scenarios.contains(scenario.replaceFirst("/.*", ""));
     }
 
-    /** Reads the arguments; throws IllegalArgumentException that names what is wrong. */
+    /** Parses the arguments. Throws IllegalArgumentException if they are invalid. */
     static Options parse(List<String> arguments) {
         List<Subject> subjects = new ArrayList<>();
         Set<String> scenarios = Set.of();
@@ -115,11 +119,11 @@ record Options(
             }
         }
         if (subjects.isEmpty() || subjects.size() > 2) {
-            throw new IllegalArgumentException("one or two subjects are needed, not " + subjects.size());
+            throw new IllegalArgumentException("expected one or two subjects, got " + subjects.size());
         }
         Duration before = warmUp < 0 ? time.multipliedBy(3) : Duration.ofSeconds(warmUp);
         return new Options(
-                namedApart(subjects),
+                withUniqueNames(subjects),
                 scenarios,
                 time,
                 before,
@@ -132,8 +136,10 @@ record Options(
                 steady);
     }
 
-    /** Numbers two subjects of the same name, such as two builds of one program: the table has one column for each name. */
-    private static List<Subject> namedApart(List<Subject> subjects) {
+    /**
+     * Numbers subjects that share a name, such as two builds of one binary, because table columns are keyed by name.
+     */
+    private static List<Subject> withUniqueNames(List<Subject> subjects) {
         Subject first = subjects.getFirst();
         Subject last = subjects.getLast();
         if (subjects.size() == 1 || !first.name().equals(last.name())) {

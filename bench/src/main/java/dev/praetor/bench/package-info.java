@@ -1,4 +1,4 @@
-/** The load generator: drives any Consul-compatible agent over HTTP and prints what it costs. */
+/** The load generator. It drives any Consul-compatible agent over HTTP and prints the results. */
 @NullMarked
 package dev.praetor.bench;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class OptionsTest {
 
     @Test
-    void runsAGroupOrOneOfIt() {
+    void selectsScenariosByGroupOrName() {
         Options group = Options.parse(List.of("-scenarios=costly,kv-get", "./praetor"));
         assertThat(group.wants("costly/filter")).isTrue();
         assertThat(group.wants("kv-get")).isTrue();
@@ -24,7 +24,7 @@ class OptionsTest {
     }
 
     @Test
-    void namesTwoBuildsOfOneProgramApart() {
+    void numbersSubjectsWithTheSameName() {
         assertThat(Options.parse(List.of("new/praetor", "old/praetor")).subjects())
                 .containsExactly(
                         new Options.Subject("praetor (1)", "new/praetor", false),

@@ -4,7 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Chooses among the healthy instances of a service, from memory: a watch keeps it up to date.
+ * A client-side load balancer over the healthy instances of a service. It picks from an in-memory list that a watch
+ * keeps up to date.
  *
  * {@snippet lang = java :
  * Balancer orders = client.services().balancer("orders", Balancing.RANDOM)
@@ -12,30 +13,30 @@ import java.util.function.Function;
  * System.out.println(orders.next().uri("/orders/7"));
  * }
  *
- * <p>While the cluster is away it goes on with the instances that it knows. The first choice waits for the cluster, at
- * most for the time of a call. Thread-safe.
+ * <p>During a cluster outage it keeps using the last known instances. The first pick waits for the cluster for at most
+ * the call timeout. Thread-safe.
  */
 public interface Balancer extends AutoCloseable {
 
     /**
-     * Chooses without counting.
+     * Picks an instance without tracking the call.
      *
-     * @return an instance
-     * @throws NoInstanceException if there is none
+     * @return the instance
+     * @throws NoInstanceException if there is no instance
      */
     Instance next();
 
     /**
-     * Chooses, and counts a call in flight until the pick is closed.
+     * Picks an instance and counts a call as in flight until the pick is closed.
      *
-     * @return an instance, to be closed
-     * @throws NoInstanceException if there is none
+     * @return the pick; close it when the call finishes
+     * @throws NoInstanceException if there is no instance
      */
     Pick pick();
 
     /**
-     * Chooses, and counts a call in flight until the future is done, however it ends. An instance that refuses the
-     * connection is left out for 10 seconds, unless all are.
+     * Picks an instance and counts a call as in flight until its future completes, normally or not. An instance that
+     * refuses the connection is skipped for 10 seconds, unless all instances are unreachable.
      *
      * {@snippet lang = java :
      * Balancer orders = client.services().balancer("orders", Balancing.LEAST_IN_FLIGHT);
@@ -43,22 +44,22 @@ public interface Balancer extends AutoCloseable {
      *         HttpRequest.newBuilder(instance.uri("/orders/7")).build(), HttpResponse.BodyHandlers.ofString()));
      * }
      *
-     * @param <R> the type of the result
-     * @param call begins the call
-     * @return what {@code call} returned
-     * @throws NoInstanceException if there is none
+     * @param <R> the result type
+     * @param call starts the call
+     * @return the future returned by {@code call}
+     * @throws NoInstanceException if there is no instance
      */
     <R> CompletableFuture<R> call(Function<Instance, CompletableFuture<R>> call);
 
     /**
-     * The same balancer with instances for when none is known.
+     * Returns a balancer that falls back to the given instances while no healthy instance is known.
      *
-     * @param lastResort chosen among in the same way
-     * @return another balancer on the same watch
+     * @param lastResort the fallback instances, balanced with the same strategy
+     * @return a new balancer that shares this balancer's watch
      */
     Balancer orElse(Instance... lastResort);
 
-    /** Ends the watch. */
+    /** Stops watching the service. */
     @Override
     void close();
 }

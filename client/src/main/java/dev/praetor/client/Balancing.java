@@ -1,7 +1,7 @@
 package dev.praetor.client;
 
 /**
- * How a balancer chooses.
+ * A load balancing strategy.
  *
  * {@snippet lang = java :
  * Balancer orders = client.services().balancer("orders", Balancing.LEAST_IN_FLIGHT);
@@ -9,12 +9,12 @@ package dev.praetor.client;
  */
 public enum Balancing {
 
-    /** In turns. */
+    /** Picks each instance in turn. */
     ROUND_ROBIN,
 
-    /** By chance, in proportion to the weights. */
+    /** Picks at random, in proportion to the instance weights. */
     RANDOM,
 
-    /** The one with the fewest calls that have not come back: whoever hangs gets no more of them. */
+    /** Picks the instance with the fewest calls in flight, so a hung instance stops receiving calls. */
     LEAST_IN_FLIGHT
 }

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * How the cluster finds out whether an instance works.
+ * A health check for a service instance.
  *
  * {@snippet lang = java :
  * Service web = Service.named("web").port(8080).check(Check.http("/health").every(Duration.ofSeconds(5)));
  * Service worker = Service.named("worker").check(Check.heartbeat(() -> true));
  * }
  *
- * <p>Immutable: {@link #every} returns another one.
+ * <p>Immutable: {@link #every} returns a copy.
  */
 public final class Check {
 
@@ -27,9 +27,10 @@ public final class Check {
     }
 
     /**
-     * The agent asks a path of the instance, every 10 seconds unless told otherwise. Answers from 200 to 299 are good.
+     * Returns a check in which the agent requests a path from the instance, every 10 seconds by default. The endpoint
+     * must return a 2xx status.
      *
-     * @param path such as {@code /health}
+     * @param path the path to request, such as {@code /health}
      * @return the check
      */
     public static Check http(String path) {
@@ -37,10 +38,10 @@ public final class Check {
     }
 
     /**
-     * The client reports every 4 seconds, unless told otherwise, for what no agent can reach. After three times that
-     * without a report the instance counts as broken.
+     * Returns a TTL check in which the client reports its own health, every 4 seconds by default. Use it for instances
+     * that no agent can reach. The check turns critical after three intervals without a report.
      *
-     * @param healthy asked before each report; what it throws counts as false
+     * @param healthy called before each report; an exception counts as {@code false}
      * @return the check
      */
     public static Check heartbeat(BooleanSupplier healthy) {
@@ -48,38 +49,38 @@ public final class Check {
     }
 
     /**
-     * The same check in other intervals.
+     * Returns a copy of this check with a different interval.
      *
-     * @param time at least a second
-     * @return another check
+     * @param time the interval, at least one second
+     * @return the new check
      */
     public Check every(Duration time) {
         if (time.compareTo(Duration.ofSeconds(1)) < 0) {
-            throw new IllegalArgumentException("Checks are a second apart at least, not " + time + ".");
+            throw new IllegalArgumentException("The check interval must be at least one second, got " + time + ".");
         }
         return new Check(path, healthy, time);
     }
 
     /**
-     * What the agent asks.
+     * Returns the path that the agent requests.
      *
-     * @return empty for a heartbeat
+     * @return the path, or an empty string for a heartbeat check
      */
     public String path() {
         return path;
     }
 
     /**
-     * What the client asks before it reports.
+     * Returns the function that the client calls before each report.
      *
-     * @return empty if the agent asks
+     * @return the function, or empty for an HTTP check
      */
     public Optional<BooleanSupplier> healthy() {
         return healthy;
     }
 
     /**
-     * The time from one look to the next.
+     * Returns the time between two checks.
      *
      * @return the interval
      */

@@ -1,7 +1,7 @@
 package dev.praetor.client;
 
 /**
- * Values under a prefix, bound to records. Changes arrive while the program runs.
+ * Dynamic configuration: the keys under a prefix, bound to records and updated while the application runs.
  *
  * {@snippet lang = java :
  * record Database(String host, int port, Duration timeout) {}
@@ -16,17 +16,18 @@ package dev.praetor.client;
 public interface Configuration {
 
     /**
-     * Binds the keys below a path, one for each component, or one JSON value at the path. With {@code myapp/config} as
-     * prefix, {@code myapp/config/database/host} is the component {@code host} of what is bound to {@code database}.
+     * Binds a record to a path, which holds either one key per component or a single JSON value. For example, with the
+     * prefix {@code myapp/config} and the path {@code database}, the key {@code myapp/config/database/host} sets the
+     * component {@code host}.
      *
-     * <p>The constructor of the record is the validation: values that it refuses, or that do not fit their component,
-     * leave the old ones in force and go to {@link Watch#onProblem}, with key and reason. If no cluster answers within
-     * the time of a call, the defaults are in force until one does.
+     * <p>Validate values in the record's constructor. If it throws, or a value does not match its component's type, the
+     * previous values stay in effect and {@link Watch#onProblem} receives the key and the reason. If no agent responds
+     * within the call timeout, the defaults apply until one does.
      *
-     * @param <T> a record
-     * @param path such as {@code database}
-     * @param defaults what components have that are not set
-     * @return a watch, which always has a value
+     * @param <T> the record type
+     * @param path the path below the prefix, such as {@code database}
+     * @param defaults the values for components that are not set
+     * @return a watch that always has a value
      */
     <T extends Record> Watch<T> bind(String path, T defaults);
 }

@@ -1,7 +1,7 @@
 package dev.praetor.client;
 
 /**
- * A call that was not finished, because its thread was interrupted or the client closed.
+ * Thrown when a call does not complete because its thread was interrupted or the client was closed.
  *
  * {@snippet lang = java :
  * Watch<Optional<String>> colour = client.keys().watch("app/colour");
@@ -13,17 +13,16 @@ package dev.praetor.client;
  * }
  * }
  *
- * <p>An interrupt stays set, so that the code around the call sees it too. A write that was interrupted may have been
- * done.
+ * <p>The thread's interrupt status stays set. An interrupted write may have been applied.
  */
 public final class EndedException extends PraetorException {
 
     private static final long serialVersionUID = 1;
 
     /**
-     * For the client, and for tests that play one.
+     * Creates an exception. Intended for the client itself and for test doubles.
      *
-     * @param message what happened, and what to do about it
+     * @param message the failure and how to resolve it
      */
     public EndedException(String message) {
         super(message, null);

@@ -1,7 +1,7 @@
 package dev.praetor.client;
 
 /**
- * A lock that this client took.
+ * A distributed lock acquired by this client.
  *
  * {@snippet lang = java :
  * try (HeldLock lock = client.locks().acquire("jobs/nightly")) {
@@ -15,45 +15,45 @@ package dev.praetor.client;
 public interface HeldLock extends AutoCloseable {
 
     /**
-     * A number greater than that of every earlier holder. A store that keeps the greatest one it has seen can refuse
-     * writes of those who lost the lock without knowing.
+     * Returns a fencing token that is greater than that of every previous holder. A store that remembers the highest
+     * token it has seen can reject writes from a client that lost the lock without noticing.
      *
-     * <p>Restoring an old snapshot into a Consul sets it back; a Praetor's goes on.
+     * <p>Restoring an old snapshot resets the token on Consul. On Praetor it keeps increasing.
      *
-     * @return the fencing number
+     * @return the fencing token
      */
     long fence();
 
     /**
-     * Whether the cluster cannot have given the lock to somebody else yet.
+     * Returns whether this client is still guaranteed to be the only holder.
      *
-     * @return false from 15 seconds after the last renewal that succeeded was sent, or as soon as the loss is known
+     * @return {@code false} once the lock is known to be lost, or 15 seconds after the last successful renewal was sent
      */
     boolean isHeld();
 
     /**
-     * Runs a task when the lock is lost, but not when it is closed.
+     * Registers a task to run when the lock is lost. It does not run when the lock is closed.
      *
-     * @param task also runs if it is lost already
+     * @param task the task; it also runs if the lock is already lost
      * @return this lock
      */
     HeldLock onLost(Runnable task);
 
     /**
-     * What all who want it name.
+     * Returns the key that identifies the lock.
      *
      * @return the key
      */
     String key();
 
     /**
-     * What the cluster knows the holder by.
+     * Returns the session that holds the lock.
      *
-     * @return the ID of a session
+     * @return the session ID
      */
     String session();
 
-    /** Gives it back: the next one gets it at once. */
+    /** Releases the lock. Another client can acquire it immediately. */
     @Override
     void close();
 }

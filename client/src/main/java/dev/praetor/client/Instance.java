@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One instance of a service, as others find it.
+ * A service instance, as returned by service discovery.
  *
  * {@snippet lang = java :
  * for (Instance web : client.services().instances("web")) {
@@ -13,26 +13,26 @@ import java.util.Set;
  * }
  * }
  *
- * @param id what it is told apart by at its agent
- * @param host an address or a name
- * @param port 0 if it has none
- * @param tags words to look for
- * @param meta texts by their keys
- * @param weight its share of random picks, at least 1
+ * @param id the service ID, unique per agent
+ * @param host the IP address or host name
+ * @param port the port, or 0 if there is none
+ * @param tags the service tags
+ * @param meta the service metadata
+ * @param weight the relative weight for random balancing, at least 1
  */
 public record Instance(String id, String host, int port, Set<String> tags, Map<String, String> meta, int weight) {
 
-    /** Copies the collections. */
+    /** Creates an instance with immutable copies of the collections. */
     public Instance {
         tags = Set.copyOf(tags);
         meta = Map.copyOf(meta);
     }
 
     /**
-     * An instance that is not registered, for {@link Balancer#orElse} and for tests.
+     * Returns an unregistered instance, for use with {@link Balancer#orElse} and in tests.
      *
-     * @param host an address or a name
-     * @param port where it listens
+     * @param host the IP address or host name
+     * @param port the port
      * @return the instance
      */
     public static Instance at(String host, int port) {
@@ -40,10 +40,10 @@ public record Instance(String id, String host, int port, Set<String> tags, Map<S
     }
 
     /**
-     * Where a path of it is found over HTTP.
+     * Returns the HTTP URI of a path on this instance.
      *
-     * @param path such as {@code /orders/7}
-     * @return the address
+     * @param path the path, such as {@code /orders/7}
+     * @return the URI
      */
     public URI uri(String path) {
         String literal = host.indexOf(':') < 0 ? host : "[" + host + "]";

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
 /**
- * A key and the type of its value. Make it once, as a constant.
+ * A key name together with the type of its value. Create a key once and keep it in a constant.
  *
  * {@snippet lang = java :
  * record Pool(int size, Duration timeout) {}
@@ -19,7 +19,7 @@ import java.util.function.Function;
  *
  * <p>Immutable.
  *
- * @param <T> the type of the value
+ * @param <T> the value type
  */
 public final class Key<T> {
 
@@ -34,9 +34,9 @@ public final class Key<T> {
     }
 
     /**
-     * A key whose value is text in UTF-8.
+     * Returns a key whose value is a UTF-8 string.
      *
-     * @param name its name, such as {@code app/colour}
+     * @param name the key name, such as {@code app/colour}
      * @return the key
      */
     public static Key<String> text(String name) {
@@ -47,16 +47,17 @@ public final class Key<T> {
     }
 
     /**
-     * A key whose value is JSON: records of lists, sets, maps, enums, numbers, texts and durations, or one of these.
+     * Returns a key whose value is encoded as JSON. Supported types are enums, numbers, strings, durations, and records
+     * composed of these and of lists, sets and maps.
      *
-     * <p>A component that the JSON lacks is null, zero or empty; the record's constructor may give it a better value,
-     * or refuse. Members that the record does not have are passed over.
+     * <p>A component that is missing from the JSON is null, zero or empty; the record's constructor can substitute a
+     * default or throw. Unknown JSON fields are ignored.
      *
-     * @param <T> the type of the value
-     * @param name its name, such as {@code app/pool}
-     * @param type a record, or one of the simple types
+     * @param <T> the value type
+     * @param name the key name, such as {@code app/pool}
+     * @param type a record class or a supported scalar type
      * @return the key
-     * @throws IllegalArgumentException if a part of the type has no form in JSON
+     * @throws IllegalArgumentException if the type or one of its components is not supported
      */
     public static <T> Key<T> json(String name, Class<T> type) {
         Form<T> form = Forms.of(type);
@@ -67,12 +68,12 @@ public final class Key<T> {
     }
 
     /**
-     * A key whose value has a form of your own.
+     * Returns a key with a custom encoding.
      *
-     * @param <T> the type of the value
-     * @param name its name
-     * @param write makes the stored bytes
-     * @param read makes the value of stored bytes; what it throws becomes an {@link UnreadableException}
+     * @param <T> the value type
+     * @param name the key name
+     * @param write encodes a value
+     * @param read decodes a value; its exceptions are converted to {@link UnreadableException}
      * @return the key
      */
     public static <T> Key<T> of(String name, Function<T, byte[]> write, Function<byte[], T> read) {
@@ -80,30 +81,30 @@ public final class Key<T> {
     }
 
     /**
-     * Where the value stands.
+     * Returns the name of this key.
      *
-     * @return the key's name
+     * @return the name
      */
     public String name() {
         return name;
     }
 
     /**
-     * The bytes that a value is stored as.
+     * Encodes a value for storage.
      *
-     * @param value what is to be stored
-     * @return its bytes
+     * @param value the value to encode
+     * @return the encoded bytes
      */
     public byte[] encode(T value) {
         return write.apply(value);
     }
 
     /**
-     * The value of stored bytes.
+     * Decodes a stored value.
      *
-     * @param stored the bytes
-     * @return their value
-     * @throws UnreadableException naming the key and what does not fit
+     * @param stored the stored bytes
+     * @return the decoded value
+     * @throws UnreadableException if the bytes cannot be decoded; the message gives the key and the reason
      */
     public T decode(byte[] stored) {
         try {
@@ -115,7 +116,7 @@ public final class Key<T> {
         }
     }
 
-    /** Shows the name only: values may be secret. */
+    /** Returns the key name. */
     @Override
     public String toString() {
         return name;

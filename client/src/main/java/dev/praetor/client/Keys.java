@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 
 /**
- * The keys of the cluster.
+ * The cluster's key/value store.
  *
  * {@snippet lang = java :
  * client.keys().put("app/colour", "blue");
@@ -14,146 +14,147 @@ import java.util.function.UnaryOperator;
  * SortedMap<String, String> all = client.keys().list("app/");
  * }
  *
- * <p>Each method but the watches waits for the cluster and throws a {@link PraetorException} when it cannot be done;
- * what is missing is no failure. Names are like paths, {@code app/colour}, without a slash at the beginning.
+ * <p>Except for the watch methods, every method blocks until the cluster responds and throws a {@link PraetorException}
+ * on failure. A missing key is not a failure. Key names are paths without a leading slash, such as {@code app/colour}.
  * Thread-safe.
  */
 public interface Keys {
 
     /**
-     * The text of a key.
+     * Returns the value of a key as a string.
      *
-     * @param key its name
-     * @return empty if there is no such key
+     * @param key the key name
+     * @return the value, or empty if the key does not exist
      */
     Optional<String> get(String key);
 
     /**
-     * The value of a key.
+     * Returns the value of a key.
      *
-     * @param <T> the type of the value
-     * @param key name and type
-     * @return empty if there is no such key
-     * @throws UnreadableException if what is stored does not fit the type
+     * @param <T> the value type
+     * @param key the key
+     * @return the value, or empty if the key does not exist
+     * @throws UnreadableException if the stored value does not match the key's type
      */
     <T> Optional<T> get(Key<T> key);
 
     /**
-     * The value of a key with the index of its last write, for {@link #replace} and {@link Transaction#unchanged}.
+     * Returns the value of a key with its modify index, for use with {@link #replace} and
+     * {@link Transaction#unchanged}.
      *
-     * @param <T> the type of the value
-     * @param key name and type
-     * @return empty if there is no such key
-     * @throws UnreadableException if what is stored does not fit the type
+     * @param <T> the value type
+     * @param key the key
+     * @return the versioned value, or empty if the key does not exist
+     * @throws UnreadableException if the stored value does not match the key's type
      */
     <T> Optional<Versioned<T>> read(Key<T> key);
 
     /**
-     * Writes a text, whatever was there.
+     * Writes a string, replacing any existing value.
      *
-     * @param key its name
-     * @param value at most 512 KiB, unless the servers allow more
+     * @param key the key name
+     * @param value the value, at most 512 KiB unless the servers allow more
      */
     void put(String key, String value);
 
     /**
-     * Writes a value, whatever was there.
+     * Writes a value, replacing any existing value.
      *
-     * @param <T> the type of the value
-     * @param key name and type
-     * @param value what to store
+     * @param <T> the value type
+     * @param key the key
+     * @param value the value to store
      */
     <T> void put(Key<T> key, T value);
 
     /**
      * Writes a value if the key does not exist.
      *
-     * @param <T> the type of the value
-     * @param key name and type
-     * @param value what to store
-     * @return false if the key exists
+     * @param <T> the value type
+     * @param key the key
+     * @param value the value to store
+     * @return {@code true} if the value was written, {@code false} if the key already exists
      */
     <T> boolean putIfAbsent(Key<T> key, T value);
 
     /**
-     * Writes a value if the key was not written since it was read.
+     * Writes a value if the key has not been modified since it was read (check-and-set).
      *
-     * @param <T> the type of the value
-     * @param seen what was read
-     * @param value what to store
-     * @return false if somebody wrote in between
+     * @param <T> the value type
+     * @param seen the result of an earlier {@link #read}
+     * @param value the value to store
+     * @return {@code true} if the value was written, {@code false} if the key was modified in the meantime
      */
     <T> boolean replace(Versioned<T> seen, T value);
 
     /**
-     * Reads a value, computes another one and writes it; begins again if somebody wrote in between.
+     * Atomically updates a value with the given function, retrying if the key is modified concurrently.
      *
      * {@snippet lang = java :
      * Key<Integer> visits = Key.json("app/visits", Integer.class);
      * int now = client.keys().updateAndGet(visits, 0, count -> count + 1);
      * }
      *
-     * @param <T> the type of the value
-     * @param key name and type
-     * @param whenAbsent stands for the value of a key that does not exist
-     * @param change may be called several times
+     * @param <T> the value type
+     * @param key the key
+     * @param whenAbsent the value to start from if the key does not exist
+     * @param change computes the new value; may be called more than once
      * @return the value that was written
      */
     <T> T updateAndGet(Key<T> key, T whenAbsent, UnaryOperator<T> change);
 
     /**
-     * The texts of all keys with a prefix.
+     * Returns all keys under a prefix, with their values as strings.
      *
-     * @param prefix such as {@code app/}
-     * @return the texts by whole names; empty if there are none
+     * @param prefix the key prefix, such as {@code app/}
+     * @return the values by full key name; empty if no key matches
      */
     SortedMap<String, String> list(String prefix);
 
     /**
-     * Writes all of these texts, or none. Nobody sees some without the others.
+     * Writes several keys atomically. Readers see either all of the values or none of them.
      *
-     * @param values at most 128, by their keys
-     * @throws IllegalArgumentException if there are more
+     * @param values the values by key name, at most 128
+     * @throws IllegalArgumentException if there are more than 128 values
      */
     void putAll(Map<String, String> values);
 
     /**
-     * Removes a key, if it exists.
+     * Deletes a key if it exists.
      *
-     * @param key its name
+     * @param key the key name
      */
     void delete(String key);
 
     /**
-     * Removes all keys with a prefix.
+     * Deletes all keys under a prefix.
      *
-     * @param prefix such as {@code app/}; not empty
+     * @param prefix a non-empty key prefix, such as {@code app/}
      */
     void deleteAll(String prefix);
 
     /**
-     * Follows the text of a key, which may not exist yet.
+     * Watches the string value of a key. The key does not have to exist.
      *
-     * @param key its name
-     * @return a watch whose value is empty while there is no such key
+     * @param key the key name
+     * @return a watch whose value is empty while the key does not exist
      */
     Watch<Optional<String>> watch(String key);
 
     /**
-     * Follows the value of a key, which may not exist yet.
+     * Watches the value of a key. The key does not have to exist. If a stored value does not match the key's type, the
+     * watch keeps its previous value and notifies {@link Watch#onProblem}.
      *
-     * @param <T> the type of the value
-     * @param key name and type
-     * @return a watch whose value is empty while there is no such key; one that does not fit the type is a problem, and
-     * the last one stays
+     * @param <T> the value type
+     * @param key the key
+     * @return a watch whose value is empty while the key does not exist
      */
     <T> Watch<Optional<T>> watch(Key<T> key);
 
     /**
-     * Follows the texts of all keys with a prefix: one connection for any number of keys.
+     * Watches the string values of all keys under a prefix, using one connection for any number of keys.
      *
-     * @param prefix such as {@code features/}
-     * @return a watch whose value is empty while there are none
+     * @param prefix the key prefix, such as {@code features/}
+     * @return a watch whose value is empty while no key matches
      */
     Watch<SortedMap<String, String>> watchAll(String prefix);
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Locks and elections.
+ * Distributed locks and leader election.
  *
  * {@snippet lang = java :
  * try (HeldLock lock = client.locks().acquire("jobs/nightly")) {
@@ -13,32 +13,32 @@ import java.util.function.Consumer;
  * }
  * }
  *
- * <p>A lock is lost when its holder cannot reach the cluster: 15 seconds after the last renewal it counts as lost here,
- * some time later others get it. What must never happen twice is written {@link Transaction#under} the lock, or with
- * its {@link HeldLock#fence}. Thread-safe.
+ * <p>A holder that cannot reach the cluster loses its lock. The client considers the lock lost 15 seconds after the
+ * last renewal, and other clients can acquire it some time later. Guard writes that must be exclusive with
+ * {@link Transaction#under} or {@link HeldLock#fence}. Thread-safe.
  */
 public interface Locks {
 
     /**
-     * Waits for a lock and takes it.
+     * Acquires a lock, waiting until it is available.
      *
-     * @param key what all who want it name
-     * @return the lock, to be closed
+     * @param key the key that identifies the lock
+     * @return the lock; close it to release it
      */
     HeldLock acquire(String key);
 
     /**
-     * Waits for a lock for some time.
+     * Acquires a lock if it becomes available within the given time.
      *
-     * @param key what all who want it name
-     * @param patience zero to try once
-     * @return empty if others had it all the time
+     * @param key the key that identifies the lock
+     * @param patience the maximum time to wait; zero to try once
+     * @return the lock, or empty if the wait timed out
      */
     Optional<HeldLock> tryAcquire(String key, Duration patience);
 
     /**
-     * Stands for election until closed. The task runs while this client leads, on a thread of its own; it is
-     * interrupted when leadership is in doubt, and called again after the next election that this client wins.
+     * Takes part in a leader election until the result is closed. The task runs on its own thread while this client is
+     * the leader. It is interrupted when leadership is in doubt, and called again the next time this client is elected.
      *
      * {@snippet lang = java :
      * AutoCloseable candidate = client.locks().lead("jobs/leader", lock -> {
@@ -48,9 +48,9 @@ public interface Locks {
      * });
      * }
      *
-     * @param key what all candidates name
-     * @param task when it returns, others get their chance
-     * @return ends the candidacy, and the leadership
+     * @param key the key that identifies the election
+     * @param task the leader's work; returning from it gives up leadership
+     * @return a handle that gives up leadership and leaves the election when closed
      */
     AutoCloseable lead(String key, Consumer<HeldLock> task);
 }

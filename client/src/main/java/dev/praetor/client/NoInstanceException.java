@@ -1,7 +1,7 @@
 package dev.praetor.client;
 
 /**
- * No instance of a service was ever known, so there is none to call. The message names the services that are there.
+ * Thrown when a balancer knows no healthy instance of its service. The message lists the registered services.
  *
  * {@snippet lang = java :
  * Balancer orders = client.services().balancer("orders", Balancing.RANDOM);
@@ -12,16 +12,16 @@ package dev.praetor.client;
  * }
  * }
  *
- * <p>{@link Balancer#orElse} avoids it.
+ * <p>Use {@link Balancer#orElse} to supply fallback instances instead.
  */
 public final class NoInstanceException extends PraetorException {
 
     private static final long serialVersionUID = 1;
 
     /**
-     * For the client, and for tests that play one.
+     * Creates an exception. Intended for the client itself and for test doubles.
      *
-     * @param message what happened, and what to do about it
+     * @param message the failure and how to resolve it
      */
     public NoInstanceException(String message) {
         super(message, null);

@@ -3,7 +3,7 @@ package dev.praetor.client;
 import java.net.URI;
 
 /**
- * An instance that was chosen for one call, which counts as in flight until this is closed.
+ * An instance chosen for one call. The call counts as in flight until the pick is closed.
  *
  * {@snippet lang = java :
  * Balancer orders = client.services().balancer("orders", Balancing.LEAST_IN_FLIGHT);
@@ -12,29 +12,31 @@ import java.net.URI;
  * }
  * }
  *
- * <p>For one thread at a time: the one that ends a call may be another than the one that began it.
+ * <p>Not thread-safe, but a pick may be handed to another thread and closed there.
  */
 public interface Pick extends AutoCloseable {
 
     /**
-     * Who was chosen.
+     * Returns the chosen instance.
      *
      * @return the instance
      */
     Instance instance();
 
     /**
-     * Where a path of the instance is found over HTTP.
+     * Returns the HTTP URI of a path on the chosen instance.
      *
-     * @param path such as {@code /orders/7}
-     * @return the address
+     * @param path the path, such as {@code /orders/7}
+     * @return the URI
      */
     URI uri(String path);
 
-    /** Says that the instance could not be reached: it is left out for 10 seconds, unless all are. */
+    /**
+     * Marks the instance as unreachable. The balancer skips it for 10 seconds, unless all instances are unreachable.
+     */
     void unreachable();
 
-    /** The call came back. */
+    /** Marks the call as finished. */
     @Override
     void close();
 }

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * The way to a cluster of Praetor or Consul.
+ * A client for a Praetor or Consul cluster.
  *
  * {@snippet lang = java :
  * try (PraetorClient client = PraetorClient.create()) {
@@ -18,14 +18,14 @@ import javax.net.ssl.SSLContext;
  * }
  * }
  *
- * <p>One is enough for an application. Thread-safe. Closing it ends all that was made with it. Its methods wait for the
- * cluster: call them on virtual threads, or within {@link #async}.
+ * <p>An application needs only one client. Thread-safe. Closing it closes every watch, registration and lock created
+ * with it. Its methods block; call them on virtual threads or through {@link #async}.
  */
 public interface PraetorClient extends AutoCloseable {
 
     /**
-     * A client of the agent that {@code CONSUL_HTTP_ADDR} names, or 127.0.0.1:8500, with the token of
-     * {@code CONSUL_HTTP_TOKEN}. It needs no agent yet.
+     * Creates a client from the environment. The agent address comes from {@code CONSUL_HTTP_ADDR} (default
+     * 127.0.0.1:8500) and the ACL token from {@code CONSUL_HTTP_TOKEN}. The agent does not have to be running yet.
      *
      * @return the client
      */
@@ -34,7 +34,7 @@ public interface PraetorClient extends AutoCloseable {
     }
 
     /**
-     * Begins with the settings of {@link #create}.
+     * Returns a builder with the same defaults as {@link #create}.
      *
      * {@snippet lang = java :
      * PraetorClient remote = PraetorClient.builder()
@@ -44,76 +44,76 @@ public interface PraetorClient extends AutoCloseable {
      *         .build();
      * }
      *
-     * @return a builder
+     * @return a new builder
      */
     static Builder builder() {
         return new ClientBuilder();
     }
 
     /**
-     * Reads, writes and follows keys.
+     * Returns the API for reading, writing and watching keys.
      *
-     * @return the keys
+     * @return the key/value API
      */
     Keys keys();
 
     /**
-     * Registers services and finds others.
+     * Returns the API for service registration and discovery.
      *
-     * @return the services
+     * @return the services API
      */
     Services services();
 
     /**
-     * Values under a prefix, bound to records.
+     * Returns the API for binding the keys under a prefix to records.
      *
-     * @param prefix such as {@code myapp/config}
+     * @param prefix the key prefix, such as {@code myapp/config}
      * @return the configuration
      */
     Configuration configuration(String prefix);
 
     /**
-     * Takes locks and stands for elections.
+     * Returns the API for locks and leader election.
      *
-     * @return the locks
+     * @return the locks API
      */
     Locks locks();
 
     /**
-     * Begins several writes that are done together or not at all.
+     * Starts a transaction: a group of writes that are applied atomically.
      *
      * @return an empty transaction
      */
     Transaction transaction();
 
     /**
-     * Runs calls elsewhere: on a virtual thread where the JVM has them.
+     * Runs blocking calls asynchronously, on a virtual thread if the JVM supports them.
      *
      * {@snippet lang = java :
      * CompletableFuture<String> colour = client.async(() -> client.keys().get("app/colour").orElse("blue"));
      * colour.thenAccept(System.out::println);
      * }
      *
-     * @param <T> the type of the result
-     * @param calls any calls of this client, and what else belongs to them
-     * @return their result; cancelling it interrupts the calls, which closes their connection
+     * @param <T> the result type
+     * @param calls the code to run; it may make any number of calls to this client
+     * @return the result; cancelling it interrupts the calls and closes their connection
      */
     <T> CompletableFuture<T> async(Supplier<? extends T> calls);
 
     /**
-     * This client for another datacenter.
+     * Returns a view of this client that sends its requests to another datacenter.
      *
      * {@snippet lang = java :
      * String colour = client.datacenter("dc2").keys().get("app/colour").orElse("grey");
      * }
      *
-     * @param name such as {@code dc2}
-     * @return a client that needs no closing: it ends with this one
+     * @param name the datacenter name, such as {@code dc2}
+     * @return the view; it is closed together with this client and needs no closing of its own
      */
     PraetorClient datacenter(String name);
 
     /**
-     * Asks an agent how things are. Answers within a second and never throws.
+     * Checks the connection to the cluster. Returns within one second and never throws.
      *
      * {@snippet lang = java :
      * if (client.status().silence().toMinutes() >= 10) {
@@ -121,103 +121,103 @@ public interface PraetorClient extends AutoCloseable {
      * }
      * }
      *
-     * @return what is known now
+     * @return the current status
      */
     Status status();
 
-    /** Gives back what it holds, ends what it follows, and interrupts calls that wait. */
+    /** Releases this client's locks, deregisters its services, closes its watches and aborts pending calls. */
     @Override
     void close();
 
     /**
-     * How things are.
+     * The state of the client's connection to the cluster.
      *
-     * @param reachable whether an agent answered
-     * @param address the agent that answered last, or the first one
-     * @param leader address of the leading server; empty if none is known
-     * @param silence how long no agent has answered; zero while one does
+     * @param reachable whether an agent responded
+     * @param address the agent that responded last, or the first configured address
+     * @param leader the address of the Raft leader, or an empty string if it is unknown
+     * @param silence how long all agents have been unreachable; zero while an agent responds
      */
     record Status(boolean reachable, String address, String leader, Duration silence) {}
 
-    /** Settings of a client. Owned by one thread. */
+    /** A builder of {@link PraetorClient} instances. Not thread-safe. */
     interface Builder {
 
         /**
-         * Where agents listen. The first that answers is asked, the others when it does not.
+         * Sets the agent addresses. The client uses the first agent that responds and fails over to the others.
          *
-         * @param urls such as {@code https://10.0.0.1:8501} or {@code unix:///run/praetor/http.sock}
+         * @param urls the addresses, such as {@code https://10.0.0.1:8501} or {@code unix:///run/praetor/http.sock}
          * @return this builder
          */
         Builder addresses(String... urls);
 
         /**
-         * The secret that goes with each request.
+         * Sets the ACL token to send with each request.
          *
-         * @param token its secret ID; empty for none
+         * @param token the token's secret ID, or an empty string for no token
          * @return this builder
          */
         Builder token(String token);
 
         /**
-         * A secret that may change: it is asked for again after each refusal.
+         * Sets an ACL token that can be rotated. The supplier is called again whenever a request is denied.
          *
-         * @param token gives the present secret ID; may read a file
+         * @param token supplies the current secret ID; it may block, for example to read a file
          * @return this builder
          */
         Builder token(Supplier<String> token);
 
         /**
-         * Certificates and authorities for {@code https} addresses.
+         * Sets the TLS context for {@code https} addresses.
          *
-         * @param context how the application makes TLS connections
+         * @param context the context, with the trusted CAs and any client certificate
          * @return this builder
          */
         Builder tls(SSLContext context);
 
         /**
-         * Authorities for {@code https} addresses, without a certificate of our own.
+         * Sets the trusted CAs for {@code https} addresses. The client presents no certificate.
          *
-         * @param authorities PEM file of the certificates that sign those of agents
+         * @param authorities a PEM file with the CA certificates
          * @return this builder
          */
         Builder tls(Path authorities);
 
         /**
-         * Authorities for {@code https} addresses, and a certificate to show them.
+         * Sets the trusted CAs and the client certificate for {@code https} addresses (mutual TLS).
          *
-         * @param authorities PEM file of the certificates that sign those of agents
-         * @param certificate PEM file of our certificate, and of those between it and an authority
-         * @param key PEM file of its private key, without a password
+         * @param authorities a PEM file with the CA certificates
+         * @param certificate a PEM file with the client certificate and any intermediate certificates
+         * @param key a PEM file with the unencrypted private key
          * @return this builder
          */
         Builder tls(Path authorities, Path certificate, Path key);
 
         /**
-         * How long one call may take.
+         * Sets the timeout of a single call. The default is 5 seconds.
          *
-         * @param ofOneCall 5 seconds unless set
+         * @param ofOneCall the timeout
          * @return this builder
          */
         Builder timeout(Duration ofOneCall);
 
         /**
-         * Keeps what watches know in a file, for a start while no agent answers.
+         * Caches the values of watches on disk, so that the application can start while no agent is reachable.
          *
-         * @param directory a folder of this application alone; the file in it is for its owner's eyes only
+         * @param directory a directory used only by this application; the cache file is readable only by its owner
          * @return this builder
          */
         Builder lastKnown(Path directory);
 
         /**
-         * Where listeners are called; unless set, on a thread that they share.
+         * Sets the executor that calls listeners. By default all listeners share one thread.
          *
-         * @param executor runs a task for each listener that has something to hear
+         * @param executor runs one task for each listener with a pending notification
          * @return this builder
          */
         Builder listeners(Executor executor);
 
         /**
-         * Makes the client. Needs no agent yet.
+         * Builds the client. No agent has to be running yet.
          *
          * @return the client
          */

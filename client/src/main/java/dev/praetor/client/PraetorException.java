@@ -3,7 +3,7 @@ package dev.praetor.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that the client could not do. Its message ends with what to do about it.
+ * The base class of the client's exceptions. The message ends with a suggested remedy.
  *
  * {@snippet lang = java :
  * try {
@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * }
  * }
  *
- * <p>The subclasses say what that means for the caller: {@link UnreachableException} to try again later,
- * {@link UncertainException} to read before trying again, {@link RefusedException} to change the request or the rights.
+ * <p>The subclass tells the caller how to recover: retry later after an {@link UnreachableException}, read before
+ * retrying after an {@link UncertainException}, and fix the request or its permissions after a
+ * {@link RefusedException}.
  */
 public abstract class PraetorException extends RuntimeException {
 

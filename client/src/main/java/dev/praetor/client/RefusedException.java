@@ -1,8 +1,8 @@
 package dev.praetor.client;
 
 /**
- * The cluster answered, and said no: a right is missing, a condition of a transaction does not hold, or the request is
- * wrong. Nothing was written.
+ * Thrown when the cluster rejects a request: a permission is missing, a transaction condition failed, or the request is
+ * invalid. Nothing was written.
  *
  * {@snippet lang = java :
  * try {
@@ -17,9 +17,9 @@ public final class RefusedException extends PraetorException {
     private static final long serialVersionUID = 1;
 
     /**
-     * For the client, and for tests that play one.
+     * Creates an exception. Intended for the client itself and for test doubles.
      *
-     * @param message what happened, and what to do about it
+     * @param message the failure and how to resolve it
      */
     public RefusedException(String message) {
         super(message, null);

@@ -1,7 +1,7 @@
 package dev.praetor.client;
 
 /**
- * A service that is registered as long as this is open. It comes back by itself after an agent has lost it.
+ * Keeps a service registered until it is closed. If the agent loses the service, the client registers it again.
  *
  * {@snippet lang = java :
  * try (Registration registered = client.services().register(Service.named("web").port(8080))) {
@@ -14,14 +14,14 @@ package dev.praetor.client;
 public interface Registration extends AutoCloseable {
 
     /**
-     * What the instance is told apart by.
+     * Returns the ID under which the instance is registered.
      *
-     * @return its ID at the agent
+     * @return the service ID
      */
     String id();
 
     /**
-     * Closes this when the JVM ends, also by SIGTERM.
+     * Closes this registration when the JVM shuts down, including on SIGTERM.
      *
      * {@snippet lang = java :
      * client.services().register(Service.named("worker")).untilShutdown();
@@ -32,7 +32,7 @@ public interface Registration extends AutoCloseable {
     Registration untilShutdown();
 
     /**
-     * Removes the instance from the catalog. Waits two seconds at most; if no agent answers, the cluster drops it
+     * Deregisters the instance, waiting at most two seconds. If no agent responds, the cluster removes the instance
      * within two minutes.
      */
     @Override

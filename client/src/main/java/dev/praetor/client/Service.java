@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An instance of a service as it is to be registered.
+ * The definition of a service instance to register.
  *
  * {@snippet lang = java :
  * Service web = Service.named("web").port(8080).tag("v2").check(Check.http("/health"));
@@ -16,8 +16,7 @@ import java.util.Map;
  * }
  * }
  *
- * <p>Without an address it has that of its agent, without a check the client reports that it lives. Immutable: each
- * method returns another one.
+ * <p>By default the instance uses its agent's address and a heartbeat check. Immutable: each setter returns a copy.
  */
 public final class Service {
 
@@ -47,68 +46,68 @@ public final class Service {
     }
 
     /**
-     * A service with nothing but a name.
+     * Returns a service with the given name and default settings.
      *
-     * @param name by which others find it, such as {@code web}
+     * @param name the name used for service discovery, such as {@code web}
      * @return the service
      */
     public static Service named(String name) {
         if (name.isEmpty()) {
-            throw new IllegalArgumentException("A service has a name, such as web.");
+            throw new IllegalArgumentException("The service name must not be empty.");
         }
         return new Service(name, "", "", 0, List.of(), Map.of(), List.of());
     }
 
     /**
-     * Sets what this instance is told apart by. Unless set, that is its name, host and port, so that a restarted
-     * application takes its old place; without a port, name, host and process.
+     * Sets the service ID. The default combines the name, host and port, so a restarted application replaces its
+     * previous registration. Without a port, the process ID is used instead.
      *
-     * @param own unique at its agent
-     * @return another service
+     * @param own the ID, unique per agent
+     * @return a modified copy
      */
     public Service id(String own) {
         return new Service(name, own, address, port, tags, meta, checks);
     }
 
     /**
-     * Sets where it listens.
+     * Sets the port.
      *
-     * @param number from 1 to 65535
-     * @return another service
+     * @param number the port, from 1 to 65535
+     * @return a modified copy
      */
     public Service port(int number) {
         if (number < 1 || number > 65_535) {
-            throw new IllegalArgumentException("A port is from 1 to 65535, not " + number + ".");
+            throw new IllegalArgumentException("The port must be between 1 and 65535, got " + number + ".");
         }
         return new Service(name, id, address, number, tags, meta, checks);
     }
 
     /**
-     * Sets the host that others reach it at.
+     * Sets the address that clients connect to.
      *
-     * @param host an address or a name
-     * @return another service
+     * @param host the IP address or host name
+     * @return a modified copy
      */
     public Service address(String host) {
         return new Service(name, id, host, port, tags, meta, checks);
     }
 
     /**
-     * Adds a word to look for.
+     * Adds a tag.
      *
-     * @param tag such as {@code v2}
-     * @return another service
+     * @param tag the tag, such as {@code v2}
+     * @return a modified copy
      */
     public Service tag(String tag) {
         return new Service(name, id, address, port, with(tags, tag), meta, checks);
     }
 
     /**
-     * Adds a text that those who find it can read.
+     * Adds a metadata entry.
      *
-     * @param key letters, digits, {@code -} and {@code _}
-     * @param value at most 512 characters
-     * @return another service
+     * @param key the key, made of letters, digits, {@code -} and {@code _}
+     * @param value the value, at most 512 characters
+     * @return a modified copy
      */
     public Service meta(String key, String value) {
         Map<String, String> more = new LinkedHashMap<>(meta);
@@ -117,10 +116,10 @@ public final class Service {
     }
 
     /**
-     * Adds a check. It is found while all of them are good.
+     * Adds a health check. The instance is discoverable while all of its checks pass.
      *
-     * @param check how to find out
-     * @return another service
+     * @param check the check
+     * @return a modified copy
      */
     public Service check(Check check) {
         return new Service(name, id, address, port, tags, meta, with(checks, check));
@@ -133,69 +132,69 @@ public final class Service {
     }
 
     /**
-     * By which others find it.
+     * Returns the name used for service discovery.
      *
-     * @return its name
+     * @return the service name
      */
     public String name() {
         return name;
     }
 
     /**
-     * What it is told apart by.
+     * Returns the service ID.
      *
-     * @return empty if that is left to the client
+     * @return the ID, or an empty string if the client generates it
      */
     public String id() {
         return id;
     }
 
     /**
-     * The host that others reach it at.
+     * Returns the address that clients connect to.
      *
-     * @return empty for that of the agent
+     * @return the address, or an empty string if the agent's address is used
      */
     public String address() {
         return address;
     }
 
     /**
-     * Where it listens.
+     * Returns the port.
      *
-     * @return 0 for nowhere
+     * @return the port, or 0 if there is none
      */
     public int port() {
         return port;
     }
 
     /**
-     * Words to look for.
+     * Returns the tags.
      *
-     * @return its tags
+     * @return the tags, in the order they were added
      */
     public List<String> tags() {
         return tags;
     }
 
     /**
-     * Texts that those who find it can read.
+     * Returns the metadata.
      *
-     * @return texts by their keys
+     * @return the metadata values by key
      */
     public Map<String, String> meta() {
         return meta;
     }
 
     /**
-     * How the cluster finds out whether it works.
+     * Returns the health checks.
      *
-     * @return its checks; if there are none the client reports that it lives
+     * @return the checks; if empty, the client registers a heartbeat check
      */
     public List<Check> checks() {
         return checks;
     }
 
-    /** Shows name and port. */
+    /** Returns the name and port. */
     @Override
     public String toString() {
         return name + ":" + port;

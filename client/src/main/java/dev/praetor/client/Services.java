@@ -3,7 +3,7 @@ package dev.praetor.client;
 import java.util.List;
 
 /**
- * The services of the cluster: registering one, and finding others.
+ * Service registration and discovery.
  *
  * {@snippet lang = java :
  * client.services().register(Service.named("web").port(8080)).untilShutdown();
@@ -15,36 +15,36 @@ import java.util.List;
 public interface Services {
 
     /**
-     * Registers an instance for as long as the result is open. Returns within the time of a call; if no agent answers
-     * by then, it is registered as soon as one does.
+     * Registers an instance until the returned registration is closed. Returns within the call timeout. If no agent has
+     * responded by then, the client keeps trying in the background.
      *
-     * @param service the instance
-     * @return closes it
-     * @throws RefusedException if the agent does not take it
+     * @param service the instance to register
+     * @return the registration; close it to deregister the instance
+     * @throws RefusedException if the agent rejects the service
      */
     Registration register(Service service);
 
     /**
-     * The healthy instances of a service.
+     * Returns the healthy instances of a service.
      *
-     * @param name such as {@code web}
-     * @return empty if there are none
+     * @param name the service name, such as {@code web}
+     * @return the instances; empty if there are none
      */
     List<Instance> instances(String name);
 
     /**
-     * Follows the healthy instances of a service.
+     * Watches the healthy instances of a service.
      *
-     * @param name such as {@code web}
-     * @return a watch whose value is empty while there are none
+     * @param name the service name, such as {@code web}
+     * @return a watch whose value is empty while there are no healthy instances
      */
     Watch<List<Instance>> watch(String name);
 
     /**
-     * Chooses among the healthy instances of a service. Make one for each service, and keep it.
+     * Returns a client-side load balancer over the healthy instances of a service. Create one per service and reuse it.
      *
-     * @param name such as {@code orders}
-     * @param strategy how to choose
+     * @param name the service name, such as {@code orders}
+     * @param strategy the load balancing strategy
      * @return the balancer
      */
     Balancer balancer(String name, Balancing strategy);

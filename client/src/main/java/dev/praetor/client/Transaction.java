@@ -1,7 +1,7 @@
 package dev.praetor.client;
 
 /**
- * Several writes that are done together or not at all.
+ * A group of writes that are applied atomically.
  *
  * {@snippet lang = java :
  * Versioned<String> owner = client.keys().read(Key.text("app/owner")).orElseThrow();
@@ -12,75 +12,75 @@ package dev.praetor.client;
  *         .commit();
  * }
  *
- * <p>Owned by one thread; nothing is sent before {@link #commit} or {@link #tryCommit}. A cluster takes 128 operations
- * at most.
+ * <p>Nothing is sent until {@link #commit} or {@link #tryCommit} is called. A transaction can have at most 128
+ * operations. Not thread-safe.
  */
 public interface Transaction {
 
     /**
-     * Writes a text.
+     * Adds a write of a string.
      *
-     * @param key its name
-     * @param value the text
+     * @param key the key name
+     * @param value the value to store
      * @return this transaction
      */
     Transaction put(String key, String value);
 
     /**
-     * Writes a value.
+     * Adds a write of a value.
      *
-     * @param <T> the type of the value
-     * @param key name and type
-     * @param value what to store
+     * @param <T> the value type
+     * @param key the key
+     * @param value the value to store
      * @return this transaction
      */
     <T> Transaction put(Key<T> key, T value);
 
     /**
-     * Writes a value; refuses the transaction if the key was written since it was read.
+     * Adds a check-and-set write. The transaction fails if the key has been modified since it was read.
      *
-     * @param <T> the type of the value
-     * @param seen what was read
-     * @param value what to store
+     * @param <T> the value type
+     * @param seen the result of an earlier {@link Keys#read}
+     * @param value the value to store
      * @return this transaction
      */
     <T> Transaction replace(Versioned<T> seen, T value);
 
     /**
-     * Removes a key, if it exists.
+     * Adds the deletion of a key. The key does not have to exist.
      *
-     * @param key its name
+     * @param key the key name
      * @return this transaction
      */
     Transaction delete(String key);
 
     /**
-     * Refuses the transaction if a key was written since it was read.
+     * Adds the condition that a key has not been modified since it was read.
      *
-     * @param seen what was read
+     * @param seen the result of an earlier {@link Keys#read}
      * @return this transaction
      */
     Transaction unchanged(Versioned<?> seen);
 
     /**
-     * Refuses the transaction if the lock is not held any more: the cluster decides that, not this process.
+     * Adds the condition that a lock is still held. The servers evaluate the condition, not this client.
      *
-     * @param lock what has to be held
+     * @param lock the lock that must be held
      * @return this transaction
      */
     Transaction under(HeldLock lock);
 
     /**
-     * Does all of it.
+     * Commits the transaction.
      *
-     * @throws RefusedException naming each operation that could not be done; nothing is written then
+     * @throws RefusedException if an operation fails; nothing is written, and the message lists each failed operation
      */
     void commit();
 
     /**
-     * Does all of it, unless a condition does not hold.
+     * Commits the transaction if all of its conditions hold.
      *
-     * @return false if nothing was written
+     * @return {@code true} if it was committed, {@code false} if nothing was written
      */
     boolean tryCommit();
 }

@@ -1,7 +1,8 @@
 package dev.praetor.client;
 
 /**
- * A write whose answer was lost: it may have been done, or may still be. Read before you repeat it.
+ * Thrown when the outcome of a write is unknown because the response was lost. The write may have been applied, or may
+ * be applied later. Read the key before retrying.
  *
  * {@snippet lang = java :
  * try {
@@ -12,16 +13,17 @@ package dev.praetor.client;
  * }
  * }
  *
- * <p>Plain puts and deletes throw it only after they were sent twice, or when something other than an agent responds.
+ * <p>Unconditional puts and deletes throw this only after two attempts, or when the response does not come from an
+ * agent.
  */
 public final class UncertainException extends PraetorException {
 
     private static final long serialVersionUID = 1;
 
     /**
-     * For the client, and for tests that play one.
+     * Creates an exception. Intended for the client itself and for test doubles.
      *
-     * @param message what happened, and what to do about it
+     * @param message the failure and how to resolve it
      */
     public UncertainException(String message) {
         super(message, null);

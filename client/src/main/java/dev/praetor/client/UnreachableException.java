@@ -1,7 +1,7 @@
 package dev.praetor.client;
 
 /**
- * No agent answered in time. Nothing was written.
+ * Thrown when no agent responds in time. Nothing was written.
  *
  * {@snippet lang = java :
  * String colour;
@@ -12,16 +12,16 @@ package dev.praetor.client;
  * }
  * }
  *
- * <p>Watches, bindings and balancers throw none: they go on from what they know.
+ * <p>Watches, bindings and balancers do not throw this exception. They keep serving the last known value.
  */
 public final class UnreachableException extends PraetorException {
 
     private static final long serialVersionUID = 1;
 
     /**
-     * For the client, and for tests that play one.
+     * Creates an exception. Intended for the client itself and for test doubles.
      *
-     * @param message what happened, and what to do about it
+     * @param message the failure and how to resolve it
      */
     public UnreachableException(String message) {
         super(message, null);

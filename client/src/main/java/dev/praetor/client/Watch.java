@@ -6,62 +6,62 @@ import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 
 /**
- * A value that follows the cluster, whatever happens to agents and networks.
+ * A value that stays in sync with the cluster and survives agent and network failures.
  *
  * {@snippet lang = java :
  * Watch<Optional<String>> colour = client.keys().watch("app/colour");
  * colour.onChange(value -> System.out.println(value.orElse("grey")));
  * }
  *
- * <p>It can be read in four ways: {@link #current}, listeners, iterating, and as a {@link Flow.Publisher}. Whoever is
- * slow misses values in between, never the newest one. Thread-safe.
+ * <p>Read it with {@link #current}, with listeners, by iterating, or as a {@link Flow.Publisher}. A slow consumer may
+ * skip intermediate values but always receives the latest one. Thread-safe.
  *
- * @param <T> the type of the value
+ * @param <T> the value type
  */
 public interface Watch<T> extends Flow.Publisher<T>, Iterable<T>, AutoCloseable {
 
     /**
-     * The newest known value. Waits only until there is a first one.
+     * Returns the latest known value. Blocks only until the first value arrives.
      *
      * @return the value
-     * @throws PraetorException if the watch ended, or the thread was interrupted, before there was one
+     * @throws PraetorException if the watch fails or is closed, or the thread is interrupted, before the first value
      */
     T current();
 
     /**
-     * Calls a listener with the present value, then with each change, one call at a time.
+     * Adds a listener that receives the current value and then each change. Calls to a listener never overlap.
      *
-     * @param listener must not wait for long: others wait for it
+     * @param listener the listener; it should not block, because that delays other listeners
      * @return this watch
      */
     Watch<T> onChange(Consumer<? super T> listener);
 
     /**
-     * Calls a listener with what a user should know: a value that cannot be read, a right that is missing. The last
-     * good value stays. Without a listener such things go to the log.
+     * Adds a listener for errors such as an unreadable value or a missing permission. The watch keeps its last good
+     * value. Without a listener, these errors are logged.
      *
-     * @param listener also hears of a problem that is there already
+     * @param listener the listener; it also receives the current error, if there is one
      * @return this watch
      */
     Watch<T> onProblem(Consumer<? super PraetorException> listener);
 
     /**
-     * How long the cluster has been out of reach for this watch.
+     * Returns how long this watch has been unable to reach the cluster.
      *
-     * @return zero while it is not
+     * @return the duration of the outage, or zero if the cluster is reachable
      */
     Duration silence();
 
     /**
-     * Waits for each change in turn, beginning with the present value; ends when the watch is closed. For a thread of
-     * its own.
+     * Returns a blocking iterator over the current value and each later change. Iteration ends when the watch is
+     * closed. Use it on a dedicated thread.
      *
-     * @return an iterator for one thread
+     * @return an iterator, which is not thread-safe
      */
     @Override
     Iterator<T> iterator();
 
-    /** Ends it: no listener is called any more. */
+    /** Stops the watch. Listeners receive no further calls. */
     @Override
     void close();
 }

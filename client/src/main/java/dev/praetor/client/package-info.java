@@ -1,4 +1,4 @@
-/** The client of a Praetor or Consul cluster. */
+/** A Java client for Praetor and Consul clusters. Start with {@link dev.praetor.client.PraetorClient}. */
 @NullMarked
 package dev.praetor.client;
 

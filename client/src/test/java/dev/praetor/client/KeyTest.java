@@ -6,21 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Keys that carry the type of their value. */
+/** Tests typed keys. */
 final class KeyTest {
 
     record Pool(int size) {}
 
     @Test
-    void valueThatDoesNotFitNamesKeyComponentAndTextFound() {
+    void decodeErrorNamesKeyFieldAndValue() {
         assertThatExceptionOfType(UnreadableException.class)
                 .isThrownBy(() ->
                         Key.json("app/pool", Pool.class).decode("{\"size\":\"many\"}".getBytes(StandardCharsets.UTF_8)))
-                .withMessage("app/pool: size: a whole number was expected, not \"many\"");
+                .withMessage("app/pool: size: expected an integer, got \"many\"");
     }
 
     @Test
-    void formOfYourOwnNeedsTwoFunctions() {
+    void supportsCustomEncoding() {
         Key<Integer> length = Key.of("length", byte[]::new, bytes -> bytes.length);
         assertThat(length.decode(length.encode(3))).isEqualTo(3);
         Key<String> broken = Key.of("broken", text -> new byte[0], bytes -> {

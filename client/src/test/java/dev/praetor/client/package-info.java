@@ -1,2 +1,2 @@
-/** What users of the client see. */
+/** Tests for the public API. */
 package dev.praetor.client;

@@ -1,6 +1,6 @@
 package dev.praetor.codec;
 
-/** Writes the builder of a record with more than five components. */
+/** Generates the builder for a record with more than five components. */
 final class BuilderSource {
 
     private BuilderSource() {}
@@ -8,16 +8,17 @@ final class BuilderSource {
     static String of(GoStructModel struct) {
         String builder = struct.name() + "Builder";
         Source source = new Source();
-        source.line("/** Builds a {@link " + struct.name() + "}; what is not set has its zero value. One thread. */");
+        source.line("/** Builds a {@link " + struct.name()
+                + "}. Unset components have their zero value. Not thread-safe. */");
         source.line("@javax.annotation.processing.Generated(\"dev.praetor.codec.CodecProcessor\")");
         source.open("public final class " + builder).line("");
         for (Component component : struct.components()) {
             source.line("private " + declaration(component) + " " + component.name() + " = " + component.zero() + ";");
         }
         source.line("");
-        source.line("/** All components at their zero values. */");
+        source.line("/** Creates a builder with all components at their zero values. */");
         source.line("public " + builder + "() {}").line("");
-        source.line("/** All components as those of the given value. */");
+        source.line("/** Creates a builder initialized from the given value. */");
         source.open("public static " + builder + " from(" + struct.name() + " value)");
         source.line(builder + " builder = new " + builder + "();");
         for (Component component : struct.components()) {

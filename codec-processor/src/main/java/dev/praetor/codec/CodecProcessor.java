@@ -13,8 +13,9 @@ import javax.lang.model.element.TypeElement;
 import javax.tools.Diagnostic;
 
 /**
- * Generates {@code <Name>Codec}, and above five components {@code <Name>Builder}, for each record marked {@code
- * @GoStruct}; {@code <Name>Selectors} if it is also marked {@code @Filterable}.
+ * Generates a {@code <Name>Codec} for each record annotated with {@code @GoStruct}. Also generates a
+ * {@code <Name>Builder} if the record has more than five components, and {@code <Name>Selectors} if it is annotated
+ * with {@code @Filterable}.
  */
 @SupportedAnnotationTypes(Names.GO_STRUCT)
 public final class CodecProcessor extends AbstractProcessor {
@@ -38,7 +39,7 @@ public final class CodecProcessor extends AbstractProcessor {
 
     private void generate(Element element) {
         if (element.getKind() != ElementKind.RECORD) {
-            error("@GoStruct is for records", element);
+            error("@GoStruct applies only to records", element);
             return;
         }
         TypeElement record = (TypeElement) element;

@@ -2,7 +2,7 @@ package dev.praetor.codec;
 
 import java.util.stream.Collectors;
 
-/** Writes the codec of a record. */
+/** Generates the codec of a record. */
 final class CodecSource {
 
     private CodecSource() {}
@@ -10,13 +10,13 @@ final class CodecSource {
     static String of(GoStructModel struct) {
         String codec = struct.name() + "Codec";
         Source source = new Source();
-        source.line("/** The JSON and msgpack forms of {@link " + struct.name() + "}. */");
+        source.line("/** The JSON and msgpack codec for {@link " + struct.name() + "}. */");
         source.line("@javax.annotation.processing.Generated(\"dev.praetor.codec.CodecProcessor\")");
         source.open("public final class " + codec + " implements " + Names.WIRE + ".Codec<" + struct.name() + ">");
         source.line("");
         source.line("public static final " + codec + " INSTANCE = new " + codec + "();")
                 .line("");
-        source.line("/** The value of which nothing was given. */");
+        source.line("/** The zero value. */");
         source.line("public static final " + struct.name() + " ZERO = new " + struct.name() + "("
                 + struct.components().stream().map(Component::zero).collect(Collectors.joining(", ")) + ");");
         source.line("");

@@ -4,14 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One component of a record: a field, or an embedded struct with fields of its own.
+ * A record component: either a field or an embedded struct with fields of its own.
  *
- * @param field the field, null for an embedded struct
- * @param embedded the components of the embedded struct, empty for a field
+ * @param field the field, or null for an embedded struct
+ * @param embedded the components of the embedded struct; empty for a field
  */
 record Component(String name, String javaType, @Nullable Field field, List<Component> embedded) {
 
-    /** The expression that makes the value out of the local variables of a reading method. */
+    /** Returns the expression that builds the value from the local variables of a read method. */
     String construction() {
         if (field != null) {
             return field.local();
@@ -29,7 +29,7 @@ record Component(String name, String javaType, @Nullable Field field, List<Compo
         return text.append(')').toString();
     }
 
-    /** The expression of the value nobody has set. */
+    /** Returns the expression for the zero value. */
     String zero() {
         if (field != null) {
             return field.zero();

@@ -3,19 +3,19 @@ package dev.praetor.codec;
 import java.util.List;
 
 /**
- * One field of a Go struct, with those of embedded structs drawn in.
+ * A field of a Go struct, after flattening embedded structs.
  *
- * @param accessor how to reach the value from the record, for example {@code .raftIndex().createIndex()}
- * @param local the name of the local variable that holds the value while the record is read
- * @param embeddedIn the embedded structs that lead to it, each with a dot behind, as JSON errors name them
- * @param goName the key in msgpack
- * @param jsonName the key in JSON
- * @param aliases further keys that JSON decoding takes
- * @param addition whether Consul's struct has no such field
- * @param jsonOnly whether the Go struct has no such field, and msgpack has none either
- * @param callerToken whether the log gets it empty
- * @param filterable whether filter expressions may name it, where its record is filterable
- * @param goType the Go type, as JSON errors print it
+ * @param accessor the accessor chain from the record, such as {@code .raftIndex().createIndex()}
+ * @param local the local variable that holds the value during decoding
+ * @param embeddedIn the enclosing embedded structs, each followed by a dot, as they appear in JSON errors
+ * @param goName the msgpack key
+ * @param jsonName the JSON key
+ * @param aliases other keys accepted when decoding JSON
+ * @param addition whether the field is a Praetor extension that Consul's struct lacks
+ * @param jsonOnly whether the field is absent from the Go struct and from msgpack
+ * @param callerToken whether the field is cleared when written to the Raft log
+ * @param filterable whether filter expressions can select the field, if its record is filterable
+ * @param goType the Go type, as it appears in JSON errors
  */
 record Field(
         String accessor,
@@ -37,7 +37,7 @@ record Field(
         Form form,
         String goType) {
 
-    /** The value a field has when nothing was given, as an expression. */
+    /** Returns the expression for the field's zero value. */
     String zero() {
         if (nullable) {
             return "null";
@@ -50,7 +50,7 @@ record Field(
         };
     }
 
-    /** The declared type in generated code. */
+    /** Returns the field's declared type in generated code. */
     String declaration() {
         if (!nullable) {
             return form.javaType();

@@ -1,18 +1,18 @@
 package dev.praetor.codec;
 
-/** How the values of one Java type are written and read. */
+/** Describes how the values of a Java type are encoded and decoded. */
 sealed interface Form {
 
-    /** The Java type, without annotations, as generated code names it. */
+    /** Returns the Java type as written in generated code, without annotations. */
     String javaType();
 
-    /** The Go type, as Go's decoding errors print it. */
+    /** Returns the Go type as it appears in Go's decoding errors. */
     String goType();
 
-    /** A value with reader and writer methods of its own. */
+    /** A value with dedicated reader and writer methods. */
     record Scalar(String javaType, String method, String goType, String zero, String codec) implements Form {}
 
-    /** A record that stands for a Go struct. */
+    /** A record that mirrors a Go struct. */
     record Struct(String javaType, String codec, String goType) implements Form {}
 
     /** A Go slice. */
@@ -28,7 +28,7 @@ sealed interface Form {
         }
     }
 
-    /** A Go map by string. */
+    /** A Go map with string keys. */
     record MapOf(Form element) implements Form {
         @Override
         public String javaType() {
@@ -41,7 +41,7 @@ sealed interface Form {
         }
     }
 
-    /** The expression of a codec for one value of this form. */
+    /** Returns the expression for this type's codec. */
     default String codecExpression() {
         return switch (this) {
             case Scalar scalar -> Names.WIRE + ".Codecs." + scalar.codec();

@@ -5,15 +5,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What the processor knows of one record.
+ * The processor's model of a record.
  *
- * @param goName the struct's name, as errors about its fields print it
- * @param goType the struct's type with its package, as errors about the whole value print it
- * @param lenient whether unknown JSON keys inside it are always ignored
- * @param filterable whether filter expressions may name its fields
+ * @param goName the struct name, as it appears in field errors
+ * @param goType the package-qualified struct type, as it appears in errors about the whole value
+ * @param lenient whether unknown JSON keys are always ignored
+ * @param filterable whether filter expressions can select its fields
  * @param nilFields fields that are always nil
- * @param droppedKeys JSON keys that are taken and dropped
- * @param ownDecoder whether the Go type has a JSON decoder of its own
+ * @param droppedKeys JSON keys that are accepted and discarded
+ * @param ownDecoder whether the Go type has a custom JSON decoder
  */
 record GoStructModel(
         String packageName,
@@ -27,14 +27,14 @@ record GoStructModel(
         List<String> droppedKeys,
         List<Component> components) {
 
-    /** All fields in the order of the struct, embedded ones in the place of their struct. */
+    /** Returns all fields in declaration order, with embedded structs flattened. */
     List<Field> fields() {
         List<Field> fields = new ArrayList<>();
         collect(components, fields);
         return fields;
     }
 
-    /** All fields in the order of msgpack: bytewise by name. */
+    /** Returns all fields in msgpack order: sorted bytewise by name. */
     List<Field> sortedFields() {
         List<Field> fields = fields();
         fields.sort(Comparator.comparing(Field::goName));

@@ -7,22 +7,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Turns the qualified names in a generated class into simple ones with imports, so that it reads as if it were written
- * by hand. One class.
+ * Replaces the qualified names in generated code with simple names and imports, for readability. Use one instance per
+ * generated class.
  */
 final class Imports {
 
     private static final String PACKAGE = "((?:[a-z]\\w*\\.)+)";
-    /** An annotated type: the annotation stands between the package and the simple name. */
+    /** Matches an annotated type, where the annotation sits between the package and the simple name. */
     private static final Pattern ANNOTATED = Pattern.compile(PACKAGE + "@" + PACKAGE + "(\\w+) ([A-Z]\\w*)");
 
-    /** A text literal, which is left alone, or a qualified name. */
+    /** Matches a string literal, which is left unchanged, or a qualified name. */
     private static final Pattern NAME = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|\\b" + PACKAGE + "([A-Z]\\w*)");
 
     private final String packageName;
     private final Map<String, String> packages = new TreeMap<>();
 
-    /** @param ownNames simple names that the class uses for its own package */
+    /**
+     * @param ownNames the simple names that refer to the class's own package
+     */
     Imports(String packageName, String... ownNames) {
         this.packageName = packageName + ".";
         for (String name : ownNames) {
@@ -30,7 +32,7 @@ final class Imports {
         }
     }
 
-    /** The class with its package and imports in front. */
+    /** Returns the class body preceded by its package declaration and imports. */
     String apply(String body) {
         String simple =
                 NAME.matcher(ANNOTATED.matcher(body).replaceAll("@$2$3 $1$4")).replaceAll(this::simpleName);

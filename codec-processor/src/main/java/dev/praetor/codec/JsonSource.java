@@ -3,7 +3,7 @@ package dev.praetor.codec;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes the JSON half of a codec. */
+/** Generates the JSON methods of a codec. */
 final class JsonSource {
 
     private final Source source;

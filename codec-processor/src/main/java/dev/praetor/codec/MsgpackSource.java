@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Writes the msgpack half of a codec: every field, sorted bytewise by its Go name; additions only when they are not null. */
+/**
+ * Generates the msgpack methods of a codec. Every field is written, sorted bytewise by Go name, except that null
+ * Praetor extensions are omitted.
+ */
 final class MsgpackSource {
 
     private final Source source;
@@ -55,7 +58,7 @@ final class MsgpackSource {
         source.line("");
     }
 
-    /** How many fields are written. */
+    /** Returns the expression for the number of fields written. */
     private String size() {
         long always = sorted.stream().filter(field -> !field.addition()).count()
                 + struct.nilFields().size();

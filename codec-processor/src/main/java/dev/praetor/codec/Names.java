@@ -1,8 +1,8 @@
 package dev.praetor.codec;
 
 /**
- * Names of the types that generated code is built on. The processor depends on no other module, so it knows them by
- * name only.
+ * The names of the types that generated code uses. The processor depends on no other module, so it refers to them by
+ * name.
  */
 final class Names {
 

@@ -1,6 +1,6 @@
 package dev.praetor.codec;
 
-/** Writes the fields of a record that filter expressions may name. */
+/** Generates the selectors that filter expressions can use on a record. */
 final class SelectorsSource {
 
     private SelectorsSource() {}
@@ -9,7 +9,7 @@ final class SelectorsSource {
         String selectors = struct.name() + "Selectors";
         String type = Names.FILTER + ".Selectors<" + struct.name() + ">";
         Source source = new Source();
-        source.line("/** The fields of {@link " + struct.name() + "} that filter expressions may name. */");
+        source.line("/** The fields of {@link " + struct.name() + "} that filter expressions can select. */");
         source.line("@javax.annotation.processing.Generated(\"dev.praetor.codec.CodecProcessor\")");
         source.open("public final class " + selectors).line("");
         source.line("public static final " + type + " ALL = " + Names.FILTER + ".Selectors.of(" + selectors + "::add);")

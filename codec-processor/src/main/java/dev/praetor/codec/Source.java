@@ -1,12 +1,12 @@
 package dev.praetor.codec;
 
-/** The text of one generated class, line by line with indentation. */
+/** Builds the indented source text of a generated class. */
 final class Source {
 
     private final StringBuilder text = new StringBuilder();
     private int depth;
 
-    /** Adds a line, indented as far as blocks are open. An empty line has no indentation. */
+    /** Adds a line at the current indentation. Empty lines are not indented. */
     Source line(String line) {
         if (!line.isEmpty()) {
             text.append("    ".repeat(depth)).append(line);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads a record's declaration into a {@link GoStructModel}. */
 final class StructReader {
 
-    private static final Set<String> TAKEN = Set.of("in", "out", "next", "value");
+    private static final Set<String> RESERVED_LOCALS = Set.of("in", "out", "next", "value");
 
     private final Elements elements;
 
@@ -28,9 +28,9 @@ final class StructReader {
     }
 
     /**
-     * The model of a record.
+     * Returns the model of a record.
      *
-     * @throws UnsupportedTypeException when a component's type has no form
+     * @throws UnsupportedTypeException if a component's type has no wire encoding
      */
     GoStructModel read(TypeElement record) {
         String goName = text(record, Names.GO_STRUCT, "value");
@@ -83,7 +83,7 @@ final class StructReader {
         boolean addition = mirror(component, Names.ADDITION) != null;
         Field field = new Field(
                 path,
-                TAKEN.contains(local) ? local + "Value" : local,
+                RESERVED_LOCALS.contains(local) ? local + "Value" : local,
                 embeddedIn,
                 goName,
                 textOr(component, Names.JSON_NAME, goName),
@@ -107,7 +107,7 @@ final class StructReader {
         return switch (type.getKind()) {
             case BOOLEAN -> new Form.Scalar("boolean", "bool", "bool", "false", "BOOL");
             case INT -> new Form.Scalar("int", "int32", "int", "0", "INT");
-            case LONG -> whole(component, type);
+            case LONG -> longForm(component, type);
             case FLOAT -> new Form.Scalar("float", "float32", "float32", "0", "FLOAT32");
             case DOUBLE -> new Form.Scalar("double", "float64", "float64", "0", "FLOAT64");
             case DECLARED -> declared(component, (DeclaredType) type, nullable);
@@ -115,7 +115,7 @@ final class StructReader {
         };
     }
 
-    private static Form whole(RecordComponentElement component, TypeMirror type) {
+    private static Form longForm(RecordComponentElement component, TypeMirror type) {
         boolean unsigned =
                 has(type, Names.UNSIGNED) || has(component.getAccessor().getReturnType(), Names.UNSIGNED);
         return unsigned

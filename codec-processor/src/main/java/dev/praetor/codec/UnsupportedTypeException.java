@@ -3,7 +3,7 @@ package dev.praetor.codec;
 import javax.lang.model.element.Element;
 import javax.lang.model.type.TypeMirror;
 
-/** A component's type has no form on the wire. */
+/** Thrown when a component's type has no wire encoding. */
 final class UnsupportedTypeException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -11,7 +11,7 @@ final class UnsupportedTypeException extends RuntimeException {
     private final transient Element component;
 
     UnsupportedTypeException(Element component, TypeMirror type) {
-        super(component + " is a " + type + ", which has no wire form");
+        super(component + " is a " + type + ", which has no wire encoding");
         this.component = component;
     }
 

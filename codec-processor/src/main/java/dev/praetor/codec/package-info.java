@@ -1,4 +1,4 @@
-/** The annotation processor that writes the codecs and builders of records that stand for Go structs. */
+/** The annotation processor that generates codecs and builders for records that mirror Go structs. */
 @NullMarked
 package dev.praetor.codec;
 

@@ -27,35 +27,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Servers of one datacenter in this JVM, numbered from 0. They share a clock. Used by one thread at a time; what the servers themselves ask may come from any thread.
+ * The servers of one datacenter, running in this JVM with a shared clock and numbered from 0. Not thread-safe, except
+ * for the methods that the servers themselves call.
  */
 public final class EmbeddedCluster implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent");
 
-    /** Nobody listens there: servers of one JVM call each other in memory. */
+    /** Nothing listens on these ports. Servers in the same JVM call each other in memory. */
     private static final int FIRST_SERVER_PORT = 8300;
 
-    private static final int BETWEEN_SERVER_PORTS = 10;
+    private static final int SERVER_PORT_STEP = 10;
 
-    /** How long the others wait for a leader that is gone. */
+    /** The election timeout. */
     private static final Duration ELECTION = Duration.ofMillis(300);
 
-    /** After so many the servers will not agree on a leader. */
+    /** The number of election timeouts to wait for a leader before giving up. */
     private static final int ELECTIONS = 10;
 
-    /** Work that lasts longer does not end by itself, such as a request that follows the log. */
-    private static final long PATIENCE_SECONDS = 5;
+    /** Work that takes longer is assumed to be endless, such as a request that streams the log. */
+    private static final long SETTLE_TIMEOUT_SECONDS = 5;
 
-    /** A server that was started once. */
-    private static final class Place {
+    /** The identity and state of a server, which survive restarts. */
+    private static final class Slot {
         final String name;
         final String id;
         int port;
         Set<String> marked = Set.of();
         volatile @Nullable EmbeddedServer server;
 
-        Place(String name, String id) {
+        Slot(String name, String id) {
             this.name = name;
             this.id = id;
         }
@@ -65,31 +66,31 @@ public final class EmbeddedCluster implements AutoCloseable {
     private final Work work = new Work();
     private final MemoryGossip gossip = new MemoryGossip();
     private final LocalCluster consensus;
-    private final List<Place> places;
+    private final List<Slot> slots;
     private final List<String> configuration;
     private volatile String datacenter = "";
     private @Nullable Mark first;
     private @Nullable Mark mark;
     private final Deque<SavedMark> savedMarks = new ArrayDeque<>();
 
-    /** A mark, with the services that each server had then. */
+    /** A mark, with the services that each server had at the time. */
     private record SavedMark(@Nullable Mark mark, List<Set<String>> services) {}
 
     /**
-     * A cluster without any server running.
+     * Creates a cluster with no running servers.
      *
-     * @param servers how many
-     * @param configuration fragments in HCL or JSON, for all of them
+     * @param servers the number of servers
+     * @param configuration HCL or JSON fragments that apply to all servers
      */
     public EmbeddedCluster(int servers, List<String> configuration) {
         this.configuration = List.copyOf(configuration);
-        this.places = IntStream.range(0, servers)
-                .mapToObj(number ->
-                        new Place("server-" + number, UUID.randomUUID().toString()))
+        this.slots = IntStream.range(0, servers)
+                .mapToObj(
+                        number -> new Slot("server-" + number, UUID.randomUUID().toString()))
                 .toList();
         this.consensus = new LocalCluster(
                 IntStream.range(0, servers)
-                        .mapToObj(number -> new Member(places.get(number).id, "127.0.0.1:" + serverPort(number), true))
+                        .mapToObj(number -> new Member(slots.get(number).id, "127.0.0.1:" + serverPort(number), true))
                         .toList(),
                 time,
                 time,
@@ -97,7 +98,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     private static int serverPort(int number) {
-        return FIRST_SERVER_PORT + BETWEEN_SERVER_PORTS * number;
+        return FIRST_SERVER_PORT + SERVER_PORT_STEP * number;
     }
 
     PushedTime time() {
@@ -117,23 +118,23 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a server, or one that was stopped again, which then has its old port and none of its data.
+     * Starts a server. A restarted server keeps its port but none of its data.
      *
-     * @return the port of its HTTP API on 127.0.0.1
-     * @throws IllegalArgumentException when the configuration cannot be used, with the reason
+     * @return the loopback port of its HTTP API
+     * @throws IllegalArgumentException if the configuration is invalid
      */
     public int start(int number) {
-        Place place = places.get(number);
-        if (place.server != null) {
-            return place.port;
+        Slot slot = slots.get(number);
+        if (slot.server != null) {
+            return slot.port;
         }
         try {
-            RuntimeConfig config = configuration(number, place);
+            RuntimeConfig config = configuration(number, slot);
             datacenter = config.node().datacenter();
-            EmbeddedServer server = new EmbeddedServer(this, config, place.id);
-            place.server = server;
-            place.port = server.port();
-            return place.port;
+            EmbeddedServer server = new EmbeddedServer(this, config, slot.id);
+            slot.server = server;
+            slot.port = server.port();
+            return slot.port;
         } catch (ConfigException refused) {
             throw new IllegalArgumentException(refused.text(), refused);
         } catch (StartException refused) {
@@ -141,7 +142,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
     }
 
-    private RuntimeConfig configuration(int number, Place place) throws ConfigException {
+    private RuntimeConfig configuration(int number, Slot slot) throws ConfigException {
         Map<String, Object> ports = Map.of(
                 "http", 1L,
                 "dns", -1L,
@@ -152,42 +153,42 @@ public final class EmbeddedCluster implements AutoCloseable {
                 "ports",
                 ports,
                 "node_name",
-                place.name,
+                slot.name,
                 "disable_update_check",
                 true,
-                // A server that is cut off is to come back, not to be forgotten.
+                // A partitioned server is expected to return, so autopilot must not remove it.
                 "autopilot",
                 Map.of("cleanup_dead_servers", false));
         return ConfigLoader.load(
-                        new ConfigSources(true, Map.of(), own, List.of(), "", configuration, List.of(), place.name),
+                        new ConfigSources(true, Map.of(), own, List.of(), "", configuration, List.of(), slot.name),
                         new HostAddresses(new LocalHost(List.of(), "")))
-                .withHttpPort(place.port);
+                .withHttpPort(slot.port);
     }
 
-    /** Stops a server without leaving, as a crash would; without effect on one that does not run. */
+    /** Stops a server without a graceful leave, like a crash. Does nothing if the server is not running. */
     public void stop(int number) {
-        Place place = places.get(number);
-        EmbeddedServer running = place.server;
+        Slot slot = slots.get(number);
+        EmbeddedServer running = slot.server;
         if (running != null) {
-            place.server = null;
+            slot.server = null;
             running.close();
         }
     }
 
-    /** Cuts a server off from all others; clients still reach it. */
+    /** Partitions a server from the other servers. Clients can still reach it. */
     public void isolate(int number) {
-        Place place = places.get(number);
-        gossip.cut(place.name, true);
-        consensus.isolate(List.of(place.id));
+        Slot slot = slots.get(number);
+        gossip.cut(slot.name, true);
+        consensus.isolate(List.of(slot.id));
     }
 
-    /** All servers reach each other again. */
+    /** Removes all partitions. */
     public void heal() {
-        places.forEach(place -> gossip.cut(place.name, false));
+        slots.forEach(slot -> gossip.cut(slot.name, false));
         consensus.heal();
     }
 
-    /** Pushes the clock ahead; returns when everything that became due has happened, with all that followed from it. */
+    /** Advances the clock. Returns once all due timers and the work they trigger have finished. */
     public void advance(Duration step) throws InterruptedException {
         long end = time.nanoTime() + step.toNanos();
         do {
@@ -196,9 +197,9 @@ public final class EmbeddedCluster implements AutoCloseable {
         settle();
     }
 
-    /** Waits until the servers have nothing to do. */
+    /** Waits until the servers are idle. */
     public void settle() throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLE_TIMEOUT_SECONDS);
         boolean busy = true;
         while (busy) {
             busy = time.awaitDue();
@@ -206,7 +207,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
     }
 
-    /** Remembers the present data and what is registered now, for {@link #reset}. */
+    /** Records the current data and registrations for {@link #reset}. */
     public void mark() throws InterruptedException {
         settle();
         Mark now = new Mark(leader().log().snapshot());
@@ -214,16 +215,16 @@ public final class EmbeddedCluster implements AutoCloseable {
         if (first == null) {
             first = now;
         }
-        for (Place place : places) {
-            EmbeddedServer running = place.server;
-            place.marked = running == null ? Set.of() : running.services();
+        for (Slot slot : slots) {
+            EmbeddedServer running = slot.server;
+            slot.marked = running == null ? Set.of() : running.services();
         }
     }
 
     /** Saves the last {@link #mark}, so that {@link #popMark} can return to it after later ones. */
     public void pushMark() {
         savedMarks.push(
-                new SavedMark(mark, places.stream().map(place -> place.marked).toList()));
+                new SavedMark(mark, slots.stream().map(slot -> slot.marked).toList()));
     }
 
     /** Makes the most recently saved mark the last one again. Changes no data. */
@@ -233,44 +234,44 @@ public final class EmbeddedCluster implements AutoCloseable {
             throw new IllegalArgumentException("no mark was saved");
         }
         mark = saved.mark();
-        for (int number = 0; number < places.size(); number++) {
-            places.get(number).marked = saved.services().get(number);
+        for (int number = 0; number < slots.size(); number++) {
+            slots.get(number).marked = saved.services().get(number);
         }
     }
 
     /**
-     * Goes back to the data of the last {@link #mark}, without what clients registered since. Indexes go on rising, and reads that wait are answered, so that clients
-     * notice it as any other change.
+     * Restores the data of the last {@link #mark} and removes later registrations. Indexes keep increasing and blocking
+     * queries return, so clients see an ordinary change.
      */
     public void reset() throws InterruptedException {
-        for (Place place : places) {
-            EmbeddedServer running = place.server;
+        for (Slot slot : slots) {
+            EmbeddedServer running = slot.server;
             if (running != null) {
-                running.removeRegistrations(place.marked);
+                running.removeRegistrations(slot.marked);
             }
         }
         restore(mark);
     }
 
-    /** Goes back to the data of the last {@link #mark}, with what is registered now. */
+    /** Restores the data of the last {@link #mark}, keeping the current registrations. */
     public void resetData() throws InterruptedException {
         restore(mark);
     }
 
-    /** Goes back to the data of the first {@link #mark}, with what is registered now. */
+    /** Restores the data of the first {@link #mark}, keeping the current registrations. */
     public void clearData() throws InterruptedException {
         restore(first);
     }
 
     private void restore(@Nullable Mark to) throws InterruptedException {
         if (to == null) {
-            throw new IllegalArgumentException("nothing was marked to go back to");
+            throw new IllegalArgumentException("there is no mark to restore");
         }
         settle();
         to.restore(leader().log());
-        // The data has neither later registrations nor the present health of earlier ones.
-        for (Place place : places) {
-            EmbeddedServer running = place.server;
+        // The restored data lacks later registrations and the current health of earlier ones.
+        for (Slot slot : slots) {
+            EmbeddedServer running = slot.server;
             if (running != null) {
                 running.resume();
             }
@@ -278,45 +279,45 @@ public final class EmbeddedCluster implements AutoCloseable {
         settle();
     }
 
-    /** What is registered, as {@link Instances} writes it. */
+    /** Lists the registered instances in the format of {@link Instances}. */
     public String instances() throws InterruptedException {
         return Instances.of(leader().log().snapshot());
     }
 
-    /** The leader; elections that are due take place now, by the clock. */
+    /** Returns the leader, advancing the clock through elections if there is none. */
     private EmbeddedServer leader() throws InterruptedException {
         for (int election = 0; election < ELECTIONS; election++) {
-            for (Place place : places) {
-                EmbeddedServer running = place.server;
+            for (Slot slot : slots) {
+                EmbeddedServer running = slot.server;
                 if (running != null && running.leads()) {
                     return running;
                 }
             }
             advance(ELECTION);
         }
-        throw new IllegalStateException("no server leads: most of them have to run and to reach each other");
+        throw new IllegalStateException("no cluster leader: a quorum of servers must be running and connected");
     }
 
-    /** Answers the calls of one server to another; {@code null} when it cannot be reached. */
+    /** Returns the handler for RPCs from one server to another, or {@code null} if the target is unreachable. */
     @Nullable
     CallHandler calls(String from, String to) {
-        for (Place place : places) {
-            EmbeddedServer server = place.server;
-            if (place.name.equals(to) && server != null && gossip.reaches(from, to)) {
+        for (Slot slot : slots) {
+            EmbeddedServer server = slot.server;
+            if (slot.name.equals(to) && server != null && gossip.reaches(from, to)) {
                 return server.calls();
             }
         }
         return null;
     }
 
-    /** Where a server would be if it had a port. */
+    /** Returns the nominal RPC address of a server. */
     @Nullable
     ServerAddress address(String id) {
-        for (int number = 0; number < places.size(); number++) {
-            if (places.get(number).id.equals(id)) {
+        for (int number = 0; number < slots.size(); number++) {
+            if (slots.get(number).id.equals(id)) {
                 return new ServerAddress(
                         datacenter,
-                        places.get(number).name,
+                        slots.get(number).name,
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), serverPort(number)),
                         false);
             }
@@ -331,7 +332,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     /** Stops all servers. Idempotent. */
     @Override
     public void close() {
-        for (int number = 0; number < places.size(); number++) {
+        for (int number = 0; number < slots.size(); number++) {
             stop(number);
         }
         time.close();

@@ -38,7 +38,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/** One running server of an {@link EmbeddedCluster}: an agent whose only port is that of HTTP. Owned by the cluster. */
+/**
+ * A running server of an {@link EmbeddedCluster}: an agent that listens only on its HTTP port. Owned by the cluster.
+ */
 final class EmbeddedServer implements Surroundings, AutoCloseable {
 
     private static final int WATCH_THREADS = 2;
@@ -51,9 +53,9 @@ final class EmbeddedServer implements Surroundings, AutoCloseable {
     private volatile @Nullable ServerNode node;
 
     /**
-     * Starts it; returns when it serves HTTP.
+     * Starts the server and returns once it serves HTTP.
      *
-     * @throws StartException when the configuration asks for what cannot be had
+     * @throws StartException if the agent cannot start with this configuration
      */
     EmbeddedServer(EmbeddedCluster cluster, RuntimeConfig config, String id) throws StartException {
         this.cluster = cluster;
@@ -79,12 +81,12 @@ final class EmbeddedServer implements Surroundings, AutoCloseable {
         }
     }
 
-    /** The port of HTTP. */
+    /** Returns the HTTP port. */
     int port() {
         return agent.httpAddresses().getFirst().getPort();
     }
 
-    /** Answers the calls of other servers; {@code null} until it has started. */
+    /** Returns the handler for RPCs from other servers, or {@code null} until the server has started. */
     @Nullable
     CallHandler calls() {
         ServerNode started = node;
@@ -158,23 +160,23 @@ final class EmbeddedServer implements Surroundings, AutoCloseable {
                 new MemoryCalls(other -> cluster.calls(name, other)),
                 server -> {
                     throw CallFailedException.unconnected(
-                            "servers in one JVM take archives at their leader only", null);
+                            "embedded servers accept snapshot requests only on the leader", null);
                 },
                 cluster::address,
                 null);
     }
 
-    /** The IDs of the services that are registered here. */
+    /** Returns the IDs of the services registered with this agent. */
     Set<String> services() {
         return agent.services();
     }
 
-    /** Removes what clients registered here, except for some services. */
+    /** Removes everything that clients registered with this agent, except for the given services. */
     void removeRegistrations(Set<String> kept) {
         agent.removeRegistrations(kept);
     }
 
-    /** Goes on after its data was replaced and the clock was pushed. */
+    /** Resynchronizes the agent after its data was replaced and the clock was advanced. */
     void resume() {
         agent.resume();
     }
@@ -184,7 +186,7 @@ final class EmbeddedServer implements Surroundings, AutoCloseable {
         return started != null && started.consensus().leadership().leading();
     }
 
-    /** The log, with the data that this server has; there as soon as the constructor has returned. */
+    /** Returns the Raft log and this server's state. Available once the constructor has returned. */
     Consensus log() {
         return Objects.requireNonNull(node).consensus();
     }

@@ -9,7 +9,10 @@ import dev.praetor.state.table.Table;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The instances of services as a test wants to see them: a line each, with the name, the worst status of all checks, and a description for people, between tabs. */
+/**
+ * Formats service instances for test assertions. Each line has three tab-separated fields: the service name, the worst
+ * check status and a description.
+ */
 final class Instances {
 
     private static final List<String> WORST_FIRST = List.of("maintenance", "critical", "warning");

@@ -11,8 +11,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A process of its own for tests that run on an older Java. Reads {@link Requests} from its input, one a line, words in URL encoding between spaces, and answers each with a line:
- * {@code ok TEXT} or {@code failed TEXT}. Ends with its input, which is when the test's process ends, however that comes.
+ * The subprocess for tests that run on an older JDK. Reads {@link Requests} from standard input, one per line as
+ * space-separated URL-encoded words, and responds with a line {@code ok TEXT} or {@code failed TEXT}. Exits when the
+ * input closes, so it never outlives the test process.
  */
 public final class Main {
 
@@ -26,12 +27,12 @@ public final class Main {
             List<String> words = Arrays.stream(line.split(" ", -1))
                     .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
                     .toList();
-            out.println(answer(requests, words));
+            out.println(respond(requests, words));
         }
         System.exit(0);
     }
 
-    private static String answer(Requests requests, List<String> words) {
+    private static String respond(Requests requests, List<String> words) {
         try {
             return "ok " + URLEncoder.encode(requests.apply(words), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException | IllegalStateException refused) {

@@ -9,7 +9,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.UUID;
 
-/** The data of a cluster at one moment. It is written down when somebody first goes back to it, for many tests never do. Used by one thread at a time. */
+/**
+ * A checkpoint of the cluster's data. It is serialized on the first restore, because many tests never restore it. Not
+ * thread-safe.
+ */
 final class Mark {
 
     private final StateSnapshot state;
@@ -20,9 +23,9 @@ final class Mark {
     }
 
     /**
-     * Puts the data back through the log, as the restore of a backup does. Blocks.
+     * Restores the data through the Raft log, like a snapshot restore. Blocks until it is done.
      *
-     * @param leader the log of the server that leads
+     * @param leader the leader's log
      */
     void restore(Consensus leader) {
         try {

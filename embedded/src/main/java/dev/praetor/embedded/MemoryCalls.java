@@ -16,9 +16,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls between servers of one JVM. Bytes go over and errors as texts, as they do over a network.
+ * In-memory RPC between the servers of one JVM. As on a network, results are passed as bytes and errors as strings.
  *
- * @param reachable answers the calls of a server by its node's name; {@code null} for one that cannot be reached
+ * @param reachable returns a server's RPC handler by node name, or {@code null} if it is unreachable
  */
 record MemoryCalls(Function<String, @Nullable CallHandler> reachable) implements CallClient {
 

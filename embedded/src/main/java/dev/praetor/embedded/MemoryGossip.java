@@ -14,15 +14,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A local pool whose members live in one JVM. Each sees at once who can be reached and who cannot. State is guarded by this object's lock, which is held while
- * listeners are told, so that all hear the same order; looking at the members takes no lock.
+ * An in-memory LAN pool in which members detect failures instantly. State is guarded by {@code this}. The lock is held
+ * while listeners are notified, so that all see events in the same order. Reading the member list takes no lock.
  */
 final class MemoryGossip {
 
     private final Map<String, MemoryPool> pools = new LinkedHashMap<>();
     private final Set<String> cutOff = new HashSet<>();
 
-    /** A member comes, or comes back. */
+    /** Adds a new or returning member. */
     synchronized MemoryPool join(Member self, PoolHub hub) {
         MemoryPool pool = new MemoryPool(this, self, hub);
         pools.put(self.name(), pool);
@@ -30,28 +30,28 @@ final class MemoryGossip {
         return pool;
     }
 
-    /** A member's links are cut, or work again. */
+    /** Partitions a member or reconnects it. */
     synchronized void cut(String name, boolean cut) {
         if (cut ? cutOff.add(name) : cutOff.remove(name)) {
             refresh();
         }
     }
 
-    /** Whether two members reach each other; both have to run. */
+    /** Returns whether there is no partition between two members. Both must be running. */
     synchronized boolean reaches(String from, String to) {
         return from.equals(to) || !cutOff.contains(from) && !cutOff.contains(to);
     }
 
-    /** What a member says of itself, or whether it runs, has changed. */
+    /** Updates every member's view after a change in tags or liveness. */
     synchronized void refresh() {
         for (MemoryPool pool : List.copyOf(pools.values())) {
             if (pool.isOpen()) {
-                look(pool);
+                updateView(pool);
             }
         }
     }
 
-    private void look(MemoryPool viewer) {
+    private void updateView(MemoryPool viewer) {
         Map<String, Member> before = new LinkedHashMap<>();
         viewer.members().forEach(member -> before.put(member.name(), member));
         List<Member> now = new ArrayList<>();
@@ -73,7 +73,7 @@ final class MemoryGossip {
         events.forEach(viewer.hub()::member);
     }
 
-    /** One that left stays so for those who could not hear of it either. */
+    /** A member that left keeps that status, even for members that were partitioned from it. */
     private MemberStatus status(MemoryPool viewer, MemoryPool other, @Nullable Member known) {
         if (other.self().status() == MemberStatus.LEFT) {
             return MemberStatus.LEFT;
@@ -92,7 +92,7 @@ final class MemoryGossip {
         };
     }
 
-    /** A member was told to be gone by others: it counts as having left, or is forgotten. */
+    /** Marks a stopped member as left, or removes it if {@code prune} is set. */
     synchronized boolean forceLeave(String name, boolean prune) {
         MemoryPool pool = pools.get(name);
         if (pool == null) {
@@ -108,7 +108,7 @@ final class MemoryGossip {
         return true;
     }
 
-    /** All whom the sender reaches hear of an event, itself included. */
+    /** Delivers a user event to every member that the sender can reach, including itself. */
     synchronized void event(String sender, UserEvent event) {
         for (MemoryPool pool : pools.values()) {
             if (pool.isOpen() && reaches(sender, pool.self().name())) {

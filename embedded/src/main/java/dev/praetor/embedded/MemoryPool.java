@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link MemoryGossip} as one member sees it. Any thread. */
+/** One member's view of a {@link MemoryGossip}. Thread-safe. */
 final class MemoryPool implements Pool {
 
     private final MemoryGossip gossip;
     private final PoolHub hub;
-    /** Knows what concerns this member alone. */
+    /** Holds this member's own state. */
     private final LonePool own;
 
     private volatile List<Member> seen = List.of();
@@ -46,7 +46,7 @@ final class MemoryPool implements Pool {
         return hub;
     }
 
-    /** Whether this member runs. */
+    /** Returns whether this member is running. */
     boolean isOpen() {
         return open;
     }
@@ -120,7 +120,7 @@ final class MemoryPool implements Pool {
         return own.coordinate();
     }
 
-    /** All are at one place. */
+    /** All members are at the origin. */
     @Override
     public @Nullable Coord coordinate(String name) {
         return seen.stream().anyMatch(member -> member.name().equals(name)) ? Coordinates.origin() : null;

@@ -5,16 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Keeps the newest lines of a log, for whoever looks for the reason of a failure. Any thread. */
+/** Keeps the most recent log lines for diagnosing test failures. Thread-safe. */
 final class NewestLines implements LogSink {
 
-    private static final int KEPT = 500;
+    private static final int MAX_LINES = 500;
 
     private final Deque<String> lines = new ArrayDeque<>();
 
     @Override
     public synchronized void write(byte[] line) {
-        if (lines.size() == KEPT) {
+        if (lines.size() == MAX_LINES) {
             lines.removeFirst();
         }
         lines.addLast(new String(line, StandardCharsets.UTF_8));

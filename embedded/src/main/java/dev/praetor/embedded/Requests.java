@@ -16,21 +16,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * A cluster that is told in words what to do, as whoever tells it may have classes of its own under the same names, or live in another process. One request at a time.
- *
+ * A text protocol for controlling a cluster. It uses only strings, because the caller may be in another class loader or
+ * process. Requests are handled one at a time.
  * <table>
- *   <caption>Requests and their answers</caption>
- *   <tr><td>{@code cluster SERVERS FRAGMENT…}</td><td>makes one without starting servers; the configuration is in HCL or JSON</td></tr>
- *   <tr><td>{@code start NUMBER}</td><td>the port of its HTTP API</td></tr>
- *   <tr><td>{@code stop NUMBER}, {@code isolate NUMBER}, {@code heal}</td><td></td></tr>
- *   <tr><td>{@code advance NANOSECONDS}, {@code settle}</td><td>answered when all that was due is done</td></tr>
- *   <tr><td>{@code mark}, {@code reset}</td><td>remembers data and registrations, and goes back to them</td></tr>
- *   <tr><td>{@code push-mark}, {@code pop-mark}</td><td>saves the last mark, and makes it the last one again</td></tr>
- *   <tr><td>{@code reset-data}, {@code clear-data}</td><td>goes back to the data of the last or the first mark, with what is registered now</td></tr>
- *   <tr><td>{@code command ADDRESS TOKEN WORD…}</td><td>a command line run against an address; what it prints</td></tr>
- *   <tr><td>{@code instances}</td><td>see {@link Instances}</td></tr>
- *   <tr><td>{@code log}</td><td>the newest lines of all servers</td></tr>
- *   <tr><td>{@code close}</td><td></td></tr>
+ * <caption>Requests</caption>
+ * <tr><td>{@code cluster SERVERS FRAGMENT…}</td><td>creates a cluster without starting its servers; fragments are HCL
+ * or JSON configuration</td></tr>
+ * <tr><td>{@code start NUMBER}</td><td>starts a server and returns its HTTP port</td></tr>
+ * <tr><td>{@code stop NUMBER}, {@code isolate NUMBER}, {@code heal}</td><td>inject and repair faults</td></tr>
+ * <tr><td>{@code advance NANOSECONDS}, {@code settle}</td><td>return once all due work is done</td></tr>
+ * <tr><td>{@code mark}, {@code reset}</td><td>record and restore the data and registrations</td></tr>
+ * <tr><td>{@code push-mark}, {@code pop-mark}</td><td>save and reinstate the last mark</td></tr>
+ * <tr><td>{@code reset-data}, {@code clear-data}</td><td>restore the data of the last or first mark, keeping the
+ * current registrations</td></tr>
+ * <tr><td>{@code command ADDRESS TOKEN WORD…}</td><td>runs a CLI command and returns its output</td></tr>
+ * <tr><td>{@code instances}</td><td>see {@link Instances}</td></tr>
+ * <tr><td>{@code log}</td><td>returns the most recent log lines of all servers</td></tr>
+ * <tr><td>{@code close}</td><td>stops all servers</td></tr>
  * </table>
  */
 public final class Requests implements Function<List<String>, String> {
@@ -40,23 +42,23 @@ public final class Requests implements Function<List<String>, String> {
     private @Nullable EmbeddedCluster cluster;
 
     /**
-     * Does what is asked.
+     * Executes a request.
      *
-     * @param words the name of the request and what belongs to it
-     * @throws IllegalArgumentException with the reason, when it cannot be done
-     * @throws IllegalStateException when the calling thread was interrupted
+     * @param words the request name and its arguments
+     * @throws IllegalArgumentException if the request fails
+     * @throws IllegalStateException if the calling thread is interrupted
      */
     @Override
     public String apply(List<String> words) {
         try {
-            return answer(words.getFirst(), words.subList(1, words.size()));
+            return execute(words.getFirst(), words.subList(1, words.size()));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", interrupted);
         }
     }
 
-    private String answer(String request, List<String> rest) throws InterruptedException {
+    private String execute(String request, List<String> rest) throws InterruptedException {
         switch (request) {
             case "cluster" -> cluster = new EmbeddedCluster(number(rest), rest.subList(1, rest.size()));
             case "start" -> {
@@ -116,7 +118,7 @@ public final class Requests implements Function<List<String>, String> {
         String text = printed.toString(StandardCharsets.UTF_8);
         if (code != 0) {
             throw new IllegalArgumentException(
-                    "the command \"" + String.join(" ", words) + "\" ended with " + code + ": " + text.strip());
+                    "the command \"" + String.join(" ", words) + "\" exited with status " + code + ": " + text.strip());
         }
         return text;
     }

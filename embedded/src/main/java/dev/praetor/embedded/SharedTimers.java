@@ -4,7 +4,10 @@ import dev.praetor.base.time.OwnedTimers;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 
-/** Timers that an agent closes while others go on using those below. Closing waits for a task that runs, which has this object's lock. Any thread. */
+/**
+ * One agent's view of shared timers, which it can close without affecting other agents. Closing waits for a running
+ * task, which holds this object's lock. Thread-safe.
+ */
 final class SharedTimers implements OwnedTimers {
 
     private final Timers timers;

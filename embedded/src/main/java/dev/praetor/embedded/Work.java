@@ -5,12 +5,15 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Counts the tasks that executors have taken and not finished, so that a test can wait until nothing goes on. State is guarded by this object's lock. */
+/**
+ * Counts the unfinished tasks of several executors, so that a test can wait until they are idle. State is guarded by
+ * {@code this}.
+ */
 final class Work {
 
     private int tasks;
 
-    /** An executor whose tasks are counted; it ends with the one below it. */
+    /** Wraps an executor so that its tasks are counted. Shutting down the wrapper shuts down the executor. */
     ExecutorService counted(ExecutorService executor) {
         return new Counted(executor);
     }
@@ -27,10 +30,11 @@ final class Work {
     }
 
     /**
-     * Waits until no task is under way.
+     * Waits until no task is pending.
      *
-     * @param deadline in nanoseconds of {@link System#nanoTime}: some tasks last as long as a request, such as those that follow the log
-     * @return whether there was any
+     * @param deadline a {@link System#nanoTime} value; needed because some tasks last as long as a request, such as log
+     *     streaming
+     * @return whether there were tasks and they finished before the deadline
      */
     synchronized boolean awaitEnd(long deadline) throws InterruptedException {
         boolean any = tasks > 0;
@@ -74,7 +78,7 @@ final class Work {
             executor.shutdown();
         }
 
-        /** Tasks that never ran count no longer. */
+        /** Stops counting the tasks that never ran. */
         @Override
         public List<Runnable> shutdownNow() {
             List<Runnable> left = executor.shutdownNow();

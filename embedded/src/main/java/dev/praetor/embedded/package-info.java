@@ -1,4 +1,7 @@
-/** Servers in one JVM, for tests of applications: without files and ports but HTTP, on a clock that can be pushed, with links that can be cut. */
+/**
+ * In-process servers for application tests. They use no files and no ports except HTTP, and support a controllable
+ * clock and network partitions.
+ */
 @NullMarked
 package dev.praetor.embedded;
 

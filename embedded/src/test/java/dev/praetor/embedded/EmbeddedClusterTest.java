@@ -37,7 +37,7 @@ class EmbeddedClusterTest {
     }
 
     @Test
-    void pushingTheClockEndsWhatWasDue() throws Exception {
+    void advancingClockExpiresTtlCheck() throws Exception {
         try (EmbeddedCluster cluster = new EmbeddedCluster(1, List.of())) {
             int port = cluster.start(0);
             put(
@@ -55,7 +55,7 @@ class EmbeddedClusterTest {
     }
 
     @Test
-    void blockingReadsEndWhenTheClockPassesTheirTime() throws Exception {
+    void advancingClockTimesOutBlockingQuery() throws Exception {
         try (EmbeddedCluster cluster = new EmbeddedCluster(1, List.of())) {
             int port = cluster.start(0);
             put(port, "/v1/kv/a", "1");
@@ -72,7 +72,7 @@ class EmbeddedClusterTest {
     }
 
     @Test
-    void othersGoOnWithoutTheLeader() throws Exception {
+    void clusterSurvivesLeaderLoss() throws Exception {
         try (EmbeddedCluster cluster = new EmbeddedCluster(3, List.of())) {
             List<Integer> ports = List.of(cluster.start(0), cluster.start(1), cluster.start(2));
             assertThat(put(ports.get(1), "/v1/kv/a", "1")).isEqualTo("true");
@@ -97,7 +97,7 @@ class EmbeddedClusterTest {
     }
 
     @Test
-    void aResetLeavesWhatWasThereAtTheMark() throws Exception {
+    void resetRestoresMarkedState() throws Exception {
         List<String> configuration = List.of(
                 "acl { enabled = true  tokens { initial_management = \"11111111-2222-3333-4444-555555555555\" } }",
                 "service { name = \"configured\" }");
@@ -124,7 +124,7 @@ class EmbeddedClusterTest {
     }
 
     @Test
-    void servicesThatStayHaveTheirPresentHealthAfterAReset() throws Exception {
+    void keptServicesHaveCurrentHealthAfterReset() throws Exception {
         try (EmbeddedCluster cluster = new EmbeddedCluster(1, List.of())) {
             int port = cluster.start(0);
             cluster.mark();
@@ -152,7 +152,7 @@ class EmbeddedClusterTest {
     }
 
     @Test
-    void aResetTakesBackThatChecksRanOutOfTime() throws Exception {
+    void resetUndoesTtlExpiry() throws Exception {
         try (EmbeddedCluster cluster = new EmbeddedCluster(1, List.of())) {
             int port = cluster.start(0);
             put(port, "/v1/agent/service/register", "{\"Name\":\"told\",\"Check\":{\"TTL\":\"10s\"}}");
@@ -171,7 +171,7 @@ class EmbeddedClusterTest {
     }
 
     @Test
-    void namesWhatAConfigurationCannotHave() {
+    void invalidConfigurationErrorNamesValue() {
         try (EmbeddedCluster cluster = new EmbeddedCluster(1, List.of("{\"datacenter\": \"no good\"}"))) {
             assertThatThrownBy(() -> cluster.start(0))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -179,7 +179,7 @@ class EmbeddedClusterTest {
         }
     }
 
-    /** Netty keeps one thread for a second, for whoever has no event loop. */
+    /** Netty's global event executor keeps its thread for one more second. */
     @Test
     void leavesNoThreadBehind() {
         Set<Thread> before = threads();
@@ -191,12 +191,12 @@ class EmbeddedClusterTest {
         }
         Set<Thread> left = new HashSet<>(threads());
         left.removeAll(before);
-        left.removeIf(thread -> thread.getName().startsWith("globalEventExecutor") || !joined(thread));
+        left.removeIf(thread -> thread.getName().startsWith("globalEventExecutor") || !isStillAlive(thread));
         assertThat(left).isEmpty();
     }
 
-    /** Whether a thread is still there once it had the time to end. */
-    private static boolean joined(Thread thread) {
+    /** Returns whether a thread is still alive after waiting for it to exit. */
+    private static boolean isStillAlive(Thread thread) {
         try {
             thread.join(5_000);
         } catch (InterruptedException interrupted) {

@@ -9,7 +9,7 @@ import java.net.URI;
 import java.util.List;
 import reactor.core.publisher.Mono;
 
-/** Registers itself as the service {@code orders}, greets as a key says, and finds the service {@code payments}. */
+/** Registers itself as the service {@code orders}, reads its greeting from a key, and discovers {@code payments}. */
 @Controller
 public class Application {
 

@@ -2,7 +2,7 @@ package com.example;
 
 import io.micronaut.context.annotation.ConfigurationProperties;
 
-/** What the keys below {@code config/orders/greeting} say now. */
+/** The current values of the keys under {@code config/orders/greeting}. */
 @ConfigurationProperties("greeting")
 public class Greeting {
 

@@ -27,7 +27,7 @@ class ApplicationTest {
     }
 
     @Test
-    void followsItsKeys(PraetorClient client) {
+    void reloadsConfiguration(PraetorClient client) {
         assertThat(application.greeting()).isEqualTo("hello");
         client.keys().put("config/orders/greeting.text", "good morning");
         await().untilAsserted(() -> assertThat(application.greeting()).isEqualTo("good morning"));

@@ -7,7 +7,7 @@ import jakarta.ws.rs.Path;
 import java.util.List;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Greets as a key says, and finds the service {@code payments}. */
+/** Reads its greeting from a key and discovers the service {@code payments}. */
 @Path("/")
 public class Orders {
 

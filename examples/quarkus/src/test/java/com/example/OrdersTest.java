@@ -18,7 +18,7 @@ class OrdersTest {
     Orders orders;
 
     @Test
-    void greetsAsAKeySays() {
+    void readsGreetingFromKey() {
         assertThat(orders.greeting()).isEqualTo("hello");
     }
 

@@ -10,7 +10,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Registers itself as the service {@code orders}, greets as a key says, and finds the service {@code payments}. */
+/** Registers itself as the service {@code orders}, reads its greeting from a key, and discovers {@code payments}. */
 @SpringBootApplication
 @EnableConfigurationProperties(Greeting.class)
 @RestController

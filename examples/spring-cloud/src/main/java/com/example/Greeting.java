@@ -2,7 +2,7 @@ package com.example;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
-/** The keys below {@code config/orders/greeting/}. Spring sets them anew when one changes. */
+/** The keys under {@code config/orders/greeting/}. Spring rebinds them when a key changes. */
 @ConfigurationProperties("greeting")
 public class Greeting {
 

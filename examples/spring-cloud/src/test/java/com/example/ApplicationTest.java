@@ -22,13 +22,13 @@ class ApplicationTest {
 
     @Test
     void registersItself(PraetorServer server) {
-        // The server asks the application every ten seconds whether it is well.
+        // The server runs the application's health check every ten seconds.
         server.clock().advance(Duration.ofSeconds(10));
         assertThat(server).within(Duration.ofSeconds(20)).hasHealthyService("orders");
     }
 
     @Test
-    void followsItsKeys(PraetorClient client) {
+    void reloadsConfiguration(PraetorClient client) {
         assertThat(application.greeting()).isEqualTo("hello");
         client.keys().put("config/orders/greeting/text", "good morning");
         await().untilAsserted(() -> assertThat(application.greeting()).isEqualTo("good morning"));

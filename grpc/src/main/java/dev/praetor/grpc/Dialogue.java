@@ -2,14 +2,14 @@ package dev.praetor.grpc;
 
 import java.util.function.Consumer;
 
-/** Answers the calls of one method whose clients may send any number of messages. */
+/** Handles a bidirectional streaming method. */
 @FunctionalInterface
 public interface Dialogue {
 
     /**
-     * Begins a call. It ends well when its client has sent everything, unless it was ended before.
+     * Starts a call. Unless it has already ended, the call ends with OK when the client half-closes.
      *
-     * @return gets each message, on the connection's event loop; must not block
+     * @return receives each request message on the connection's event loop; must not block
      */
     Consumer<byte[]> begin(Responder responder);
 }

@@ -1,9 +1,12 @@
 package dev.praetor.grpc;
 
-/** Answers the calls of one method, whose clients send one message each. */
+/** Handles a unary or server-streaming method. */
 @FunctionalInterface
 public interface Method {
 
-    /** Begins to answer, with any number of messages and then the status. Called on the connection's event loop: it must not block. */
+    /**
+     * Handles a request by sending any number of messages and then a status. Called on the connection's event loop, so
+     * it must not block.
+     */
     void call(Request request, Responder responder);
 }

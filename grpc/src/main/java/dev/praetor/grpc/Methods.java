@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What is answered at a port. Immutable; any thread. */
+/** The gRPC methods served on a port. Immutable. */
 public final class Methods {
 
     private final Map<String, Map<String, Method>> services;
@@ -22,7 +22,7 @@ public final class Methods {
         this.refused = builder.refused;
     }
 
-    /** Puts them together. Owned by one thread. */
+    /** Not thread-safe. */
     public static final class Builder {
 
         private final Map<String, Map<String, Method>> services = new TreeMap<>();
@@ -37,25 +37,25 @@ public final class Methods {
             return this;
         }
 
-        /** Adds a method whose clients send any number of messages. */
+        /** Adds a bidirectional streaming method. */
         public Builder add(String name, Dialogue dialogue) {
             dialogues.put(name, dialogue);
             return add(name, (_, responder) -> responder.end(Status.OK));
         }
 
-        /** The names of the services that were added. */
+        /** Returns the names of the services added so far. */
         public List<String> services() {
             return List.copyOf(services.keySet());
         }
 
-        /** The same together with others, in order. */
+        /** Returns the names of the added services and the given ones, sorted. */
         public List<String> servicesWith(List<String> more) {
             return Stream.concat(services.keySet().stream(), more.stream())
                     .sorted()
                     .toList();
         }
 
-        /** Adds a service that is known and switched off: all its methods end with a status. */
+        /** Adds a known but disabled service. All of its methods fail with the given status. */
         public Builder refuse(String service, Status status) {
             refused.put(service, status);
             return this;
@@ -67,7 +67,7 @@ public final class Methods {
     }
 
     /**
-     * Why a path is not served, in Consul's words; {@code null} when it is.
+     * Returns Consul's error for a path that is not served, or {@code null} if it is served.
      *
      * @param path {@code /package.Service/Method}
      */
@@ -91,12 +91,12 @@ public final class Methods {
                 : new Status(Code.UNIMPLEMENTED, "unknown method " + name + " for service " + service);
     }
 
-    /** What answers the calls of a path with any number of messages; {@code null} when they have one. */
+    /** Returns the bidirectional handler for a path, or {@code null} if the method takes a single request. */
     public @Nullable Dialogue dialogue(String path) {
         return dialogues.get(path.substring(1));
     }
 
-    /** The method of a path that is served. */
+    /** Returns the handler for a path that is served. */
     public Method method(String path) {
         int slash = path.lastIndexOf('/');
         Map<String, Method> methods = services.getOrDefault(path.substring(1, slash), Map.of());

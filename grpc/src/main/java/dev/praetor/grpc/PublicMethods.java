@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** What is answered at the gRPC ports, {@code ports.grpc} and {@code ports.grpc_tls} (wire-grpc.md sections 2 and 7). */
+/**
+ * The methods served on the gRPC ports, {@code ports.grpc} and {@code ports.grpc_tls} (wire-grpc.md sections 2 and 7).
+ */
 public final class PublicMethods {
 
-    /** The names that calls are counted under, too. */
+    /** The method names, which are also used for rate limiting. */
     public static final String WATCH_SERVERS = "hashicorp.consul.serverdiscovery.ServerDiscoveryService/WatchServers";
 
     public static final String DNS_QUERY = "hashicorp.consul.dns.DNSService/Query";
@@ -27,7 +29,7 @@ public final class PublicMethods {
     private static final String TRANSFER_LEADER = "hashicorp.consul.internal.operator.OperatorService/TransferLeader";
     private static final String HEALTH = "grpc.health.v1.Health";
 
-    private static final List<String> OF_THE_MESH = List.of(
+    private static final List<String> MESH_SERVICES = List.of(
             "envoy.service.discovery.v3.AggregatedDiscoveryService",
             "hashicorp.consul.connectca.ConnectCAService",
             "hashicorp.consul.dataplane.DataplaneService",
@@ -37,11 +39,11 @@ public final class PublicMethods {
     private PublicMethods() {}
 
     /**
-     * What a server answers.
+     * Returns the methods of a server.
      *
-     * @param router carries calls to whichever server has to answer them
-     * @param dns answers {@link #DNS_QUERY}
-     * @param limited adds the limits that hold for a method of this name
+     * @param router forwards calls to the server that must handle them
+     * @param dns handles {@link #DNS_QUERY}
+     * @param limited wraps a method with the limits for its name
      */
     public static Methods ofServer(
             ServerNode node, Router router, Method dns, BiFunction<String, Method, Method> limited) {
@@ -52,12 +54,12 @@ public final class PublicMethods {
         return common(methods, router, dns, limited);
     }
 
-    /** What a client agent answers. Who wants to know servers has to ask one. */
+    /** Returns the methods of a client agent. Server discovery is available only on servers. */
     public static Methods ofClient(Router router, Method dns) {
         return common(new Methods.Builder(), router, dns, (_, method) -> method);
     }
 
-    /** Adds what is answered at the server port as well. */
+    /** Adds the methods that are also served on the server port. */
     static Methods.Builder addToEach(
             Methods.Builder methods, Router router, BiFunction<String, Method, Method> limited) {
         return methods.add(LOGIN, limited.apply(LOGIN, new Login(router)))
@@ -72,7 +74,7 @@ public final class PublicMethods {
         methods.add(HEALTH + "/Check", new Health(healthy, false)).add(HEALTH + "/Watch", new Health(healthy, true));
         List<String> all = methods.servicesWith(Reflection.NAMES);
         Reflection.NAMES.forEach(name -> methods.add(name + "/ServerReflectionInfo", new Reflection(all)));
-        OF_THE_MESH.forEach(name -> methods.refuse(
+        MESH_SERVICES.forEach(name -> methods.refuse(
                 name, new Status(Code.UNIMPLEMENTED, name + " is not served yet: there is no service mesh")));
         return methods.build();
     }

@@ -1,7 +1,7 @@
 package dev.praetor.testing;
 
 /**
- * Assertions about what is in a {@link PraetorServer}, for a static import beside that of AssertJ.
+ * Assertions for a {@link PraetorServer}. Import {@link #assertThat} statically alongside AssertJ's.
  *
  * {@snippet lang = java :
  * assertThat(server).hasHealthyService("web").hasKey("app/colour", "blue");
@@ -12,10 +12,10 @@ public final class PraetorAssertions {
     private PraetorAssertions() {}
 
     /**
-     * Begins an assertion.
+     * Starts an assertion about a server.
      *
-     * @param server runs, or starts now
-     * @return what can be said of it
+     * @param server the server; it is started if necessary
+     * @return the assertion
      */
     public static ServerAssert assertThat(PraetorServer server) {
         return new ServerAssert(server);

@@ -4,21 +4,22 @@ import dev.praetor.client.PraetorClient;
 import java.net.URI;
 
 /**
- * Several servers of Praetor that are one datacenter, for tests of what an application does while some of them are away. They are numbered from 0.
+ * A cluster of Praetor servers in one datacenter, for testing how an application behaves when servers fail. Servers are
+ * numbered from 0.
  *
  * {@snippet lang = java :
  * @RegisterExtension
  * static PraetorCluster cluster = PraetorCluster.of(3);
  *
  * @Test
- * void goesOnWithoutTheLeader() {
+ * void survivesLeaderLoss() {
  *     cluster.isolate(0);
  *     cluster.clock().advance(Duration.ofSeconds(2));
  *     cluster.client(1).keys().put("a", "1");
  * }
  * }
  *
- * <p>It lives in fields as a {@link PraetorServer} does. Thread-safe.
+ * <p>In a field of a test class, a cluster has the same lifecycle as a {@link PraetorServer}. Thread-safe.
  */
 public final class PraetorCluster extends ServersInField {
 
@@ -30,22 +31,22 @@ public final class PraetorCluster extends ServersInField {
     }
 
     /**
-     * Makes a cluster; it starts with its first use.
+     * Creates a cluster that starts on first use.
      *
-     * @param servers how many, from 1 to 7
-     * @return the cluster, for settings
+     * @param servers the number of servers, from 1 to 7
+     * @return the new cluster
      */
     public static PraetorCluster of(int servers) {
         if (servers < 1 || servers > 7) {
-            throw new IllegalArgumentException("a cluster has 1 to 7 servers, not " + servers);
+            throw new IllegalArgumentException("a cluster must have 1 to 7 servers, got " + servers);
         }
         return new PraetorCluster(new Servers(servers));
     }
 
     /**
-     * Sets something of what an agent's configuration can set, for all servers.
+     * Adds agent configuration for all servers.
      *
-     * @param fragment in HCL or JSON, as in the agent's files
+     * @param fragment the configuration in HCL or JSON, as in an agent's config file
      * @return this cluster
      */
     public PraetorCluster withConfiguration(String fragment) {
@@ -54,53 +55,53 @@ public final class PraetorCluster extends ServersInField {
     }
 
     /**
-     * Where the HTTP API of a server is.
+     * Returns the base URI of a server's HTTP API.
      *
-     * @param server its number
-     * @return such as {@code http://127.0.0.1:40123}
+     * @param server the server number
+     * @return the URI, such as {@code http://127.0.0.1:40123}
      */
     public URI uri(int server) {
         return servers.uri(server);
     }
 
     /**
-     * A client of one server.
+     * Returns a client connected to one server.
      *
-     * @param server its number
-     * @return the same one each time; closed with the cluster
+     * @param server the server number
+     * @return the same client on every call; it is closed with the cluster
      */
     public PraetorClient client(int server) {
         return servers.client(server);
     }
 
     /**
-     * The clock of all servers. Elections follow it too.
+     * Returns the clock that all servers share. It also drives leader elections.
      *
-     * @return for pushing it ahead
+     * @return the clock
      */
     public TestClock clock() {
         return clock;
     }
 
     /**
-     * Cuts a server off from the others. Clients still reach it.
+     * Partitions a server from the other servers. Clients can still reach it.
      *
-     * @param server its number
+     * @param server the server number
      */
     public void isolate(int server) {
         servers.uri(server);
         servers.ask("isolate", Integer.toString(server));
     }
 
-    /** Has all servers reach each other again. */
+    /** Removes all network partitions. */
     public void heal() {
         servers.ask("heal");
     }
 
     /**
-     * Stops a server as a crash would. Its port refuses connections then.
+     * Stops a server as if it had crashed. Its port then refuses connections.
      *
-     * @param server its number
+     * @param server the server number
      */
     public void stop(int server) {
         servers.uri(server);
@@ -108,16 +109,16 @@ public final class PraetorCluster extends ServersInField {
     }
 
     /**
-     * Starts a server that was stopped, at its old port. It gets its data from the others.
+     * Restarts a stopped server on its previous port. It recovers its data from the other servers.
      *
-     * @param server its number
+     * @param server the server number
      */
     public void start(int server) {
         servers.uri(server);
         servers.ask("start", Integer.toString(server));
     }
 
-    /** Starts what was stopped, heals what was cut, and goes back to how the cluster was after its start. */
+    /** Restarts stopped servers, removes partitions, and restores the cluster's initial state. */
     public void reset() {
         servers.reset();
     }

@@ -41,7 +41,7 @@ final class PraetorExtension
         return context.getStore(NAMESPACE).get(ServerScope.class, ServerScope.class);
     }
 
-    /** The annotation of the context's class, or else of the closest class that it runs in. */
+    /** Returns the annotation on the context's class or, failing that, on the closest enclosing class. */
     private static PraetorTest settings(ExtensionContext context) {
         return declaredSettings(context)
                 .or(() -> context.getParent().map(PraetorExtension::settings))
@@ -143,7 +143,8 @@ final class PraetorExtension
         openClass(context);
         ServerScope scope = scope(context);
         if (scope == null) {
-            throw new IllegalStateException("with perMethod = true there is a server in tests and @BeforeEach only");
+            throw new IllegalStateException(
+                    "with perMethod = true, the server is available only in tests and @BeforeEach methods");
         }
         Class<?> type = parameter.getParameter().getType();
         if (type == PraetorServer.class) {

@@ -5,21 +5,22 @@ import java.net.URI;
 import java.time.Duration;
 
 /**
- * A server of Praetor for tests. It needs no program, container or file, and takes a free port of 127.0.0.1.
+ * A Praetor server for tests. It needs no binary, container or data directory, and listens on a free port of 127.0.0.1.
  *
- * <p>{@link PraetorTest} gives one to a class of tests. With settings of its own it stands in a field:
+ * <p>{@link PraetorTest} provides a server to a test class. For custom settings, declare the server in a field:
  *
  * {@snippet lang = java :
  * @RegisterExtension
  * static PraetorServer server = PraetorServer.create().withConsulCommand("kv put app/colour blue");
  * }
  *
- * <p>In a static field it lives as long as the class, and each test begins with what was there before the first one. In another field it lives as long as one test. Without JUnit, whoever makes it closes it.
- * It starts with its first use. Thread-safe.
+ * <p>In a static field, the server lives as long as the class and is reset before each test to the state it had before
+ * the first test. In an instance field, it lives for one test. Without JUnit, the caller must close it. The server
+ * starts on first use. Thread-safe.
  */
 public final class PraetorServer extends ServersInField {
 
-    /** The port that Consul has, by which containers are asked for theirs. */
+    /** Consul's HTTP port, which container-based tests pass to {@link #getMappedPort}. */
     private static final int CONSUL_PORT = 8500;
 
     private final TestClock clock;
@@ -30,18 +31,18 @@ public final class PraetorServer extends ServersInField {
     }
 
     /**
-     * Makes a server; it starts with its first use.
+     * Creates a server that starts on first use.
      *
-     * @return the server, for settings
+     * @return the new server
      */
     public static PraetorServer create() {
         return new PraetorServer(new Servers(1));
     }
 
     /**
-     * Sets something of what an agent's configuration can set.
+     * Adds agent configuration.
      *
-     * @param fragment in HCL or JSON, as in the agent's files
+     * @param fragment the configuration in HCL or JSON, as in an agent's config file
      * @return this server
      */
     public PraetorServer withConfiguration(String fragment) {
@@ -50,9 +51,9 @@ public final class PraetorServer extends ServersInField {
     }
 
     /**
-     * Runs a command at the start, such as {@code kv put a 1}. What it changes is there in each test.
+     * Adds a CLI command to run at startup. Its changes are visible in every test.
      *
-     * @param command without the program's name
+     * @param command the command without the binary's name, such as {@code kv put a 1}
      * @return this server
      */
     public PraetorServer withConsulCommand(String command) {
@@ -61,9 +62,9 @@ public final class PraetorServer extends ServersInField {
     }
 
     /**
-     * Switches access control on, which denies whatever no token allows.
+     * Enables ACLs with a default policy of deny.
      *
-     * @param managementToken a UUID that may do everything; {@link #client} has it
+     * @param managementToken the secret ID of the management token, a UUID; {@link #client} uses it
      * @return this server
      */
     public PraetorServer withAccessControl(String managementToken) {
@@ -72,7 +73,7 @@ public final class PraetorServer extends ServersInField {
     }
 
     /**
-     * Starts it, unless it runs.
+     * Starts the server unless it is already running.
      *
      * @return this server
      */
@@ -82,16 +83,16 @@ public final class PraetorServer extends ServersInField {
     }
 
     /**
-     * Where its HTTP API is.
+     * Returns the base URI of the HTTP API.
      *
-     * @return such as {@code http://127.0.0.1:40123}
+     * @return the URI, such as {@code http://127.0.0.1:40123}
      */
     public URI uri() {
         return servers.uri(0);
     }
 
     /**
-     * The host of its HTTP API.
+     * Returns the host of the HTTP API.
      *
      * @return {@code 127.0.0.1}
      */
@@ -100,77 +101,80 @@ public final class PraetorServer extends ServersInField {
     }
 
     /**
-     * The port of its HTTP API.
+     * Returns the port of the HTTP API.
      *
-     * @return a port that was free
+     * @return the port, chosen at startup
      */
     public int getHttpPort() {
         return servers.port(0);
     }
 
     /**
-     * The same for tests that had a container before.
+     * Returns the port of the HTTP API, for tests migrated from Testcontainers.
      *
-     * @param port 8500, the only one that there is
-     * @return a port that was free
+     * @param port the container port, which must be 8500
+     * @return the same port as {@link #getHttpPort}
      */
     public int getMappedPort(int port) {
         if (port != CONSUL_PORT) {
             throw new IllegalArgumentException(
-                    "the test server has the HTTP API, which is Consul's port " + CONSUL_PORT + ", not " + port);
+                    "the test server maps only the HTTP port " + CONSUL_PORT + ", got " + port);
         }
         return getHttpPort();
     }
 
     /**
-     * A client of this server.
+     * Returns a client connected to this server.
      *
-     * @return the same one each time; closed with the server
+     * @return the same client on every call; it is closed with the server
      */
     public PraetorClient client() {
         return servers.client(0);
     }
 
     /**
-     * The server's clock.
+     * Returns the server's clock, which a test can advance.
      *
-     * @return for pushing it ahead
+     * @return the clock
      */
     public TestClock clock() {
         return clock;
     }
 
     /**
-     * Registers a healthy instance of a service of which nobody says again that it lives.
+     * Registers a healthy service instance with a TTL check that is never renewed.
      *
-     * @param service its name
-     * @param port of 127.0.0.1
-     * @param life after which it is critical, by the {@link #clock}
+     * @param service the service name
+     * @param port the instance's port on 127.0.0.1
+     * @param life the TTL, measured by the {@link #clock}, after which the instance turns critical
      */
     public void register(String service, int port, Duration life) {
         servers.register(service, port, life);
     }
 
     /**
-     * Runs a command.
+     * Runs a CLI command against this server.
      *
-     * @param command such as {@code kv get a}, without the program's name
-     * @return what it prints
-     * @throws IllegalArgumentException if it ends with an error, with its words
+     * @param command the command without the binary's name, such as {@code kv get a}
+     * @return the command's output
+     * @throws IllegalArgumentException if the command fails; the message includes its output
      */
     public String run(String command) {
         return servers.run(command);
     }
 
-    /** Goes back to how the server was before the first test of the class, or else after its start. Clients notice it as they notice any change. */
+    /**
+     * Restores the state that the server had before the first test of the class, or after startup if there is no such
+     * test. Clients see the reset as an ordinary change.
+     */
     public void reset() {
         servers.reset();
     }
 
     /**
-     * What the server has logged.
+     * Returns the server's log.
      *
-     * @return the newest lines
+     * @return the most recent lines
      */
     public String log() {
         return servers.log();

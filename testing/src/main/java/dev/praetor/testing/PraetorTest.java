@@ -9,14 +9,15 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives a class of JUnit tests a {@link PraetorServer}. Tests take it as a parameter, or a {@link dev.praetor.client.PraetorClient} of it, or its {@link java.net.URI}.
+ * Provides a {@link PraetorServer} to a JUnit test class. Tests can declare a parameter for the server, its
+ * {@link dev.praetor.client.PraetorClient} or its {@link java.net.URI}.
  *
  * {@snippet lang = java :
  * @PraetorTest
  * class OrdersTest {
  *
  *     @Test
- *     void leavesOutWhoIsSilent(PraetorServer server, PraetorClient client) {
+ *     void excludesExpiredInstances(PraetorServer server, PraetorClient client) {
  *         server.register("web", 8080, Duration.ofSeconds(10));
  *         server.clock().advance(Duration.ofSeconds(11));
  *         assertThat(server).hasNoHealthyService("web");
@@ -32,30 +33,33 @@ import org.junit.jupiter.api.extension.ExtendWith;
 public @interface PraetorTest {
 
     /**
-     * Whether each test has a server of its own, as tests need that run at the same time. Otherwise the class has one, and each test begins
-     * with what was there before the first one.
+     * Whether each test gets its own server, as tests that run in parallel require. Otherwise the class shares one
+     * server, which is reset before each test to the state it had before the first test.
      *
-     * @return false unless it is set
+     * @return {@code true} for a server per test; {@code false} by default
      */
     boolean perMethod() default false;
 
     /**
-     * System properties through which a framework finds the server. A name alone gets the port. After an equals sign stands another value, in which
-     * <code>{port}</code> is replaced: <code>consul.client.defaultZone=127.0.0.1:{port}</code>. They are set before the first test, so this annotation has to stand above that of the
-     * framework.
+     * System properties that tell a framework where the server is. A bare name is set to the port. In a
+     * {@code name=value} entry, <code>{port}</code> in the value is replaced:
+     * <code>consul.client.defaultZone=127.0.0.1:{port}</code>. The properties are set before the first test, so this
+     * annotation must come before the framework's.
      *
-     * <p>Frameworks keep an application for the next class of tests. So classes with the same properties and commands share a server, which lasts until the JVM ends, and what
-     * applications registered stays there. Classes that set the same property take turns when JUnit runs classes in parallel.
+     * <p>Frameworks cache an application across test classes. Classes with the same properties and commands therefore
+     * share one server, which runs until the JVM exits and keeps the services that applications registered. When JUnit
+     * runs classes in parallel, classes that set the same property run one at a time.
      *
-     * @return none unless they are set
+     * @return the properties; none by default
      */
     String[] property() default {};
 
     /**
-     * Commands that run before the framework starts, such as {@code kv put config/orders/greeting hello}. What they change is there in each test.
-     * The commands of a nested class run after those of its outer class, and apply to the nested class only.
+     * CLI commands to run before the framework starts, such as {@code kv put config/orders/greeting hello}. Their
+     * changes are visible in every test. The commands of a nested class run after those of its outer class and apply
+     * only to the nested class.
      *
-     * @return none unless they are set
+     * @return the commands; none by default
      */
     String[] command() default {};
 }

@@ -9,15 +9,16 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * What can be said of a server. Applications work beside the test, so each assertion has some time to become true: two seconds of the machine's clock, unless
- * {@link #within} gives more or less. One that fails shows what there is. For one thread.
+ * Assertions about the state of a server. The application runs concurrently with the test, so each assertion polls for
+ * up to two seconds of real time; use {@link #within} to change that. A failure message shows the actual state. Not
+ * thread-safe.
  */
 public final class ServerAssert {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
-    private static final Duration PAUSE = Duration.ofMillis(10);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-    /** A line of what the server says of its instances. */
+    /** One line of the server's instance list. */
     private record Instance(String service, String status, String description) {
 
         static Instance of(String line) {
@@ -31,27 +32,27 @@ public final class ServerAssert {
     }
 
     private final PraetorServer server;
-    private Duration patience = PATIENCE;
+    private Duration timeout = DEFAULT_TIMEOUT;
 
     ServerAssert(PraetorServer server) {
         this.server = server;
     }
 
     /**
-     * Gives the assertions that follow another time to become true.
+     * Sets how long the following assertions wait to become true.
      *
-     * @param time zero for at once
+     * @param time the timeout; zero to check once
      * @return this assertion
      */
     public ServerAssert within(Duration time) {
-        patience = time;
+        timeout = time;
         return this;
     }
 
     /**
-     * A service has an instance all of whose checks pass.
+     * Verifies that a service has an instance whose checks all pass.
      *
-     * @param name of the service
+     * @param name the service name
      * @return this assertion
      */
     public ServerAssert hasHealthyService(String name) {
@@ -61,9 +62,9 @@ public final class ServerAssert {
     }
 
     /**
-     * A service has no instance all of whose checks pass.
+     * Verifies that a service has no instance whose checks all pass.
      *
-     * @param name of the service
+     * @param name the service name
      * @return this assertion
      */
     public ServerAssert hasNoHealthyService(String name) {
@@ -73,9 +74,9 @@ public final class ServerAssert {
     }
 
     /**
-     * A service is registered, healthy or not.
+     * Verifies that a service is registered, regardless of its health.
      *
-     * @param name of the service
+     * @param name the service name
      * @return this assertion
      */
     public ServerAssert hasService(String name) {
@@ -85,9 +86,9 @@ public final class ServerAssert {
     }
 
     /**
-     * A service is not registered.
+     * Verifies that a service is not registered.
      *
-     * @param name of the service
+     * @param name the service name
      * @return this assertion
      */
     public ServerAssert hasNoService(String name) {
@@ -97,10 +98,10 @@ public final class ServerAssert {
     }
 
     /**
-     * There is a key with a value.
+     * Verifies that a key has the given value.
      *
-     * @param key such as {@code app/colour}
-     * @param value its whole text
+     * @param key the key name, such as {@code app/colour}
+     * @param value the exact expected value
      * @return this assertion
      */
     public ServerAssert hasKey(String key, String value) {
@@ -110,24 +111,24 @@ public final class ServerAssert {
     }
 
     /**
-     * There is no such key.
+     * Verifies that a key does not exist.
      *
-     * @param key such as {@code app/colour}
+     * @param key the key name, such as {@code app/colour}
      * @return this assertion
      */
     public ServerAssert hasNoKey(String key) {
         return holds(
                 () -> server.client().keys().get(key).isEmpty(),
-                () -> "the key " + key + " is there. " + describeKeys(key));
+                () -> "the key " + key + " exists. " + describeKeys(key));
     }
 
     private ServerAssert holds(BooleanSupplier statement, Supplier<String> failure) {
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         while (!statement.getAsBoolean()) {
             if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
                 throw new AssertionError(failure.get());
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         return this;
     }
@@ -137,14 +138,14 @@ public final class ServerAssert {
     }
 
     private String describeInstances() {
-        return "Registered are:"
+        return "Registered instances:"
                 + instances().stream()
                         .map(each -> "\n  " + each.service() + ": " + each.description())
                         .collect(Collectors.joining());
     }
 
     private String describeKeys(String key) {
-        String folder = key.substring(0, key.lastIndexOf('/') + 1);
-        return "Below \"" + folder + "\" are: " + server.client().keys().list(folder);
+        String prefix = key.substring(0, key.lastIndexOf('/') + 1);
+        return "Keys under \"" + prefix + "\": " + server.client().keys().list(prefix);
     }
 }

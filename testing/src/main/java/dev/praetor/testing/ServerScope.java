@@ -72,7 +72,7 @@ final class ServerScope implements AutoCloseable, ExtensionContext.Store.Closeab
         return server;
     }
 
-    /** None if the settings are inherited from the outer class, whose commands have run already. */
+    /** Returns no commands if the settings are inherited from the outer class, whose commands have already run. */
     private List<String> ownCommands() {
         return outer != null && settings.equals(outer.settings) ? List.of() : List.of(settings.command());
     }

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The servers of a {@link PraetorServer} or {@link PraetorCluster}, from their settings to their end. They start when somebody needs them. Thread-safe. */
+/**
+ * The configuration and lifecycle of the servers behind a {@link PraetorServer} or {@link PraetorCluster}. They start
+ * on first use. Thread-safe.
+ */
 final class Servers implements AutoCloseable {
 
     private final int count;
@@ -30,7 +33,7 @@ final class Servers implements AutoCloseable {
     private String token = "";
     private int[] ports = {};
     private @Nullable Host host;
-    /** The IDs of what {@link #register} added, in this test and before the first one. */
+    /** The service IDs that {@link #register} added during this test, and before the first test. */
     private final Set<String> registered = new HashSet<>();
 
     private final Set<String> registeredBefore = new HashSet<>();
@@ -45,17 +48,17 @@ final class Servers implements AutoCloseable {
     }
 
     synchronized void configure(String fragment) {
-        refuseLate();
+        checkNotStarted();
         configuration.add(fragment);
     }
 
     synchronized void command(String line) {
-        refuseLate();
+        checkNotStarted();
         commands.add(line);
     }
 
     synchronized void guard(String managementToken) {
-        // The agent in the server registers its node and the services of the configuration.
+        // The server's own agent needs tokens to register its node and the services in its configuration.
         configure(String.format(
                 "acl { enabled = true  default_policy = \"deny\"  tokens { initial_management = \"%1$s\""
                         + "  agent = \"%1$s\"  config_file_service_registration = \"%1$s\" } }",
@@ -63,9 +66,9 @@ final class Servers implements AutoCloseable {
         token = managementToken;
     }
 
-    private void refuseLate() {
+    private void checkNotStarted() {
         if (host != null) {
-            throw new IllegalStateException("the server runs already: settings come before its first use");
+            throw new IllegalStateException("the server is already running; configure it before its first use");
         }
     }
 
@@ -115,7 +118,7 @@ final class Servers implements AutoCloseable {
     synchronized int port(int number) {
         start();
         if (number < 0 || number >= count) {
-            throw new IllegalArgumentException("servers are numbered from 0 to " + (count - 1) + ", not " + number);
+            throw new IllegalArgumentException("servers are numbered from 0 to " + (count - 1) + ", got " + number);
         }
         return ports[number];
     }
@@ -132,7 +135,7 @@ final class Servers implements AutoCloseable {
         });
     }
 
-    /** Registers an instance whose check passes for a while. */
+    /** Registers an instance with a passing TTL check. */
     void register(String service, int port, Duration life) {
         String id = service + "-" + port;
         String definition = "{\"Name\": " + quoted(service) + ", \"ID\": " + quoted(id)
@@ -141,7 +144,7 @@ final class Servers implements AutoCloseable {
                 + life.toMillis() + "ms\"}}";
         String reason = put("/v1/agent/service/register", definition);
         if (!reason.isEmpty()) {
-            throw new IllegalArgumentException("the server refuses the service " + service + ": " + reason);
+            throw new IllegalArgumentException("the server rejected the service " + service + ": " + reason);
         }
         synchronized (this) {
             registered.add(id);
@@ -149,7 +152,7 @@ final class Servers implements AutoCloseable {
         ask("settle");
     }
 
-    /** Why the server refuses it, or nothing. */
+    /** Sends a PUT request. Returns the error message, or an empty string on success. */
     private String put(String path, String definition) {
         try {
             HttpURLConnection connection =
@@ -168,7 +171,7 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    /** A text in JSON. */
+    /** Returns a JSON string literal. */
     private static String quoted(String text) {
         StringBuilder out = new StringBuilder("\"");
         for (int at = 0; at < text.length(); at++) {
@@ -182,12 +185,15 @@ final class Servers implements AutoCloseable {
         return out.append('"').toString();
     }
 
-    /** Has a reset leave what applications registered, which may do so at any time; what {@link #register} added goes. */
+    /**
+     * Makes resets keep the services that applications register, which can happen at any time. Services added by
+     * {@link #register} are still removed.
+     */
     synchronized void keepApplications() {
         keepsApplications = true;
     }
 
-    /** Begins a class of tests: back to how it was after the start, but for applications that are to be kept. */
+    /** Starts a test class by restoring the initial state, except for the applications' own services. */
     synchronized void beginClass() {
         deregister(registered);
         deregister(registeredBefore);
@@ -195,7 +201,7 @@ final class Servers implements AutoCloseable {
         marked = false;
     }
 
-    /** Each test begins with what was there before the first one. */
+    /** Starts a test with the state from before the first test. */
     synchronized void beginTest() {
         if (marked) {
             reset();
@@ -231,7 +237,7 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    /** Back to what was there before the first test, or else after the start; without effect before that. */
+    /** Restores the state from before the first test, or else the initial state. Does nothing if not yet started. */
     synchronized void reset() {
         if (host == null) {
             return;
@@ -245,7 +251,7 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    /** Tests may leave servers stopped, or cut off from each other. */
+    /** Tests may leave servers stopped or partitioned. */
     private void repair(Host running) {
         if (count > 1) {
             for (int number = 0; number < count; number++) {
@@ -265,7 +271,7 @@ final class Servers implements AutoCloseable {
         instances.clear();
     }
 
-    /** The newest lines of the log; empty before the start. */
+    /** Returns the most recent log lines, or an empty string before startup. */
     synchronized String log() {
         return host == null ? "" : host.ask("log");
     }

@@ -7,7 +7,10 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Has servers in a field of a test class live as JUnit wants extensions there to live: in a static field as long as the class, in another one as long as a test. */
+/**
+ * The JUnit lifecycle of servers declared in a field: a static field lives as long as the class, and an instance field
+ * as long as one test.
+ */
 abstract class ServersInField
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, AutoCloseable {
 
@@ -30,13 +33,13 @@ abstract class ServersInField
         return context.getStore(ExtensionContext.Namespace.create(ServersInField.class));
     }
 
-    /** Ends all that runs. Idempotent. */
+    /** Stops all servers. Idempotent. */
     @Override
     public final void close() {
         servers.close();
     }
 
-    /** For JUnit, which calls it for static fields only: for their class, and for each nested class. */
+    /** Called by JUnit for static fields only: once for their class and once for each nested class. */
     @Override
     public final void beforeAll(ExtensionContext context) {
         ExtensionContext.Store store = store(context);
@@ -50,7 +53,7 @@ abstract class ServersInField
         }
     }
 
-    /** For JUnit. */
+    /** Called by JUnit before each test. */
     @Override
     public final void beforeEach(ExtensionContext context) {
         if (classes.get() > 0) {
@@ -60,7 +63,7 @@ abstract class ServersInField
         }
     }
 
-    /** For JUnit. */
+    /** Called by JUnit after each test. */
     @Override
     public final void afterEach(ExtensionContext context) {
         if (classes.get() == 0) {
@@ -68,7 +71,7 @@ abstract class ServersInField
         }
     }
 
-    /** For JUnit. */
+    /** Called by JUnit after each test class. */
     @Override
     public final void afterAll(ExtensionContext context) {
         Role role = store(context).remove(this, Role.class);

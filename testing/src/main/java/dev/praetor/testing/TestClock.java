@@ -2,7 +2,10 @@ package dev.praetor.testing;
 
 import java.time.Duration;
 
-/** The clock of the servers of a test. It runs on like that of the machine, and can be pushed ahead. The application keeps its own time. Thread-safe. */
+/**
+ * The clock of the test servers. It runs in real time and can also be advanced. It does not affect the application's
+ * clock. Thread-safe.
+ */
 public final class TestClock {
 
     private final Servers servers;
@@ -12,9 +15,10 @@ public final class TestClock {
     }
 
     /**
-     * Pushes the clock ahead. Returns when everything that became due has happened: checks that ran out, sessions that expired, elections.
+     * Advances the clock. Returns once everything that fell due has happened, including TTL check expiry, session
+     * expiry and leader elections.
      *
-     * @param time how far; not negative
+     * @param time the amount to advance; must not be negative
      */
     public void advance(Duration time) {
         if (time.isNegative()) {

@@ -3,12 +3,14 @@ package dev.praetor.testing;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits a command line as a shell does: words between spaces, and quotes of both kinds around what has spaces itself. */
+/** Splits a command line like a shell: on whitespace, except inside single or double quotes. */
 final class Words {
 
     private Words() {}
 
-    /** @throws IllegalArgumentException when a quote has no end */
+    /**
+     * @throws IllegalArgumentException if a quote is not closed
+     */
     static List<String> of(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
@@ -37,7 +39,7 @@ final class Words {
             }
         }
         if (quote != 0) {
-            throw new IllegalArgumentException("a quote has no end: " + line);
+            throw new IllegalArgumentException("unterminated quote: " + line);
         }
         if (begun) {
             words.add(word.toString());

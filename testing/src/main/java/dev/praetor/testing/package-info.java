@@ -1,7 +1,9 @@
 /**
- * Servers of Praetor inside tests: a server or a cluster, a clock that tests push, links that they cut, and assertions that show what is there.
+ * Praetor servers for tests: a single server or a cluster, with a controllable clock, network partitions and
+ * assertions.
  *
- * <p>{@link dev.praetor.testing.PraetorTest} gives them to a class of JUnit tests; {@link dev.praetor.testing.PraetorServer} is one by itself.
+ * <p>Use {@link dev.praetor.testing.PraetorTest} on a JUnit test class, or {@link dev.praetor.testing.PraetorServer}
+ * directly.
  */
 @NullMarked
 package dev.praetor.testing;

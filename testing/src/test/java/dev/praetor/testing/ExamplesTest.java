@@ -23,7 +23,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** The examples in the documentation of this library are tests, and pass. */
+/** Compiles and runs the examples in this library's documentation. */
 class ExamplesTest {
 
     private static final Path SOURCES = Path.of("src/main/java/dev/praetor/testing");
@@ -56,7 +56,7 @@ class ExamplesTest {
                 }
             }
         }
-        // One shows where an annotation of Spring stands, and has no test in it.
+        // One example only shows where a Spring annotation goes and contains no test.
         examples.removeIf(code -> code.contains("…"));
         assertThat(examples).hasSizeGreaterThan(5);
 
@@ -72,7 +72,7 @@ class ExamplesTest {
         assertThat(run(directory)).isEmpty();
     }
 
-    /** What stands before the brace that closes the example. */
+    /** Returns the code up to the brace that closes the snippet. */
     private static String code(String text) {
         int open = 1;
         int end = 0;
@@ -86,7 +86,7 @@ class ExamplesTest {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** A class of tests: the example itself, or one around it. */
+    /** Wraps an example in a test class unless it already is one. */
     private static String test(String code) {
         if (code.contains("class ")) {
             return code;
@@ -99,7 +99,7 @@ class ExamplesTest {
                 + "server.client().keys().put(\"app/colour\", \"blue\");\n" + code + "\n}\n}\n";
     }
 
-    /** What failed; one test at least has to run for each example. */
+    /** Runs the examples and returns the failures' stack traces. */
     private static String run(Path classes) throws IOException {
         SummaryGeneratingListener results = new SummaryGeneratingListener();
         Thread thread = Thread.currentThread();

@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Servers with settings of their own, in fields. */
+/** Tests servers that are declared in fields with custom settings. */
 class FieldsTest {
 
     private static final String TOKEN = "11111111-2222-3333-4444-555555555555";
@@ -28,7 +28,7 @@ class FieldsTest {
     final PraetorServer ofTest = PraetorServer.create().withConfiguration("{\"datacenter\": \"east\"}");
 
     @Test
-    void settingsAreThereAfterAReset() {
+    void settingsSurviveReset() {
         OF_CLASS.client().keys().put("app/colour", "red");
         OF_CLASS.reset();
         assertThat(OF_CLASS).hasKey("app/colour", "blue").hasHealthyService("configured");
@@ -39,13 +39,13 @@ class FieldsTest {
     }
 
     @Test
-    void aServerOfOneTestHasItsOwnSettings() {
+    void instanceFieldHasItsOwnSettings() {
         assertThat(ofTest.run("catalog datacenters").strip()).isEqualTo("east");
         assertThat(ofTest.log()).contains("cluster leadership acquired");
     }
 
     @Test
-    void aResetRepairsTheCluster() {
+    void resetRepairsCluster() {
         CLUSTER.isolate(0);
         CLUSTER.stop(1);
         CLUSTER.reset();
@@ -54,7 +54,7 @@ class FieldsTest {
     }
 
     @Test
-    void goesOnWithoutTheLeader() {
+    void clusterSurvivesLeaderLoss() {
         CLUSTER.client(0).keys().put("a", "1");
         CLUSTER.isolate(0);
         CLUSTER.clock().advance(Duration.ofSeconds(2));

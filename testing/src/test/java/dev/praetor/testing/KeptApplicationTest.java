@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** An application that registers itself whenever it is ready, and that its framework keeps for the next class of tests. */
+/** Tests an application that registers itself at an arbitrary time and is cached across test classes. */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 class KeptApplicationTest {
 
@@ -40,7 +40,7 @@ class KeptApplicationTest {
 
         @Test
         @Order(2)
-        void isThereInTheNextTest(PraetorServer server) {
+        void staysRegisteredInNextTest(PraetorServer server) {
             assertThat(server)
                     .within(Duration.ZERO)
                     .hasHealthyService("application")
@@ -57,7 +57,7 @@ class KeptApplicationTest {
     class Second {
 
         @Test
-        void isThereAloneInTheNextClass(PraetorServer server) {
+        void onlyApplicationStaysRegisteredInNextClass(PraetorServer server) {
             assertThat(server)
                     .within(Duration.ZERO)
                     .hasHealthyService("application")

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PraetorServerTest {
 
     @Test
-    void leavesOutWhoIsSilent(PraetorServer server, PraetorClient client) {
+    void excludesInstanceAfterTtlExpires(PraetorServer server, PraetorClient client) {
         server.register("web", 8080, Duration.ofSeconds(10));
         assertThat(server).hasHealthyService("web");
         assertThat(client.services().instances("web")).hasSize(1);
@@ -39,23 +39,23 @@ class PraetorServerTest {
     }
 
     @Test
-    void isFoundByPropertiesOfTheSystem(URI uri) {
+    void setsSystemProperties(URI uri) {
         assertThat(System.getProperty("test.port")).isEqualTo(Integer.toString(uri.getPort()));
         assertThat(System.getProperty("test.address")).isEqualTo(uri.getAuthority());
     }
 
     @Test
-    void showsWhatThereIsWhenAnAssertionFails(PraetorServer server, PraetorClient client) {
+    void failedAssertionShowsActualState(PraetorServer server, PraetorClient client) {
         server.register("web", 8080, Duration.ofSeconds(10));
         client.keys().put("app/colour", "blue");
         ServerAssert atOnce = assertThat(server).within(Duration.ZERO);
         assertThatThrownBy(() -> atOnce.hasHealthyService("orders"))
                 .isInstanceOf(AssertionError.class)
-                .hasMessage("the service orders has no healthy instance. Registered are:\n"
+                .hasMessage("the service orders has no healthy instance. Registered instances:\n"
                         + "  consul: consul at port 8300 is passing\n"
                         + "  web: web-8080 at port 8080 is passing");
         assertThatThrownBy(() -> atOnce.hasKey("app/colour", "red"))
-                .hasMessage("the key app/colour is not \"red\". Below \"app/\" are: {app/colour=blue}");
+                .hasMessage("the key app/colour is not \"red\". Keys under \"app/\": {app/colour=blue}");
     }
 
     @Test
@@ -79,10 +79,10 @@ class PraetorServerTest {
     }
 
     @Test
-    void refusesWhatComesTooLate(PraetorServer server) {
+    void rejectsLateSettingsAndInvalidArguments(PraetorServer server) {
         assertThatThrownBy(() -> server.withConsulCommand("kv put a 1"))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("runs already");
+                .hasMessageContaining("already running");
         assertThatThrownBy(() -> server.getMappedPort(8600)).hasMessageContaining("8600");
         assertThatThrownBy(() -> server.clock().advance(Duration.ofSeconds(-1))).hasMessageContaining("PT-1S");
     }

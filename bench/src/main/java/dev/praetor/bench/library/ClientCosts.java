@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the Java client takes of an application: time and memory of its choices, threads and heap of its watches, and its size. */
+/** Measures the Java client's overhead: time and allocation per pick, threads and heap per watch, and jar size. */
 final class ClientCosts {
 
     private static final int THREADS = 8;
@@ -40,7 +40,7 @@ final class ClientCosts {
                     .getCodeSource()
                     .getLocation()
                     .toURI());
-            return new Figure("client: size of its jar", "KB", Files.size(jar) / 1e3, 250);
+            return new Figure("client: jar size", "KB", Files.size(jar) / 1e3, 250);
         } catch (URISyntaxException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -60,8 +60,8 @@ final class ClientCosts {
                 pick(balancer, PICKS, allocated);
                 double seconds = (System.nanoTime() - began) / 1e9;
                 String name = "client: " + strategy + ", " + THREADS + " threads, ";
-                figures.add(new Figure(name + "picks a second", "M", PICKS / seconds / 1e6));
-                figures.add(new Figure(name + "allocated a pick", "B", allocated.get() / (double) PICKS));
+                figures.add(new Figure(name + "picks per second", "M", PICKS / seconds / 1e6));
+                figures.add(new Figure(name + "allocated per pick", "B", allocated.get() / (double) PICKS));
             }
         }
         return figures;
@@ -84,7 +84,7 @@ final class ClientCosts {
         }
     }
 
-    /** Each watch has a key of its own. */
+    /** Measures watches that each follow a different key. */
     static List<Figure> watches() throws InterruptedException {
         try (PraetorServer server =
                 PraetorServer.create().withConfiguration("limits { http_max_conns_per_client = 2000 }")) {
@@ -108,7 +108,7 @@ final class ClientCosts {
             known.await();
             int started = threads() - threads;
             double grown = usedHeap() - heap;
-            // As many as one transaction takes.
+            // Split the writes into batches of the maximum transaction size.
             List<Map<String, String>> writes = new ArrayList<>();
             for (int number = 0; number < WATCHES; number++) {
                 if (number % TRANSACTION == 0) {
@@ -123,8 +123,8 @@ final class ClientCosts {
             watches.forEach(Watch::close);
             return List.of(
                     new Figure("client: threads for " + WATCHES + " watches", "", started),
-                    new Figure("client and test server: heap a watch", "KB", grown / WATCHES / 1e3),
-                    new Figure("client: until " + WATCHES + " watches have heard of a change each", "ms", heard));
+                    new Figure("client and test server: heap per watch", "KB", grown / WATCHES / 1e3),
+                    new Figure("client: time to notify " + WATCHES + " watches", "ms", heard));
         }
     }
 

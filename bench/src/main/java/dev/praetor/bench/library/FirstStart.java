@@ -2,7 +2,9 @@ package dev.praetor.bench.library;
 
 import dev.praetor.testing.PraetorServer;
 
-/** Starts one test server in a new JVM, and prints how many microseconds that took: what a build with one class of tests feels. */
+/**
+ * Starts a test server in a new JVM and prints the time in microseconds. A build with one test class pays this cost.
+ */
 public final class FirstStart {
 
     private FirstStart() {}

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The command: measures the libraries for Java and prints each figure with its budget, which is an absolute one here. */
+/** Benchmarks the Java libraries and prints each result with its budget. These budgets are absolute, not ratios. */
 public final class Main {
 
     private Main() {}

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
-/** How long a test server keeps a test waiting. */
+/** Measures how long it takes to start and reset a test server. */
 final class ServerCosts {
 
     private static final int WARM_UP = 60;
@@ -44,7 +44,7 @@ final class ServerCosts {
         return median(times);
     }
 
-    /** After a test that has written a key and registered a service. */
+    /** Measures a reset after a test that wrote a key and registered a service. */
     private static double reset() {
         long[] times = new long[RESETS];
         try (PraetorServer server = PraetorServer.create()) {

@@ -1,4 +1,4 @@
-/** What the Java client and the test server cost inside of an application's JVM. */
+/** Benchmarks of the Java client and the test server inside an application's JVM. */
 @NullMarked
 package dev.praetor.bench.library;
 

@@ -12,8 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What HTTP checks look at: a web server with one path an instance. A dead instance takes the connection and never answers, so that a check finds out
- * by its timeout only. Any thread.
+ * An HTTP server for health checks, with one path per instance. A dead instance accepts the connection and never
+ * responds, so a check fails only by timing out. Thread-safe.
  */
 public final class CheckedServices implements Closeable {
 
@@ -26,21 +26,21 @@ public final class CheckedServices implements Closeable {
     public CheckedServices() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1000);
         server.setExecutor(threads);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
     }
 
-    /** The URL at which an instance is checked. */
+    /** Returns the health check URL of an instance. */
     public String url(int instance) {
         return "http://127.0.0.1:" + server.getAddress().getPort() + path(instance);
     }
 
-    /** How often any instance was looked at so far. */
+    /** Returns the number of check requests received so far, across all instances. */
     public long looks() {
         return looks.sum();
     }
 
-    /** From now on the instance answers no more. */
+    /** Makes the instance stop responding. */
     public void kill(int instance) {
         dead = path(instance);
     }
@@ -49,7 +49,7 @@ public final class CheckedServices implements Closeable {
         return "/instance/" + instance;
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         looks.increment();
         if (exchange.getRequestURI().getPath().equals(dead)) {
             awaitClose();

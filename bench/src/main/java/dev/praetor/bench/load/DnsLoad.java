@@ -14,16 +14,16 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Sends one DNS query again and again over UDP, from several sockets, and times the answers. Owned by one thread. */
+/** Sends the same DNS query repeatedly over UDP from several sockets and records the latencies. Not thread-safe. */
 public final class DnsLoad implements Closeable {
 
     private static final int IDS = 0x10000;
 
-    /** A query without an answer for so long is lost. */
+    /** A query with no response after this long counts as lost. */
     private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int RECEIVE_BUFFER = 4 << 20;
-    private static final int MOST_AT_ONCE = 64;
+    private static final int MAX_BATCH = 64;
 
     private final Latencies latencies;
     private final Selector selector = Selector.open();
@@ -35,7 +35,7 @@ public final class DnsLoad implements Closeable {
     private long refused;
     private int next;
 
-    /** A socket with the times at which its queries left, by their IDs; 0 of an ID without one under way. */
+    /** A socket and the send time of each query, indexed by query ID. The time is 0 if the ID is not in flight. */
     private static final class Client {
         private final DatagramChannel channel;
         private final long[] sentNanos = new long[IDS];
@@ -49,7 +49,7 @@ public final class DnsLoad implements Closeable {
     /**
      * Opens the sockets.
      *
-     * @param message a query with any ID
+     * @param message the query; its ID is overwritten
      */
     public DnsLoad(InetSocketAddress server, int sockets, byte[] message, Latencies latencies) throws IOException {
         this.latencies = latencies;
@@ -65,22 +65,22 @@ public final class DnsLoad implements Closeable {
         }
     }
 
-    /** How many queries were sent since {@link #clear}. */
+    /** Returns the number of queries sent since {@link #clear}. */
     public long sent() {
         return sent;
     }
 
-    /** How many queries were given up without an answer since {@link #clear}. */
+    /** Returns the number of queries lost since {@link #clear}. */
     public long lost() {
         return lost;
     }
 
-    /** How many answers said something else than success since {@link #clear}. */
+    /** Returns the number of unsuccessful responses since {@link #clear}. */
     public long refused() {
         return refused;
     }
 
-    /** Forgets what was counted. */
+    /** Resets the counters and latencies. */
     public void clear() {
         sent = 0;
         lost = 0;
@@ -88,9 +88,9 @@ public final class DnsLoad implements Closeable {
         latencies.clear();
     }
 
-    /** Keeps a number of queries under way until a time: the next one is sent when one is answered. */
-    public void closedLoop(int underWay, long untilNanos) throws IOException {
-        for (int i = 0; i < underWay; i++) {
+    /** Keeps a fixed number of queries in flight until the deadline, sending a new query for each response. */
+    public void closedLoop(int inFlight, long untilNanos) throws IOException {
+        for (int i = 0; i < inFlight; i++) {
             send(clients.get(i % clients.size()));
         }
         long lookForLost = System.nanoTime() + LOST_NANOS;
@@ -98,7 +98,7 @@ public final class DnsLoad implements Closeable {
             receive(10, true);
             if (System.nanoTime() > lookForLost) {
                 lookForLost += LOST_NANOS;
-                for (long again = forgetLost(); again > 0; again--) {
+                for (long again = expireLost(); again > 0; again--) {
                     send(clients.get((int) (again % clients.size())));
                 }
             }
@@ -106,13 +106,13 @@ public final class DnsLoad implements Closeable {
         drain();
     }
 
-    /** Sends so many queries a second until a time, whatever is answered. */
+    /** Sends {@code rate} queries per second until the deadline, regardless of responses. */
     public void openLoop(double rate, long untilNanos) throws IOException {
         long began = System.nanoTime();
         long made = 0;
         for (long now = began; now < untilNanos; now = System.nanoTime()) {
             long due = (long) ((now - began) / 1e9 * rate) - made;
-            for (long i = Math.min(due, MOST_AT_ONCE); i > 0; i--) {
+            for (long i = Math.min(due, MAX_BATCH); i > 0; i--) {
                 send(clients.get(next++ % clients.size()));
                 made++;
             }
@@ -121,10 +121,10 @@ public final class DnsLoad implements Closeable {
         drain();
     }
 
-    /** Waits for what is under way. */
+    /** Waits for the queries in flight. */
     private void drain() throws IOException {
         long end = System.nanoTime() + LOST_NANOS;
-        while (underWay() > 0 && System.nanoTime() < end) {
+        while (inFlight() > 0 && System.nanoTime() < end) {
             receive(10, false);
         }
         for (Client client : clients) {
@@ -137,11 +137,11 @@ public final class DnsLoad implements Closeable {
         }
     }
 
-    private long underWay() {
+    private long inFlight() {
         return sent - latencies.count() - lost;
     }
 
-    private long forgetLost() {
+    private long expireLost() {
         long before = System.nanoTime() - LOST_NANOS;
         long found = 0;
         for (Client client : clients) {
@@ -168,7 +168,7 @@ public final class DnsLoad implements Closeable {
         try {
             client.channel.write(query);
         } catch (PortUnreachableException e) {
-            throw new IOException("nobody answers DNS at " + client.channel.getRemoteAddress(), e);
+            throw new IOException("no DNS server is listening at " + client.channel.getRemoteAddress(), e);
         }
     }
 
@@ -186,7 +186,7 @@ public final class DnsLoad implements Closeable {
     }
 
     private void receive(Client client, boolean sendNext) throws IOException {
-        for (int i = 0; i < MOST_AT_ONCE; i++) {
+        for (int i = 0; i < MAX_BATCH; i++) {
             received.clear();
             if (client.channel.read(received) <= 0) {
                 return;

@@ -3,13 +3,13 @@ package dev.praetor.bench.load;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** DNS queries as bytes (RFC 1035). */
+/** Encodes DNS queries (RFC 1035). */
 public final class DnsQueries {
 
     private static final int A = 1;
     private static final int SRV = 33;
 
-    /** What clients say of themselves nowadays. */
+    /** The UDP payload size that current resolvers advertise. */
     private static final int EDNS_BYTES = 1232;
 
     private DnsQueries() {}

@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** Clients of an HTTPS port, one thread each, that ask from the moment they are made until they are closed. Safe for use by one thread beside theirs. */
+/**
+ * HTTPS clients, each on its own thread, that send requests from construction until they are closed. Only one other
+ * thread may call this object's methods.
+ */
 public final class HttpsLoad implements Closeable {
 
     private static final byte[] REQUEST = Requests.get("/v1/status/leader");
@@ -33,26 +36,26 @@ public final class HttpsLoad implements Closeable {
     /**
      * Starts the clients.
      *
-     * @param kept whether each keeps its connection
+     * @param kept whether each client reuses its connection
      */
     public HttpsLoad(Https target, boolean kept, int count) throws IOException {
         this.target = target;
         this.identity = target.files().client();
         this.kept = kept;
         for (int client = 0; client < count; client++) {
-            clients.add(Thread.ofPlatform().name("client-" + client).start(this::ask));
+            clients.add(Thread.ofPlatform().name("client-" + client).start(this::runClient));
         }
     }
 
-    /** How many requests were answered up to now. */
+    /** Returns the number of responses so far. */
     public long answers() {
         return answers.get();
     }
 
     /**
-     * Lets the clients ask for some time.
+     * Lets the clients run for the given time.
      *
-     * @throws IOException when one of them failed
+     * @throws IOException if a client failed
      */
     public void await(Duration time) throws IOException {
         try {
@@ -62,14 +65,14 @@ public final class HttpsLoad implements Closeable {
         }
         IOException first = failure.get();
         if (first != null) {
-            throw new IOException("a client of HTTPS failed: " + first.getMessage(), first);
+            throw new IOException("an HTTPS client failed: " + first.getMessage(), first);
         }
     }
 
-    private void ask() {
+    private void runClient() {
         try {
             while (over.getCount() > 0) {
-                converse(identity.context());
+                runConnection(identity.context());
             }
         } catch (IOException e) {
             failure.compareAndSet(null, e);
@@ -77,7 +80,7 @@ public final class HttpsLoad implements Closeable {
         }
     }
 
-    private void converse(SSLContext context) throws IOException {
+    private void runConnection(SSLContext context) throws IOException {
         InetSocketAddress address = target.address();
         try (SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(address.getAddress(), address.getPort())) {
@@ -91,7 +94,7 @@ public final class HttpsLoad implements Closeable {
                     count = socket.getInputStream().read(buffer);
                 }
                 if (count < 0 || parser.status() != 200) {
-                    throw new EOFException("no answer, or status " + parser.status());
+                    throw new EOFException("no response, or unexpected status " + parser.status());
                 }
                 answers.incrementAndGet();
             } while (kept && over.getCount() > 0);

@@ -2,7 +2,7 @@ package dev.praetor.bench.load;
 
 import java.util.Arrays;
 
-/** Response times in nanoseconds, all of them kept. Owned by one thread. */
+/** Records every latency sample, in nanoseconds. Not thread-safe. */
 public final class Latencies {
 
     private long[] nanos = new long[1 << 12];
@@ -23,7 +23,7 @@ public final class Latencies {
         count = 0;
     }
 
-    /** The smallest time that at least the given share of all is not above; 0 without any. */
+    /** Returns the nearest-rank percentile for a share between 0 and 1, or 0 if there are no samples. */
     public long percentileNanos(double share) {
         if (count == 0) {
             return 0;

@@ -13,9 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Many HTTP/1.1 connections on the calling thread, one request under way on each. Owned by one thread.
- */
+/** Drives many HTTP/1.1 connections on the calling thread, with one request in flight on each. Not thread-safe. */
 public final class LoadClient implements Closeable {
 
     private static final int READ_BYTES = 256 * 1024;
@@ -25,7 +23,7 @@ public final class LoadClient implements Closeable {
     private final ByteBuffer input = ByteBuffer.allocate(READ_BYTES);
     private final Latencies latencies;
 
-    /** A client that notes the time of each response. */
+    /** Creates a client that records the latency of each response. */
     public LoadClient(Latencies latencies) throws IOException {
         this.selector = Selector.open();
         this.latencies = latencies;
@@ -49,7 +47,9 @@ public final class LoadClient implements Closeable {
         }
     }
 
-    /** Opens connections from a loopback source address each of which may hold only so many, since servers bound them per client. */
+    /**
+     * Opens connections, spreading them over loopback source addresses because servers limit connections per client.
+     */
     public void open(InetSocketAddress address, int count, int perSourceAddress) throws IOException {
         for (int opened = 0; opened < count; opened++) {
             SocketChannel channel = SocketChannel.open();
@@ -72,7 +72,7 @@ public final class LoadClient implements Closeable {
         return connections.size();
     }
 
-    /** Sends a request on a connection that is idle. */
+    /** Sends a request on an idle connection. */
     public void send(int connection, byte[] request) throws IOException {
         send(connections.get(connection), request);
     }
@@ -90,8 +90,8 @@ public final class LoadClient implements Closeable {
     /**
      * Handles responses until a deadline.
      *
-     * @param enough is asked after each round of events whether to stop earlier
-     * @throws IOException when a connection fails or is closed by the server
+     * @param enough polled after each batch of events; returns true to stop early
+     * @throws IOException if a connection fails or the server closes it
      */
     public void run(long deadlineNanos, Reaction reaction, java.util.function.BooleanSupplier enough)
             throws IOException {

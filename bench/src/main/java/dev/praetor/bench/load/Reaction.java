@@ -2,17 +2,17 @@ package dev.praetor.bench.load;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a connection does next. Called on the load thread for each response. */
+/** Chooses a connection's next request. Called on the load thread for each response. */
 @FunctionalInterface
 public interface Reaction {
 
     /**
-     * Learns of a response and names the next request.
+     * Handles a response and returns the next request.
      *
-     * @param connection the number of the connection, from 0
+     * @param connection the zero-based connection number
      * @param status the HTTP status
-     * @param index its X-Consul-Index, 0 when absent
-     * @return the bytes of the next request, or {@code null} to leave the connection idle
+     * @param index the X-Consul-Index header, or 0 if absent
+     * @return the next request, or {@code null} to leave the connection idle
      */
     byte @Nullable [] next(int connection, int status, long index);
 }

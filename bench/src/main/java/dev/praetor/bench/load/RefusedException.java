@@ -2,20 +2,22 @@ package dev.praetor.bench.load;
 
 import java.io.IOException;
 
-/** The program refused a request that has to succeed. */
+/** Thrown when the agent rejects a request that must succeed. */
 public final class RefusedException extends IOException {
 
     private static final long serialVersionUID = 1;
 
     private final int status;
 
-    /** @param message what was refused, and why */
+    /**
+     * @param message the rejected request and the reason
+     */
     public RefusedException(int status, String message) {
         super("status " + status + ": " + message);
         this.status = status;
     }
 
-    /** The HTTP status of the answer. */
+    /** Returns the HTTP status of the response. */
     public int status() {
         return status;
     }

@@ -3,7 +3,7 @@ package dev.praetor.bench.load;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The bytes of requests. */
+/** Encodes HTTP requests. */
 public final class Requests {
 
     private Requests() {}
@@ -32,7 +32,7 @@ public final class Requests {
         return request;
     }
 
-    /** The same request by whoever has a token. */
+    /** Returns a copy of the request with an ACL token header. */
     public static byte[] withToken(byte[] request, String token) {
         return new String(request, StandardCharsets.ISO_8859_1)
                 .replaceFirst("\r\n", "\r\nX-Consul-Token: " + token + "\r\n")

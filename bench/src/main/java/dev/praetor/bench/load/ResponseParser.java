@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads one HTTP/1.1 response after another from the bytes of a connection, however they are cut. Understands Content-Length and chunked bodies, which
- * is what Consul and Praetor send. Owned by the thread of its connection.
+ * An incremental parser for the HTTP/1.1 responses on one connection. Supports Content-Length and chunked bodies, the
+ * encodings that Consul and Praetor use. Confined to the connection's thread.
  */
 final class ResponseParser {
 
@@ -34,16 +34,17 @@ final class ResponseParser {
     private int status;
     private long index;
 
-    /** A parser that keeps the bodies it reads, or only steps over them. */
+    /** Creates a parser that either keeps or skips response bodies. */
     ResponseParser(boolean keepBody) {
         this.keepBody = keepBody;
     }
 
     /**
-     * Takes bytes until a response is complete or the buffer is empty.
+     * Consumes bytes until a response is complete or the buffer is empty.
      *
-     * @return whether a response is complete; {@link #status}, {@link #index} and {@link #body} then tell of it until the next call
-     * @throws IOException when the bytes are not HTTP
+     * @return whether a response is complete; if so, {@link #status}, {@link #index} and {@link #body} describe it
+     *     until the next call
+     * @throws IOException if the input is not HTTP
      */
     boolean read(ByteBuffer in) throws IOException {
         while (in.hasRemaining()) {
@@ -88,7 +89,7 @@ final class ResponseParser {
         return status;
     }
 
-    /** The value of X-Consul-Index, 0 when it was absent. */
+    /** Returns the X-Consul-Index header, or 0 if absent. */
     long index() {
         return index;
     }
@@ -108,7 +109,7 @@ final class ResponseParser {
         return true;
     }
 
-    /** Handles one line of the head; true when the response ends with it. */
+    /** Handles a status or header line. Returns true if the line ends the response. */
     private boolean head(String text) throws IOException {
         if (firstLine) {
             startResponse(text);
@@ -158,7 +159,7 @@ final class ResponseParser {
         remaining -= count;
     }
 
-    /** Collects bytes up to a line feed; true when there was one. */
+    /** Buffers bytes up to a line feed. Returns true if it found one. */
     private boolean readLine(ByteBuffer in) throws IOException {
         while (in.hasRemaining()) {
             byte next = in.get();
@@ -170,7 +171,7 @@ final class ResponseParser {
             }
             headBytes++;
             if (state == State.HEAD && headBytes > MAX_HEAD_BYTES) {
-                throw new IOException("the head of the response is larger than " + MAX_HEAD_BYTES + " bytes");
+                throw new IOException("the response headers exceed " + MAX_HEAD_BYTES + " bytes");
             }
         }
         return false;

@@ -8,19 +8,19 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 
-/** One connection on which requests wait for their answer: for what a scenario prepares. Owned by one thread. */
+/** A blocking HTTP client on a single connection, used to set up scenarios. Not thread-safe. */
 public final class SimpleClient implements Closeable {
 
     private final Socket socket = new Socket();
     private final ResponseParser parser = new ResponseParser(true);
     private final byte[] buffer = new byte[64 * 1024];
 
-    /** A connection that waits for every answer as long as it takes. */
+    /** Opens a connection with no timeout. */
     public SimpleClient(InetSocketAddress address) throws IOException {
         this(address, Duration.ZERO);
     }
 
-    /** A connection that fails when nothing comes for so long; zero waits for ever. */
+    /** Opens a connection with a connect and read timeout. Zero means no timeout. */
     public SimpleClient(InetSocketAddress address, Duration limit) throws IOException {
         socket.setTcpNoDelay(true);
         socket.connect(address, (int) limit.toMillis());
@@ -30,7 +30,7 @@ public final class SimpleClient implements Closeable {
     /** A response: its status, X-Consul-Index (0 when absent) and body. */
     public record Result(int status, long index, String body) {}
 
-    /** Sends a request and waits for its answer, whatever its status. */
+    /** Sends a request and returns the response, regardless of its status. */
     public Result call(byte[] request) throws IOException {
         socket.getOutputStream().write(request);
         while (true) {
@@ -45,9 +45,9 @@ public final class SimpleClient implements Closeable {
     }
 
     /**
-     * As {@link #call}, for requests that have to succeed.
+     * Like {@link #call}, for requests that must succeed.
      *
-     * @throws RefusedException when the status is not 200
+     * @throws RefusedException if the status is not 200
      */
     public Result mustCall(byte[] request) throws IOException {
         Result result = call(request);
@@ -57,7 +57,7 @@ public final class SimpleClient implements Closeable {
         return result;
     }
 
-    /** Sends a request that has to succeed, and gives the bytes of its answer. */
+    /** Sends a request that must succeed and returns the response body. */
     public byte[] download(byte[] request) throws IOException {
         mustCall(request);
         return parser.bodyBytes();

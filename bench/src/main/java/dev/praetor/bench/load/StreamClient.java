@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to a server port with streams that follow a service, as a client agent has them: gRPC over HTTP/2 with just what that takes. It counts the events that
- * come. The streams are opened by whoever makes it; a thread of its own reads until it is closed.
+ * A minimal gRPC client that subscribes to a service on many streams of one server port connection, as a client agent
+ * does, and counts the events. The constructor opens the streams; a background thread reads until the client is closed.
  */
 public final class StreamClient implements Closeable {
 
@@ -32,7 +32,7 @@ public final class StreamClient implements Closeable {
     private static final int END_STREAM = 1;
     private static final int END_HEADERS = 4;
 
-    /** Nothing has to be granted again while a scenario runs. */
+    /** Large enough that no scenario needs a window update. */
     private static final int WINDOW = Integer.MAX_VALUE;
 
     private static final int FIRST_WINDOW = 65_535;
@@ -44,14 +44,14 @@ public final class StreamClient implements Closeable {
     private final LongAdder events;
     private volatile @Nullable String failure;
 
-    /** Where a stream is in its messages, each of which has a head of five bytes. Owned by the reading thread. */
+    /** Tracks message boundaries on a stream. Each message has a five-byte header. Confined to the reader thread. */
     private static final class Events {
         private static final int HEAD = 5;
 
         private int headRead;
         private int missing;
 
-        /** Takes a part of the stream; answers how many messages ended in it. */
+        /** Consumes a chunk of the stream and returns the number of messages it completes. */
         int read(byte[] part) {
             int ended = 0;
             int place = 0;
@@ -77,8 +77,8 @@ public final class StreamClient implements Closeable {
     /**
      * Opens the streams.
      *
-     * @param count how many
-     * @param events counts what comes on all of them
+     * @param count the number of streams
+     * @param events incremented for each event on any stream
      */
     public StreamClient(InetSocketAddress server, String service, int count, LongAdder events) throws IOException {
         this.events = events;
@@ -114,7 +114,7 @@ public final class StreamClient implements Closeable {
         to.writeInt(stream);
     }
 
-    /** Each as a literal that the server need not remember. */
+    /** Encodes the headers as HPACK literals without indexing. */
     private static byte[] headers() throws IOException {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         for (String text : new String[] {
@@ -130,7 +130,7 @@ public final class StreamClient implements Closeable {
         return block.toByteArray();
     }
 
-    /** The request for the instances of a service (wire-grpc.md section 5), behind the head of a message. */
+    /** Encodes the request for a service's instances (wire-grpc.md section 5), including the message header. */
     private static byte[] request(String service) throws IOException {
         byte[] name = service.getBytes(StandardCharsets.US_ASCII);
         ByteArrayOutputStream message = new ByteArrayOutputStream();
@@ -150,7 +150,7 @@ public final class StreamClient implements Closeable {
                 take(head & 0xFF, flags, stream, in.readNBytes(head >>> Byte.SIZE));
             }
         } catch (IOException ended) {
-            failure = failure == null ? "the connection ended: " + ended.getMessage() : failure;
+            failure = failure == null ? "the connection closed: " + ended.getMessage() : failure;
         }
     }
 
@@ -158,7 +158,7 @@ public final class StreamClient implements Closeable {
         switch (type) {
             case DATA -> events.add(streams[stream / 2].read(payload));
             case HEADERS -> failure = (flags & END_STREAM) == 0 ? failure : "a stream ended";
-            case GOAWAY -> failure = "the server ends the connection";
+            case GOAWAY -> failure = "the server sent GOAWAY";
             case SETTINGS, PING -> {
                 if ((flags & ACK) == 0) {
                     byte[] echo = type == PING ? payload : new byte[0];
@@ -170,7 +170,7 @@ public final class StreamClient implements Closeable {
         }
     }
 
-    /** Why it counts no more; {@code null} as long as it does. */
+    /** Returns the reason the client stopped, or {@code null} while it is running. */
     public @Nullable String failure() {
         return failure;
     }

@@ -1,4 +1,4 @@
-/** A closed-loop HTTP client on one thread, light enough to share two cores with what it measures. */
+/** A single-threaded, closed-loop HTTP client, light enough to share two cores with the system under test. */
 @NullMarked
 package dev.praetor.bench.load;
 

@@ -1,11 +1,11 @@
 package dev.praetor.bench.report;
 
 /**
- * How many times as much a program needs for one thing as for another.
+ * The ratio of two results of the same subject.
  *
- * @param name as printed
- * @param figure the name of the figure that is divided
- * @param base the name of the figure that it is divided by
- * @param budget how many times as much the first program may need at most
+ * @param name the row label
+ * @param figure the name of the numerator
+ * @param base the name of the denominator
+ * @param budget the maximum ratio for the first subject
  */
 public record Comparison(String name, String figure, String base, double budget) {}

@@ -1,15 +1,15 @@
 package dev.praetor.bench.report;
 
 /**
- * One measured figure.
+ * A benchmark result.
  *
- * @param name what was measured
- * @param unit its unit, as printed
- * @param value the figure in that unit; NaN when it could not be measured
- * @param budget the multiple of the second program's figure that the first one may need at most, or has to reach at least (ARCHITECTURE.md section 9); NaN when
- *     there is none
- * @param atLeast whether more is better
- * @param refusal the HTTP status with which the program refused what was measured; 0 when it did not
+ * @param name the row label
+ * @param unit the unit, as printed
+ * @param value the measured value, or NaN if it could not be measured
+ * @param budget the bound on the ratio of the first subject's value to the second's (see docs/ARCHITECTURE.md), or NaN
+ *     if there is none
+ * @param atLeast whether higher is better, which makes the budget a lower bound
+ * @param refusal the HTTP status with which the subject rejected the request, or 0 if it was accepted
  */
 public record Figure(String name, String unit, double value, double budget, boolean atLeast, int refusal) {
 
@@ -17,17 +17,17 @@ public record Figure(String name, String unit, double value, double budget, bool
         this(name, unit, value, Double.NaN);
     }
 
-    /** A figure of which less is better. */
+    /** Creates a result for which lower is better. */
     public Figure(String name, String unit, double value, double budget) {
         this(name, unit, value, budget, false, 0);
     }
 
-    /** A figure of which more is better. */
+    /** Creates a result for which higher is better. */
     public static Figure atLeast(String name, String unit, double value, double budget) {
         return new Figure(name, unit, value, budget, true, 0);
     }
 
-    /** The same of a request that was refused. */
+    /** Returns a copy marked as rejected with the given status. */
     public Figure refused(int status) {
         return new Figure(name, unit, value, budget, atLeast, status);
     }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The figures of one or two programs side by side; with two, the ratio of the first to the second and whether it is within its budget. */
+/**
+ * The results of one or two subjects side by side. With two, it also shows their ratio and whether it meets the budget.
+ */
 public final class Table {
 
     private final List<String> programs;
@@ -24,14 +26,14 @@ public final class Table {
         }
     }
 
-    /** Adds a row that compares figures of the same program; it is left out when they are not there. */
+    /** Adds a row that compares two results of the same subject. The row is omitted if either result is missing. */
     public void compare(Comparison comparison) {
         comparisons.add(comparison);
     }
 
     public void print(PrintStream out) {
         List<List<String>> lines = new ArrayList<>();
-        List<String> head = new ArrayList<>(List.of("figure", "unit"));
+        List<String> head = new ArrayList<>(List.of("metric", "unit"));
         head.addAll(programs);
         if (programs.size() == 2) {
             head.addAll(List.of("ratio", "budget"));
@@ -70,7 +72,7 @@ public final class Table {
         if (programs.size() == 2) {
             Figure first = figures.get(programs.get(0));
             Figure second = figures.get(programs.get(1));
-            // What one program refused and the other one did is not the same work.
+            // A request that only one subject rejected is not comparable work.
             double ratio = first == null || second == null || first.refusal() != second.refusal()
                     ? Double.NaN
                     : first.value() / second.value();
@@ -97,7 +99,7 @@ public final class Table {
         return line;
     }
 
-    /** NaN when the program has no such figure, or refused. */
+    /** Returns NaN if the subject has no such result or rejected the request. */
     private double value(String name, String program) {
         Figure figure = rows.getOrDefault(name, Map.of()).get(program);
         return figure == null || figure.refusal() != 0 ? Double.NaN : figure.value();
@@ -118,7 +120,7 @@ public final class Table {
 
     private static String cell(Figure figure) {
         String value = Double.isNaN(figure.value()) ? "-" : number(figure.value());
-        return figure.refusal() == 0 ? value : "refused (" + figure.refusal() + ") " + value;
+        return figure.refusal() == 0 ? value : "rejected (" + figure.refusal() + ") " + value;
     }
 
     private static String number(double value) {

@@ -1,4 +1,4 @@
-/** Figures and the table they are printed in. */
+/** Benchmark results and the table that prints them. */
 @NullMarked
 package dev.praetor.bench.report;
 

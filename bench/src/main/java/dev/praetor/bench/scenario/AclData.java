@@ -9,12 +9,12 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Policies, and tokens whose secrets are known beforehand. */
+/** Test data for ACL scenarios: policies, and tokens with predictable secrets. */
 final class AclData {
 
     private AclData() {}
 
-    /** Makes the policies from 0 to a number. */
+    /** Creates policies numbered from 0 to {@code count - 1}. */
     static void makePolicies(SimpleClient client, int count) throws IOException {
         for (int policy = 0; policy < count; policy++) {
             String rules = rules(policy).replace("\"", "\\\"").replace("\n", "\\n");
@@ -23,7 +23,10 @@ final class AclData {
         }
     }
 
-    /** All policies let read the services and nodes of these scenarios; the first ten together let read all keys of {@code kv-get}. */
+    /**
+     * Every policy grants read access to these scenarios' services and nodes. The first ten together cover all keys of
+     * {@code kv-get}.
+     */
     private static String rules(int policy) {
         return """
             key "bench/get/%1$d" { policy = "read" }
@@ -39,19 +42,19 @@ final class AclData {
             """.formatted(policy);
     }
 
-    /** The request that makes a token which has some policies. */
+    /** Returns the request that creates a token with the given policies. */
     static byte[] creation(int token, IntStream policies) {
         String links = policies.mapToObj(policy -> "{\"Name\": \"bench-" + policy + "\"}")
                 .collect(Collectors.joining(", ", "[", "]"));
         return Requests.put("/v1/acl/token", "{\"SecretID\": \"" + secret(token) + "\", \"Policies\": " + links + "}");
     }
 
-    /** A request made with a token. */
+    /** Adds a token to a request. */
     static byte[] by(int token, byte[] request) {
         return Requests.withToken(request, secret(token));
     }
 
-    /** Requests made with a token of 20 policies, which this makes. */
+    /** Creates a token with 20 policies and adds it to each request. */
     static List<byte[]> byOneToken(SimpleClient client, List<byte[]> requests) throws IOException {
         int policies = 20;
         makePolicies(client, policies);

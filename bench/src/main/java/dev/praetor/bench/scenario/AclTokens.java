@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Many tokens: what it takes to create them, to find out what each of them may do, and to list them.
+ * Measures the cost of creating, resolving and listing many tokens.
  *
- * @param tokens how many
+ * @param tokens the number of tokens
  */
 record AclTokens(String name, int tokens) implements Scenario {
 
@@ -29,9 +29,9 @@ record AclTokens(String name, int tokens) implements Scenario {
             ProcessUse memory = ProcessUse.of(target);
             List<Figure> figures = new ArrayList<>();
             measure(figures, target, "created", () -> Bulk.send(target, tokens, AclTokens::creation));
-            figures.add(new Figure(name + ": memory a token, created", "B", memory.grownBytes() / tokens));
+            figures.add(new Figure(name + ": memory per token, created", "B", memory.grownBytes() / tokens));
             measure(figures, target, "used once", () -> Bulk.send(target, tokens, AclTokens::use));
-            figures.add(new Figure(name + ": memory a token, used", "B", memory.grownBytes() / tokens));
+            figures.add(new Figure(name + ": memory per token, used", "B", memory.grownBytes() / tokens));
             measure(figures, target, "listed", () -> client.download(Requests.get("/v1/acl/tokens")));
             return figures;
         }
@@ -46,7 +46,7 @@ record AclTokens(String name, int tokens) implements Scenario {
         long began = System.nanoTime();
         step.run();
         figures.add(new Figure(name + ": " + what, "s", (System.nanoTime() - began) / 1e9));
-        figures.add(new Figure(name + ": " + what + ", CPU a token", "us", use.cpuMicros() / tokens));
+        figures.add(new Figure(name + ": " + what + ", CPU per token", "us", use.cpuMicros() / tokens));
     }
 
     private static byte[] creation(int token) {

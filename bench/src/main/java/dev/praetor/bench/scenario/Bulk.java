@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
-/** Many requests by 16 clients, each sent once. */
+/** Sends a batch of requests, each once, over 16 connections. */
 final class Bulk {
 
     private static final int CLIENTS = 16;
@@ -17,10 +17,10 @@ final class Bulk {
     private Bulk() {}
 
     /**
-     * Returns when all are answered.
+     * Returns once every request has a response.
      *
-     * @param request makes each of them, whose numbers begin at 0
-     * @throws RefusedException when one does not succeed; no more are sent then
+     * @param request builds a request from its zero-based number
+     * @throws RefusedException if a request fails; the remaining requests are not sent
      */
     static void send(Target target, int count, IntFunction<byte[]> request) throws IOException {
         int[] sent = new int[1];
@@ -46,7 +46,7 @@ final class Bulk {
             throw new RefusedException(refusal[0], "after " + answered[0] + " of " + count + " requests");
         }
         if (answered[0] < count) {
-            throw new IOException(answered[0] + " of " + count + " requests were answered within half an hour");
+            throw new IOException(answered[0] + " of " + count + " requests completed within 30 minutes");
         }
     }
 }

@@ -4,7 +4,7 @@ import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
 import java.io.IOException;
 
-/** Service instances for the catalog, each on a node of its own with one check. */
+/** Test data for the catalog: service instances, each on its own node with one check. */
 final class CatalogData {
 
     private CatalogData() {}
@@ -13,14 +13,14 @@ final class CatalogData {
         register(client, "", service, instances);
     }
 
-    /** The same in a datacenter that the agent may have to ask; an empty name means its own. */
+    /** Registers instances in the given datacenter. An empty name means the agent's own datacenter. */
     static void register(SimpleClient client, String datacenter, String service, int instances) throws IOException {
         for (int instance = 0; instance < instances; instance++) {
             client.mustCall(registration(datacenter, service, instance, "passing"));
         }
     }
 
-    /** The request that registers an instance, or sets the status of its check. */
+    /** Returns the request that registers an instance or updates the status of its check. */
     static byte[] registration(String service, int instance, String status) {
         return registration("", service, instance, status);
     }

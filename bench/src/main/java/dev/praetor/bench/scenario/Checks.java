@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Services with HTTP checks every 10 s in one agent: what looking costs, and how long an instance that hangs is still found by {@code ?passing}: at most
- * the interval and the timeout, and the time of telling.
+ * Runs services with 10 s HTTP checks on one agent. Measures the cost of a check, and how long {@code ?passing} still
+ * returns a hung instance: at most the interval plus the timeout plus the propagation delay.
  *
- * @param services how many, each with one check
- * @param time how long the cost is measured; several intervals, as a look costs little
+ * @param services the number of services, each with one check
+ * @param time the measurement time; it should span several intervals because one check is cheap
  */
 record Checks(String name, int services, Duration time) implements Scenario {
 
@@ -32,18 +32,16 @@ record Checks(String name, int services, Duration time) implements Scenario {
             for (int service = 0; service < services; service++) {
                 client.mustCall(registration(service, checked.url(service)));
             }
-            // Four times looked at, each: past the first moments, in which all of them change the catalog and a program
-            // that compiles while it runs
-            // compiles most.
-            awaitLooks(checked, 4L * services);
+            // Wait for four rounds of checks. At first every check changes the catalog and the JIT compiler is busiest.
+            awaitChecks(checked, 4L * services);
             List<Figure> figures = new ArrayList<>(cost(target, checked));
-            figures.add(
-                    new Figure(name + ": hung instance left ?passing after", "s", secondsUntilGone(client, checked)));
+            figures.add(new Figure(
+                    name + ": time to drop a hung instance from ?passing", "s", secondsUntilGone(client, checked)));
             return figures;
         }
     }
 
-    /** Registers a service with an HTTP check every 10 s. */
+    /** Returns the request that registers a service with an HTTP check every 10 s. */
     static byte[] registration(int service, String url) {
         return Requests.put("/v1/agent/service/register", """
             {"Name": "bench-checked-%1$d", "Port": 8080,
@@ -51,11 +49,11 @@ record Checks(String name, int services, Duration time) implements Scenario {
             """.formatted(service, url));
     }
 
-    private void awaitLooks(CheckedServices checked, long looks) throws IOException {
+    private void awaitChecks(CheckedServices checked, long looks) throws IOException {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         while (checked.looks() < looks) {
             if (System.nanoTime() > deadline) {
-                throw new IOException(name + ": " + checked.looks() + " of " + looks + " looks within " + LIMIT);
+                throw new IOException(name + ": " + checked.looks() + " of " + looks + " checks ran within " + LIMIT);
             }
             pause(Duration.ofMillis(100));
         }
@@ -64,14 +62,14 @@ record Checks(String name, int services, Duration time) implements Scenario {
     private List<Figure> cost(Target target, CheckedServices checked) throws IOException {
         Optional<ProcessFigures> process = target.process();
         long cpuBefore = process.isPresent() ? process.get().cpuMicros() : 0;
-        long looksBefore = checked.looks();
+        long checksBefore = checked.looks();
         long began = System.nanoTime();
         pause(time);
         double seconds = (System.nanoTime() - began) / 1e9;
         double cpu = process.isPresent() ? process.get().cpuMicros() - cpuBefore : Double.NaN;
         return List.of(
                 new Figure(name + ": CPU", "ms/s", cpu / 1e3 / seconds),
-                new Figure(name + ": CPU a look", "us", cpu / (checked.looks() - looksBefore), CPU_BUDGET));
+                new Figure(name + ": CPU per check", "us", cpu / (checked.looks() - checksBefore), CPU_BUDGET));
     }
 
     private double secondsUntilGone(SimpleClient client, CheckedServices checked) throws IOException {

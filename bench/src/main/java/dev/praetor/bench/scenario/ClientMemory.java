@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What a client agent needs that runs on every machine of a company: fifty services, each with an HTTP check every 10 s. */
+/** Measures the memory of a typical client agent: fifty services, each with an HTTP check every 10 s. */
 public final class ClientMemory {
 
     private static final int SERVICES = 50;
@@ -17,7 +17,7 @@ public final class ClientMemory {
 
     private ClientMemory() {}
 
-    /** Starts a server and a client agent of an executable, and measures the latter. */
+    /** Starts a server and a client agent from the executable and measures the client agent. */
     public static List<Figure> measure(String executable) throws IOException, InterruptedException {
         try (Program server = Program.start(executable, false);
                 ClientAgent agent = ClientAgent.start(executable, server.address());

@@ -12,29 +12,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Clients that each send the next request when the last one is answered. Warms up before it measures, since one of the programs compiles while it
- * runs.
+ * A closed-loop load: each client sends its next request when it receives a response. Warms up before measuring to give
+ * the JIT compiler time.
  *
- * @param budget see {@link Figure#budget()}, for the CPU time a request, of all servers together
- * @param rateBudget the same for the rate
- * @param place where the loop runs; what it needs is prepared on the leader
+ * @param budget the {@link Figure#budget()} for CPU time per request, summed over all servers
+ * @param rateBudget the budget for throughput
+ * @param place the server that receives the load; test data is always written to the leader
  */
 public record ClosedLoop(
         String name, int clients, Load size, double budget, double rateBudget, Place place, Preparation preparation)
         implements Scenario {
 
-    /** Which server is asked. */
+    /** The server that receives the load. */
     public enum Place {
         LEADER,
         FOLLOWER
     }
 
-    /** A loop on the leader without a budget for its rate. */
+    /** Creates a loop on the leader with no throughput budget. */
     public ClosedLoop(String name, int clients, Load size, double budget, Preparation preparation) {
         this(name, clients, size, budget, Double.NaN, Place.LEADER, preparation);
     }
 
-    /** Makes the data and names the request of each client. */
+    /** Creates the test data and returns the requests to send. */
     @FunctionalInterface
     public interface Preparation {
         List<byte[]> requests(SimpleClient client) throws IOException;
@@ -75,7 +75,7 @@ public record ClosedLoop(
             double seconds = (System.nanoTime() - began) / 1e9;
             double cpu = process.isPresent() ? process.get().cpuMicros() - cpuBefore : Double.NaN;
             List<Figure> figures = new ArrayList<>();
-            figures.add(new Figure(name + ": CPU a request", "us", cpu / latencies.count(), budget));
+            figures.add(new Figure(name + ": CPU per request", "us", cpu / latencies.count(), budget));
             figures.add(Figure.atLeast(name + ": rate", "1/s", latencies.count() / seconds, rateBudget));
             figures.add(new Figure(name + ": p50", "us", latencies.percentileNanos(0.5) / 1e3));
             figures.add(new Figure(name + ": p99", "us", latencies.percentileNanos(0.99) / 1e3));

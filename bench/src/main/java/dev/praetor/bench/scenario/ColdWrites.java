@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The load of {@link ClosedLoop} from the moment at which the servers are up: what whoever restarts a cluster under load sees. A program that compiles while
- * it runs may need more than the other one in the first second only.
+ * Applies the load of {@link ClosedLoop} with no warm-up, as when a cluster restarts under load. A JIT-compiled subject
+ * may use more CPU than the other only in the first second.
  *
- * @param requests sent in turn
+ * @param requests sent round-robin
  */
 record ColdWrites(String name, int clients, List<byte[]> requests) implements Scenario {
 
-    /** Where each span ends, in seconds from the first request. */
+    /** The end of each interval, in seconds after the first request. */
     private static final int[] ENDS = {1, 2, 5, 10, 20, 30, 60};
 
     @Override
@@ -43,7 +43,7 @@ record ColdWrites(String name, int clients, List<byte[]> requests) implements Sc
                             return next(sent);
                         },
                         () -> false);
-                String span = name + ": CPU a request, second " + (start + 1) + (end > start + 1 ? " to " + end : "");
+                String span = name + ": CPU per request, second " + (start + 1) + (end > start + 1 ? " to " + end : "");
                 figures.add(new Figure(span, "us", use.cpuMicros() / latencies.count(), start == 0 ? Double.NaN : 1));
                 start = end;
             }

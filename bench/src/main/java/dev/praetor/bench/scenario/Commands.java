@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How long short commands take, from the start of their process to its end: medians of several runs. Scripts run them by the hundred. */
+/** Measures the median wall-clock time of short CLI commands, which scripts run by the hundred. */
 public final class Commands {
 
     private static final int RUNS = 41;
@@ -17,10 +17,10 @@ public final class Commands {
     private Commands() {}
 
     /**
-     * Runs the commands of each executable against an agent of its own. The executables take turns run by run, as the speed of a shared machine drifts by
-     * more than they differ.
+     * Runs each executable's commands against its own agent. The executables alternate on every run, because the speed
+     * of a shared machine drifts by more than they differ.
      *
-     * @return the figures of each executable, in their order
+     * @return the results of each executable, in argument order
      */
     public static List<List<Figure>> measure(List<String> executables) throws IOException, InterruptedException {
         List<Program> agents = new ArrayList<>();
@@ -67,7 +67,7 @@ public final class Commands {
         int status = builder.start().waitFor();
         double millis = (System.nanoTime() - began) / 1e6;
         if (status != 0) {
-            throw new IOException(command + " ended with status " + status);
+            throw new IOException(command + " exited with status " + status);
         }
         return millis;
     }

@@ -10,10 +10,11 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * A new datacenter that joins the primary one and copies tokens and configuration entries from there: the time from the start of its server until it has them all.
+ * Measures how long a new secondary datacenter takes to replicate all tokens and config entries from the primary,
+ * counting from the start of its server.
  *
- * @param tokens how many
- * @param entries how many defaults of services
+ * @param tokens the number of tokens
+ * @param entries the number of service-defaults entries
  */
 record Copying(String name, int tokens, int entries) implements Scenario {
 
@@ -30,36 +31,36 @@ record Copying(String name, int tokens, int entries) implements Scenario {
         Bulk.send(target, entries, Copying::entry);
         ProcessUse use = ProcessUse.of(target);
         long began = System.nanoTime();
-        Target copy = target.joinedDatacenter().orElseThrow();
-        try (SimpleClient client = new SimpleClient(copy.address())) {
-            double tokensCopied = 0;
-            double entriesCopied = 0;
-            while (tokensCopied == 0 || entriesCopied == 0) {
+        Target secondary = target.joinedDatacenter().orElseThrow();
+        try (SimpleClient client = new SimpleClient(secondary.address())) {
+            double tokensReplicated = 0;
+            double entriesReplicated = 0;
+            while (tokensReplicated == 0 || entriesReplicated == 0) {
                 double seconds = (System.nanoTime() - began) / 1e9;
                 if (seconds > LIMIT_SECONDS) {
-                    throw new IOException(name + ": not all was copied within ten minutes");
+                    throw new IOException(name + ": replication did not finish within 10 minutes");
                 }
-                tokensCopied = tokensCopied == 0 && hasTokens(client) ? seconds : tokensCopied;
-                entriesCopied = entriesCopied == 0 && hasLastEntry(client) ? seconds : entriesCopied;
+                tokensReplicated = tokensReplicated == 0 && hasTokens(client) ? seconds : tokensReplicated;
+                entriesReplicated = entriesReplicated == 0 && hasLastEntry(client) ? seconds : entriesReplicated;
                 Pause.ofMillis(50);
             }
             double cpu = use.cpuMicros() / 1e6;
             requireAll(client, "/v1/acl/tokens", "\"AccessorID\"", tokens);
             requireAll(client, ENTRIES, "\"Name\"", entries);
             return List.of(
-                    new Figure(name + ": tokens copied", "s", tokensCopied, 1),
-                    new Figure(name + ": configuration entries copied", "s", entriesCopied, 1),
+                    new Figure(name + ": tokens replicated", "s", tokensReplicated, 1),
+                    new Figure(name + ": config entries replicated", "s", entriesReplicated, 1),
                     new Figure(name + ": CPU of both servers", "s", cpu));
         }
     }
 
-    /** Their index is told when the first round is over, which copies all. */
+    /** The token index is reported after the first replication round, which covers all tokens. */
     private static boolean hasTokens(SimpleClient client) throws IOException {
         String status = client.call(Requests.get("/v1/acl/replication")).body();
         return status.matches("(?s).*\"ReplicatedTokenIndex\": ?[1-9].*");
     }
 
-    /** Entries are copied in the order of their names. */
+    /** Entries are replicated in name order. */
     private boolean hasLastEntry(SimpleClient client) throws IOException {
         return client.call(Requests.get(ENTRIES + "/" + service(entries - 1))).status() == 200;
     }
@@ -67,7 +68,7 @@ record Copying(String name, int tokens, int entries) implements Scenario {
     private void requireAll(SimpleClient client, String path, String field, int count) throws IOException {
         int found = client.mustCall(Requests.get(path)).body().split(field, -1).length - 1;
         if (found < count) {
-            throw new IOException(name + ": only " + found + " of " + count + " were copied to " + path);
+            throw new IOException(name + ": only " + found + " of " + count + " were replicated to " + path);
         }
     }
 

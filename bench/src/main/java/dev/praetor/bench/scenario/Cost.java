@@ -1,16 +1,16 @@
 package dev.praetor.bench.scenario;
 
 /**
- * What a costly request took.
+ * The cost of an expensive request.
  *
- * @param nanos the median time of an answer
- * @param cpuMicros the server's CPU time for one answer; NaN when it is not known
- * @param bytes by how much the server's resident memory grew while it was asked; NaN when it is not known
- * @param status the HTTP status of the last answer
+ * @param nanos the median latency
+ * @param cpuMicros the server's CPU time per request, or NaN if unknown
+ * @param bytes the growth of the server's resident memory during the requests, or NaN if unknown
+ * @param status the HTTP status of the last response
  */
 record Cost(double nanos, double cpuMicros, double bytes, int status) {
 
-    /** Whether the server answered, if only that there is nothing (404), rather than refused. */
+    /** Returns whether the server processed the request (200 or 404) instead of rejecting it. */
     boolean answered() {
         return answered(status);
     }

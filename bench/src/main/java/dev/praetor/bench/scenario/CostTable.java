@@ -7,13 +7,13 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The figures of a request at two sizes, and by how much its cost grows from one to the other.
+ * The results of a request at two sizes, and the growth in cost between them.
  *
- * @param unit what the sizes count, in the plural
+ * @param unit the unit of the sizes, in the plural
  */
 record CostTable(String name, int small, int large, String unit) {
 
-    /** Time and CPU time, with their growth. */
+    /** Returns latency and CPU time, with their growth factors. */
     List<Figure> times(Cost ofSmall, Cost ofLarge) {
         List<Figure> figures = new ArrayList<>();
         addGrowing(figures, "time", ofSmall, ofLarge, cost -> cost.nanos() / 1e3);
@@ -21,7 +21,6 @@ record CostTable(String name, int small, int large, String unit) {
         return figures;
     }
 
-    /** Memory. */
     List<Figure> memory(Cost ofSmall, Cost ofLarge) {
         return List.of(
                 figure("memory", "MB", small, ofSmall, ofSmall.bytes() / 1e6),
@@ -34,7 +33,7 @@ record CostTable(String name, int small, int large, String unit) {
         double after = microseconds.applyAsDouble(ofLarge);
         figures.add(figure(what, "us", small, ofSmall, before));
         figures.add(figure(what, "us", large, ofLarge, after));
-        // A refusal does not cost what an answer of that size would.
+        // The cost of a rejection is not comparable to that of a response.
         double growth = ofSmall.answered() && ofLarge.answered() ? after / before : Double.NaN;
         figures.add(new Figure(name + ": " + what + ", growth", "x", growth));
     }

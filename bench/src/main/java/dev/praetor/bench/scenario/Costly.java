@@ -8,37 +8,38 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a costly request takes at its usual size and at ten times that size. Where a cost grows by more than ten, it grows faster than the size.
+ * Measures an expensive request at its usual size and at ten times that size. A growth factor above ten means the cost
+ * is superlinear.
  *
  * @param usual the smaller size
- * @param unit what the size counts, in the plural
- * @param load how long requests are repeated
+ * @param unit the unit of the size, in the plural
+ * @param load how long to repeat the requests
  */
 record Costly(String name, int usual, String unit, Load load, Subject subject) implements Scenario {
 
-    /** So many that the memory of a program with a garbage collector has stopped growing. */
+    /** Enough requests for the heap of a garbage-collected process to level off. */
     private static final Tries HARMLESS = new Tries(40_000, Duration.ZERO);
 
-    /** What is asked for. */
+    /** The workload to measure. */
     @FunctionalInterface
     interface Subject {
 
         /**
-         * Measures at a size. Called twice for each size.
+         * Measures the workload at one size. Called twice per size.
          *
-         * @param time how long requests are repeated, where their number is not the size
+         * @param time how long to repeat requests, unless the size is the number of requests
          */
         Cost measure(Target target, int size, Duration time) throws IOException;
     }
 
-    /** Sends requests until memory grows no more by each of them. */
+    /** Sends requests until memory use levels off. */
     static void warmUp(Target target) throws IOException {
         HARMLESS.measure(target, number -> UnseenNames.request(number % 2));
     }
 
     /**
-     * Measures each size twice. The first round tells the memory, as the second one finds what the first one took; the second round tells the time, as a
-     * program that compiles while it runs is slow at first.
+     * Measures each size twice. Memory comes from the first round, because the second reuses memory that the first
+     * allocated. Time comes from the second round, after JIT compilation.
      */
     @Override
     public List<Figure> run(Target target) throws IOException {

@@ -11,25 +11,25 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Single reads that are long. */
+/** Single read requests with long arguments. */
 final class CostlyReads {
 
     private static final int FEWEST_TRIES = 5;
 
-    /** Few, so that reading an expression weighs more than looking for it in many texts. */
+    /** Kept small so that compiling the expression dominates matching it. */
     private static final int INSTANCES = 10;
 
     private static final int WORD_LETTERS = 9;
 
     private CostlyReads() {}
 
-    /** A list of the keys below a path of so many characters, whose folders have names of one letter. */
+    /** Lists the keys under a path of this many characters, made of one-letter segments. */
     static Cost keyPath(Target target, int characters, Duration time) throws IOException {
         byte[] request = Requests.get("/v1/kv/" + "a/".repeat(characters / 2) + "?recurse");
         return new Tries(FEWEST_TRIES, time).measure(target, number -> request);
     }
 
-    /** A list of some instances with a filter whose regular expression names words, in so many characters. */
+    /** Lists a few instances with a filter whose regular expression is a word list of this many characters. */
     static Cost filter(Target target, int characters, Duration time) throws IOException {
         try (SimpleClient client = new SimpleClient(target.address())) {
             CatalogData.register(client, "bench-filtered", INSTANCES);
@@ -40,7 +40,7 @@ final class CostlyReads {
         return new Tries(FEWEST_TRIES, time).measure(target, number -> request);
     }
 
-    /** Words of nine letters with a bar between them. */
+    /** Returns nine-letter words separated by {@code |}. */
     static String words(int characters) {
         SplittableRandom random = new SplittableRandom(1);
         return IntStream.range(0, characters / (WORD_LETTERS + 1))

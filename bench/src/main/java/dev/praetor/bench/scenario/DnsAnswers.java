@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Clients that ask one question over UDP: first each when its last query is answered, for the CPU time an answer, then twice as often as
- * that was, for what becomes of answers under overload.
+ * Sends one DNS query over UDP in two phases. A closed loop measures CPU time per response; an open loop at twice that
+ * rate then measures behavior under overload.
  *
- * @param underWay how many queries are under way in the first part
- * @param budget see {@link Figure#budget()}, for the CPU time an answer
- * @param preparation what they ask
+ * @param underWay the number of queries in flight in the first phase
+ * @param budget the {@link Figure#budget()} for CPU time per response
+ * @param preparation supplies the query
  */
 public record DnsAnswers(String name, int underWay, Load size, double budget, Preparation preparation)
         implements Scenario {
@@ -23,7 +23,7 @@ public record DnsAnswers(String name, int underWay, Load size, double budget, Pr
     private static final int SOCKETS = 16;
     private static final double OVERLOAD = 2;
 
-    /** Makes the data and names the query. */
+    /** Creates the test data and returns the query. */
     @FunctionalInterface
     public interface Preparation {
         byte[] query(SimpleClient client) throws IOException;
@@ -44,7 +44,7 @@ public record DnsAnswers(String name, int underWay, Load size, double budget, Pr
             long began = System.nanoTime();
             load.closedLoop(underWay, began + size.time().toNanos());
             double rate = latencies.count() / ((System.nanoTime() - began) / 1e9);
-            figures.add(new Figure(name + ": CPU an answer", "us", use.cpuMicros() / latencies.count(), budget));
+            figures.add(new Figure(name + ": CPU per response", "us", use.cpuMicros() / latencies.count(), budget));
             figures.add(new Figure(name + ": rate", "1/s", rate));
             addPercentiles(figures, name, latencies);
             addFailures(figures, load);
@@ -56,10 +56,10 @@ public record DnsAnswers(String name, int underWay, Load size, double budget, Pr
     private void overload(List<Figure> figures, DnsLoad load, Latencies latencies, double rate) throws IOException {
         load.clear();
         load.openLoop(OVERLOAD * rate, System.nanoTime() + size.time().toNanos());
-        String part = name + " twice overloaded";
+        String part = name + " at 2x overload";
         double seconds = size.time().toNanos() / 1e9;
         figures.add(new Figure(part + ": queries", "1/s", load.sent() / seconds));
-        figures.add(new Figure(part + ": answers", "1/s", latencies.count() / seconds));
+        figures.add(new Figure(part + ": responses", "1/s", latencies.count() / seconds));
         addPercentiles(figures, part, latencies);
     }
 

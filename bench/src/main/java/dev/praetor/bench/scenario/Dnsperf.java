@@ -15,11 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The same queries as {@link DnsAnswers} by {@code dnsperf}, a load generator by others. Measures nothing where that is not installed.
+ * Runs the queries of {@link DnsAnswers} with the third-party load generator {@code dnsperf}. Skipped if it is not
+ * installed.
  *
- * @param instances of the service
- * @param underWay how many queries are under way
- * @param budget see {@link Figure#budget()}, for the CPU time an answer
+ * @param instances the number of service instances
+ * @param underWay the number of queries in flight
+ * @param budget the {@link Figure#budget()} for CPU time per response
  */
 public record Dnsperf(String name, int instances, int underWay, Load size, double budget) implements Scenario {
 
@@ -30,7 +31,7 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
     @Override
     public List<Figure> run(Target target) throws IOException {
         if (!isInstalled()) {
-            System.err.println(name + " skipped: this machine has no program '" + PROGRAM + "'");
+            System.err.println(name + " skipped: " + PROGRAM + " is not installed");
             return List.of();
         }
         try (SimpleClient client = new SimpleClient(target.address())) {
@@ -44,7 +45,7 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
             String printed = measure(target, queries, size.time());
             double completed = number(COMPLETED, printed);
             List<Figure> figures = new ArrayList<>();
-            figures.add(new Figure(name + ": CPU an answer", "us", use.cpuMicros() / completed, budget));
+            figures.add(new Figure(name + ": CPU per response", "us", use.cpuMicros() / completed, budget));
             figures.add(new Figure(name + ": rate", "1/s", number(RATE, printed)));
             return figures;
         } finally {
@@ -53,8 +54,8 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
     }
 
     private static boolean isInstalled() {
-        for (String folder : System.getenv("PATH").split(File.pathSeparator, -1)) {
-            if (Files.isExecutable(Path.of(folder, PROGRAM))) {
+        for (String directory : System.getenv("PATH").split(File.pathSeparator, -1)) {
+            if (Files.isExecutable(Path.of(directory, PROGRAM))) {
                 return true;
             }
         }

@@ -5,7 +5,7 @@ import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.List;
 
-/** A scenario on an agent that controls access. */
+/** Runs a scenario with ACLs enabled. */
 record Guarded(Scenario scenario) implements Scenario {
 
     @Override

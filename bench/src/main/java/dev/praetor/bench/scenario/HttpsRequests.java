@@ -8,11 +8,12 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Clients that each send one request after another over HTTPS. The agent is asked for its leader, so that nearly all of its work is that of connection and
- * encryption.
+ * A closed-loop HTTPS load. It requests the leader's address, so nearly all of the agent's work is connection handling
+ * and encryption.
  *
- * @param kept whether each client keeps its connection; otherwise every request has a new one, which resumes no session, like a new {@code curl}
- * @param budget see {@link Figure#budget()}, for the CPU time a request
+ * @param kept whether clients reuse connections; otherwise each request opens a new one without session resumption,
+ *     like a new {@code curl} process
+ * @param budget the {@link Figure#budget()} for CPU time per request
  */
 public record HttpsRequests(String name, Https.Access access, boolean kept, int clients, Load size, double budget)
         implements Scenario {
@@ -28,7 +29,7 @@ public record HttpsRequests(String name, Https.Access access, boolean kept, int 
             long answers = load.answers() - before;
             double seconds = (System.nanoTime() - began) / 1e9;
             return List.of(
-                    new Figure(name + ": CPU a request", "us", use.cpuMicros() / answers, budget),
+                    new Figure(name + ": CPU per request", "us", use.cpuMicros() / answers, budget),
                     new Figure(name + ": rate", "1/s", answers / seconds));
         }
     }

@@ -16,17 +16,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The leader is ended with signal 9 under load: how long until a write that was sent afterwards is accepted.
+ * Kills the leader with SIGKILL under load and measures the time until a new write succeeds.
  *
- * @param kills how often
+ * @param kills the number of kills
  */
 record LeaderKill(String name, int kills) implements Scenario {
 
-    private static final int WRITERS_A_SERVER = 16;
+    private static final int WRITERS_PER_SERVER = 16;
     private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    /** Consul's figures are 2.4 and 3.4 s; what is wanted is 0.7 and 1.5 s (ARCHITECTURE.md section 9, issue of three servers). */
+    /** Consul takes 2.4 s (median) and 3.4 s (worst). The targets are 0.7 s and 1.5 s. */
     private static final double MEDIAN_BUDGET = 0.7 / 2.4;
 
     private static final double WORST_BUDGET = 1.5 / 3.4;
@@ -34,7 +34,7 @@ record LeaderKill(String name, int kills) implements Scenario {
     @Override
     public List<Figure> run(Target target) throws IOException {
         if (!(target instanceof Servers servers) || servers.followers().isEmpty()) {
-            System.err.println(name + " skipped: it needs several servers started here");
+            System.err.println(name + " skipped: it requires -servers=N with more than one server");
             return List.of();
         }
         double[] millis = new double[kills];
@@ -59,12 +59,12 @@ record LeaderKill(String name, int kills) implements Scenario {
         AtomicLong accepted = new AtomicLong();
         List<Thread> writers = new ArrayList<>();
         for (InetSocketAddress follower : servers.followers()) {
-            for (int writer = 0; writer < WRITERS_A_SERVER; writer++) {
+            for (int writer = 0; writer < WRITERS_PER_SERVER; writer++) {
                 String key = "/v1/kv/bench/kill/" + writers.size();
                 writers.add(Thread.ofPlatform().daemon().start(() -> write(follower, key, stop, killed, accepted)));
             }
         }
-        TimeUnit.SECONDS.sleep(2); // Load before the kill, so that nothing is idle.
+        TimeUnit.SECONDS.sleep(2); // Build up load before the kill.
         killed.set(servers.killLeader());
         while (accepted.get() == 0) {
             if (System.nanoTime() - killed.get() > LIMIT_NANOS) {
@@ -79,7 +79,7 @@ record LeaderKill(String name, int kills) implements Scenario {
         return (accepted.get() - killed.get()) / 1e6;
     }
 
-    /** Writes until it is told to stop, and notes when the first write that it sent after the kill was accepted. */
+    /** Writes until stopped, and records when the first write sent after the kill succeeds. */
     private static void write(
             InetSocketAddress address, String key, AtomicBoolean stop, AtomicLong killed, AtomicLong accepted) {
         while (!stop.get()) {
@@ -92,7 +92,7 @@ record LeaderKill(String name, int kills) implements Scenario {
                     }
                 }
             } catch (IOException broken) {
-                Thread.onSpinWait(); // A new connection.
+                Thread.onSpinWait(); // Reconnect.
             }
         }
     }

@@ -3,11 +3,11 @@ package dev.praetor.bench.scenario;
 import java.time.Duration;
 
 /**
- * How much each scenario loads its target.
+ * The size of the load that scenarios apply.
  *
- * @param time how long a closed loop measures
- * @param warmUp how long it runs before that
- * @param watchers how many blocking queries are parked on one key
- * @param warmUpRounds how many writes wake all watchers before those that are measured
+ * @param time the measurement time of a closed loop
+ * @param warmUp the warm-up time of a closed loop
+ * @param watchers the number of blocking queries on one key
+ * @param warmUpRounds the number of unmeasured writes that wake all watchers first
  */
 public record Load(Duration time, Duration warmUp, int watchers, int warmUpRounds) {}

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * Many keys with values of 75 bytes: the memory of one, and how long it takes to save them all in a snapshot and to restore it.
+ * Writes many keys with 75-byte values. Measures memory per key and the time to save and restore a snapshot.
  *
- * @param keys how many, a multiple of 64
+ * @param keys the number of keys, a multiple of 64
  */
 record ManyKeys(String name, int keys) implements Scenario {
 
@@ -32,20 +32,20 @@ record ManyKeys(String name, int keys) implements Scenario {
         double bytes = process.isPresent() ? process.get().residentBytes() - before : Double.NaN;
         try (SimpleClient client = new SimpleClient(target.address())) {
             began = System.nanoTime();
-            byte[] archive = client.download(Requests.get("/v1/snapshot"));
+            byte[] snapshot = client.download(Requests.get("/v1/snapshot"));
             double saved = (System.nanoTime() - began) / 1e9;
             began = System.nanoTime();
-            client.mustCall(Requests.put("/v1/snapshot", archive));
+            client.mustCall(Requests.put("/v1/snapshot", snapshot));
             double restored = (System.nanoTime() - began) / 1e9;
             SimpleClient.Result last = client.mustCall(Requests.get(path(keys - 1) + "?raw"));
             if (last.body().isEmpty()) {
-                throw new IOException(name + ": the last key is not there after the restore");
+                throw new IOException(name + ": the last key is missing after the restore");
             }
             return List.of(
                     new Figure(name + ": written", "s", written),
-                    new Figure(name + ": memory a key, all servers", "B", bytes / keys),
+                    new Figure(name + ": memory per key, all servers", "B", bytes / keys),
                     new Figure(name + ": snapshot saved", "s", saved),
-                    new Figure(name + ": snapshot size", "MB", archive.length / 1e6),
+                    new Figure(name + ": snapshot size", "MB", snapshot.length / 1e6),
                     new Figure(name + ": snapshot restored", "s", restored));
         }
     }
@@ -58,7 +58,7 @@ record ManyKeys(String name, int keys) implements Scenario {
         return String.format(Locale.ROOT, "bench/many/%03d/%07d", key / 10_000, key);
     }
 
-    /** 75 bytes that no compression shortens much. */
+    /** Returns 75 incompressible bytes. */
     private static String value(int key) {
         byte[] bytes = new byte[VALUE_BYTES];
         new SplittableRandom(key).nextBytes(bytes);

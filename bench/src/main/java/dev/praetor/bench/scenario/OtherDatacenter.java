@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A scenario whose requests name the datacenter {@code dc2}, on an agent of {@code dc1}: a server there carries them to one of the other datacenter. Their CPU time is
- * that of both.
+ * Sends a scenario's requests for {@code dc2} to a server in {@code dc1}, which forwards them. CPU time covers both
+ * servers.
  */
 record OtherDatacenter(Scenario scenario) implements Scenario {
 
@@ -30,13 +30,13 @@ record OtherDatacenter(Scenario scenario) implements Scenario {
         return scenario.run(target);
     }
 
-    /** Waits until the other datacenter accepts writes that come through this one. */
+    /** Waits until writes forwarded to the other datacenter succeed. */
     private void awaitWritable(Target target) throws IOException {
         long began = System.nanoTime();
         try (SimpleClient client = new SimpleClient(target.address())) {
             while (client.call(Requests.put("/v1/kv/bench/probe?dc=dc2", "x")).status() != 200) {
                 if (System.nanoTime() - began > LIMIT_NANOS) {
-                    throw new IOException(name() + ": the other datacenter accepts no writes within a minute");
+                    throw new IOException(name() + ": the other datacenter did not accept a write within a minute");
                 }
                 Pause.ofMillis(50);
             }

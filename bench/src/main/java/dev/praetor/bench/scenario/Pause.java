@@ -3,7 +3,7 @@ package dev.praetor.bench.scenario;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** Waits between two looks at what a program does by itself. */
+/** Sleeps between polls. */
 final class Pause {
 
     private Pause() {}

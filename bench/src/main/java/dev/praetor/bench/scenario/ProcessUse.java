@@ -5,7 +5,7 @@ import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The CPU time and memory that a target has taken since a moment, with processes that it started since. */
+/** Measures a target's CPU time and memory growth since a baseline, including processes started after it. */
 record ProcessUse(Target target, long microsBefore, long bytesBefore) {
 
     static ProcessUse of(Target target) throws IOException {
@@ -16,13 +16,13 @@ record ProcessUse(Target target, long microsBefore, long bytesBefore) {
                 : new ProcessUse(target, 0, 0);
     }
 
-    /** Microseconds of CPU time since then; NaN where it is not known. */
+    /** Returns the CPU time since the baseline in microseconds, or NaN if unknown. */
     double cpuMicros() throws IOException {
         Optional<ProcessFigures> process = target.process();
         return process.isPresent() ? process.get().cpuMicros() - microsBefore : Double.NaN;
     }
 
-    /** By how much the resident memory is larger than then, below 0 when it is smaller; NaN where it is not known. */
+    /** Returns the growth of resident memory since the baseline, which may be negative, or NaN if unknown. */
     double grownBytes() throws IOException {
         Optional<ProcessFigures> process = target.process();
         return process.isPresent() ? process.get().residentBytes() - bytesBefore : Double.NaN;

@@ -6,7 +6,7 @@ import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.time.Duration;
 
-/** One service whose port changes, in an agent that has many others. Owned by one thread. */
+/** Repeatedly changes the port of one service on an agent that has many others. Not thread-safe. */
 final class Registrations implements Costly.Subject {
 
     private static final int FEWEST_TRIES = 5;
@@ -24,7 +24,7 @@ final class Registrations implements Costly.Subject {
                 client.mustCall(Requests.put("/v1/agent/service/deregister/bench-other-" + (others - 1), ""));
             }
         }
-        // The agent still tells the catalog of the others, which is not the cost of this one.
+        // Let anti-entropy finish syncing the other services, so that it is not measured.
         SETTLING.measure(target, Registrations::change);
         return new Tries(FEWEST_TRIES, time).measure(target, Registrations::change);
     }

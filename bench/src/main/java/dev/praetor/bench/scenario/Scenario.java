@@ -6,26 +6,29 @@ import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.List;
 
-/** Something to measure. A scenario leaves the agent running and may leave data behind under names of its own. */
+/** A benchmark. It leaves the agent running and may leave data behind under its own names. */
 public interface Scenario {
 
-    /** Its name on the command line. */
+    /** Returns the name used on the command line. */
     String name();
 
-    /** How the agent's HTTPS port has to be; most scenarios need none. */
+    /** Returns the HTTPS setup that the agent needs. Most scenarios need none. */
     default Https.Access access() {
         return Https.Access.NONE;
     }
 
-    /** Whether the agent controls access: a token may do what its rules allow and nothing else, a request without one everything. */
+    /**
+     * Returns whether the agent runs with ACLs enabled. Tokens are limited to their rules, and requests without a token
+     * have full access.
+     */
     default boolean guarded() {
         return false;
     }
 
     /**
-     * Measures.
+     * Runs the benchmark.
      *
-     * @throws dev.praetor.bench.load.RefusedException when the agent refuses what the scenario needs
+     * @throws dev.praetor.bench.load.RefusedException if the agent rejects a required request
      */
     List<Figure> run(Target target) throws IOException;
 }

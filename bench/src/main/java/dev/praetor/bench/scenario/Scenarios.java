@@ -11,20 +11,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The scenarios that exist, with the budgets of ARCHITECTURE.md section 9. */
+/** All scenarios, with their performance budgets. */
 public final class Scenarios {
 
     private static final int CLIENTS = 64;
 
-    /** Whoever makes a new connection for each request computes more than the agent. */
+    /** A client that connects for every request uses more CPU than the agent does. */
     private static final int FEW_CLIENTS = 8;
 
     private Scenarios() {}
 
     /**
-     * All scenarios of a running agent, in the order in which they run.
+     * Returns the single-agent scenarios in execution order.
      *
-     * @param durable whether the agents write to disk, which has a budget of its own
+     * @param durable whether the agents write to disk, which has its own budget
      */
     public static List<Scenario> all(Load load, boolean durable) {
         return List.of(
@@ -55,15 +55,15 @@ public final class Scenarios {
                 new Dnsperf("dnsperf-srv-3", 3, CLIENTS, load, 0.25),
                 new Watchers("key-watchers", load.watchers(), load.warmUpRounds(), 5, 0.25, 0.2, new KeySubject()),
                 new Watchers("flap-100-instances", 500, load.warmUpRounds(), 10, 0.05, Double.NaN, new FlapSubject()),
-                // A change costs little, so it takes many until a program that compiles while it runs is at its pace.
+                // A change is cheap, so JIT warm-up takes many rounds.
                 new Streams("streams-2000", 2000, 10 * load.warmUpRounds(), 500, 0.1),
                 aclWatchers("acl-watchers-1", 1, load),
                 aclWatchers("acl-watchers-50", 50, load),
                 new Guarded(new AclTokens("acl-tokens", 100_000)),
-                elsewhere("dc-kv-get", load, client -> kvGetElsewhere(client, "")),
-                elsewhere("dc-kv-get-consistent", load, client -> kvGetElsewhere(client, "&consistent")),
-                elsewhere("dc-health-service-10", load, client -> healthElsewhere(client, "")),
-                elsewhere("dc-health-service-10-consistent", load, client -> healthElsewhere(client, "&consistent")),
+                crossDatacenter("dc-kv-get", load, client -> remoteKvGet(client, "")),
+                crossDatacenter("dc-kv-get-consistent", load, client -> remoteKvGet(client, "&consistent")),
+                crossDatacenter("dc-health-service-10", load, client -> remoteHealth(client, "")),
+                crossDatacenter("dc-health-service-10-consistent", load, client -> remoteHealth(client, "&consistent")),
                 new Guarded(new Copying("dc-copying", 100_000, 10_000)),
                 new Checks("checks-200", 200, Duration.ofSeconds(30)),
                 new Costly("costly/key-path", 600, "characters", load, CostlyReads::keyPath),
@@ -83,32 +83,32 @@ public final class Scenarios {
                 new Costly("costly/unseen-names", 1_000, "requests", load, new UnseenNames()));
     }
 
-    /** What access control may add to the cost of the same work, and many tokens to that of one. */
+    /** Returns the budgets for relative overhead, such as with and without ACLs, or many tokens against one. */
     public static List<Comparison> comparisons() {
         return List.of(
                 new Comparison(
-                        "acl-kv-get: CPU, times that of kv-get",
-                        "acl-kv-get: CPU a request",
-                        "kv-get: CPU a request",
+                        "acl-kv-get: CPU relative to kv-get",
+                        "acl-kv-get: CPU per request",
+                        "kv-get: CPU per request",
                         1.2),
                 new Comparison(
-                        "acl-health-service-10: CPU, times that of health-service-10",
-                        "acl-health-service-10: CPU a request",
-                        "health-service-10: CPU a request",
+                        "acl-health-service-10: CPU relative to health-service-10",
+                        "acl-health-service-10: CPU per request",
+                        "health-service-10: CPU per request",
                         1.2),
                 new Comparison(
-                        "acl-watchers-50: CPU, times that of acl-watchers-1",
-                        "acl-watchers-50: CPU a delivery",
-                        "acl-watchers-1: CPU a delivery",
+                        "acl-watchers-50: CPU relative to acl-watchers-1",
+                        "acl-watchers-50: CPU per delivery",
+                        "acl-watchers-1: CPU per delivery",
                         1.5),
                 new Comparison(
-                        "dns-query-a-3: CPU, times that of dns-a-3",
-                        "dns-query-a-3: CPU an answer",
-                        "dns-a-3: CPU an answer",
+                        "dns-query-a-3: CPU relative to dns-a-3",
+                        "dns-query-a-3: CPU per response",
+                        "dns-a-3: CPU per response",
                         1.3));
     }
 
-    private static Scenario elsewhere(String name, Load load, ClosedLoop.Preparation preparation) {
+    private static Scenario crossDatacenter(String name, Load load, ClosedLoop.Preparation preparation) {
         return new OtherDatacenter(new ClosedLoop(name, CLIENTS, load, 0.4, preparation));
     }
 
@@ -118,12 +118,12 @@ public final class Scenarios {
     }
 
     /**
-     * The scenarios of durable servers, in the order in which they run.
+     * Returns the cluster scenarios in execution order.
      *
-     * @param servers how many: with one there is no follower, and nobody takes the place of a killed leader
-     * @param keys of the snapshot
-     * @param kills of the leader
-     * @param steady how long the load without faults lasts
+     * @param servers the number of servers; with one, the follower and failover scenarios are omitted
+     * @param keys the number of keys in the snapshot
+     * @param kills the number of times to kill the leader
+     * @param steady the duration of the fault-free load
      */
     public static List<Scenario> ofServers(Load load, int servers, int keys, int kills, Duration steady) {
         double rate = servers > 1 ? 2 : Double.NaN;
@@ -187,7 +187,7 @@ public final class Scenarios {
         return List.of(Requests.get("/v1/health/service/bench-ten?passing"));
     }
 
-    private static List<byte[]> kvGetElsewhere(SimpleClient client, String mode) throws IOException {
+    private static List<byte[]> remoteKvGet(SimpleClient client, String mode) throws IOException {
         List<byte[]> requests = new ArrayList<>();
         for (int key = 0; key < 1000; key++) {
             String path = "/v1/kv/bench/get/" + key + "?dc=dc2";
@@ -197,7 +197,7 @@ public final class Scenarios {
         return requests;
     }
 
-    private static List<byte[]> healthElsewhere(SimpleClient client, String mode) throws IOException {
+    private static List<byte[]> remoteHealth(SimpleClient client, String mode) throws IOException {
         CatalogData.register(client, "dc2", "bench-ten", 10);
         return List.of(Requests.get("/v1/health/service/bench-ten?passing&dc=dc2" + mode));
     }
@@ -214,7 +214,7 @@ public final class Scenarios {
 
     private static byte[] dnsPreparedQuery(SimpleClient client) throws IOException {
         CatalogData.register(client, "bench-dns", 3);
-        // A running agent may have it from the last time.
+        // A running agent may still have the query from an earlier run.
         if (!client.mustCall(Requests.get("/v1/query")).body().contains("\"bench-found\"")) {
             String query = "{\"Name\": \"bench-found\", \"Service\": {\"Service\": \"bench-dns\"}}";
             client.mustCall(Requests.post("/v1/query", query));

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.util.stream.IntStream;
 
 /**
- * A service of ten instances, one of which flaps, watched with tokens that may all read it.
+ * A service with ten instances, one of them flapping, watched with tokens that can all read it.
  *
- * @param tokens how many, each with other rules
+ * @param tokens the number of tokens, each with different rules
  */
 record ServiceWithTokens(int tokens) implements Watchers.Subject {
 

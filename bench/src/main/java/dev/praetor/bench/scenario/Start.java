@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** How long an executable takes to answer, and what it needs when idle: medians of several starts. */
+/** Measures startup time and idle memory, as medians of several starts. */
 public final class Start {
 
     private static final int RUNS = 5;
@@ -16,7 +16,7 @@ public final class Start {
     private Start() {}
 
     public static List<Figure> measure(String executable, boolean durable) throws IOException, InterruptedException {
-        Program.start(executable, durable).close(); // Not counted: fills the page cache.
+        Program.start(executable, durable).close(); // Not measured; warms the page cache.
         double[] port = new double[RUNS];
         double[] leader = new double[RUNS];
         double[] memory = new double[RUNS];
@@ -34,7 +34,7 @@ public final class Start {
                 new Figure("start: resident memory, idle", "MB", median(memory)));
     }
 
-    /** The value in the middle; sorts them. */
+    /** Returns the median. Sorts the array in place. */
     static double median(double[] values) {
         Arrays.sort(values);
         return values[values.length / 2];

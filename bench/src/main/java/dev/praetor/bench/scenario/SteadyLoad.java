@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A long load while nothing fails: any change of the term is a false election.
+ * A long fault-free load, during which any term change is a spurious election.
  *
- * @param load what is sent
+ * @param load the load to apply
  */
 record SteadyLoad(String name, ClosedLoop load) implements Scenario {
 
@@ -23,7 +23,7 @@ record SteadyLoad(String name, ClosedLoop load) implements Scenario {
     public List<Figure> run(Target target) throws IOException {
         long before = term(target);
         List<Figure> figures = new ArrayList<>(load.run(target));
-        figures.add(new Figure(name + ": false elections", "", term(target) - before));
+        figures.add(new Figure(name + ": spurious elections", "", term(target) - before));
         return figures;
     }
 
@@ -32,7 +32,7 @@ record SteadyLoad(String name, ClosedLoop load) implements Scenario {
             String body = client.mustCall(Requests.get("/v1/agent/self")).body();
             Matcher term = TERM.matcher(body);
             if (!term.find()) {
-                throw new IOException("no term of Raft in agent/self");
+                throw new IOException("no Raft term in agent/self");
             }
             return Long.parseLong(term.group(1));
         }

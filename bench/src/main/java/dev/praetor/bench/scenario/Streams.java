@@ -14,18 +14,19 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 /**
- * A service of ten instances that client agents follow by streams of the server port, while one instance flaps: what {@link Watchers} are for blocking queries.
+ * The streaming counterpart of {@link Watchers}: subscribes to a ten-instance service on the server port, as client
+ * agents do, while one instance flaps.
  *
- * @param streams how many, a hundred on each connection
- * @param warmUpRounds how many changes come before those that are measured
- * @param rounds how many changes are measured, one after another once all streams have told them
- * @param cpuBudget see {@link Figure#budget()}, for the CPU time of an event on one stream
+ * @param streams the number of streams, 100 per connection
+ * @param warmUpRounds the number of unmeasured changes
+ * @param rounds the number of measured changes; each waits until all streams have delivered the previous one
+ * @param cpuBudget the {@link Figure#budget()} for CPU time per change
  */
 record Streams(String name, int streams, int warmUpRounds, int rounds, double cpuBudget) implements Scenario {
 
     private static final String SERVICE = "bench-streamed";
     private static final int INSTANCES = 10;
-    private static final int OF_A_CONNECTION = 100;
+    private static final int STREAMS_PER_CONNECTION = 100;
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @Override
@@ -39,10 +40,11 @@ record Streams(String name, int streams, int warmUpRounds, int rounds, double cp
         try (SimpleClient writer = new SimpleClient(target.address())) {
             CatalogData.register(writer, SERVICE, INSTANCES);
             ProcessUse before = ProcessUse.of(target);
-            for (int opened = 0; opened < streams; opened += OF_A_CONNECTION) {
-                clients.add(new StreamClient(server, SERVICE, Math.min(OF_A_CONNECTION, streams - opened), events));
+            for (int opened = 0; opened < streams; opened += STREAMS_PER_CONNECTION) {
+                clients.add(
+                        new StreamClient(server, SERVICE, Math.min(STREAMS_PER_CONNECTION, streams - opened), events));
             }
-            // Each instance is an event at first, and so is the end of them.
+            // A stream starts with one event per instance and an end-of-snapshot event.
             await(clients, () -> events.sum() >= (long) streams * (INSTANCES + 1));
             double bytes = before.grownBytes();
             for (int round = 0; round < warmUpRounds; round++) {
@@ -56,9 +58,9 @@ record Streams(String name, int streams, int warmUpRounds, int rounds, double cp
             double cpu = use.cpuMicros();
             java.util.Arrays.sort(slowest);
             return List.of(
-                    new Figure(name + ": memory a stream", "B", bytes / streams),
-                    new Figure(name + ": CPU a change", "us", cpu / rounds, cpuBudget),
-                    new Figure(name + ": CPU an event on a stream", "us", cpu / ((double) streams * rounds)),
+                    new Figure(name + ": memory per stream", "B", bytes / streams),
+                    new Figure(name + ": CPU per change", "us", cpu / rounds, cpuBudget),
+                    new Figure(name + ": CPU per delivered event", "us", cpu / ((double) streams * rounds)),
                     new Figure(name + ": write to last event, median", "ms", slowest[rounds / 2] / 1e6));
         } finally {
             for (StreamClient client : clients) {
@@ -84,7 +86,7 @@ record Streams(String name, int streams, int warmUpRounds, int rounds, double cp
                 }
             }
             if (System.nanoTime() - began > LIMIT.toNanos()) {
-                throw new IOException(name + ": not all streams have told a change within " + LIMIT);
+                throw new IOException(name + ": not all streams delivered the change within " + LIMIT);
             }
             try {
                 TimeUnit.MICROSECONDS.sleep(200);

@@ -8,18 +8,18 @@ import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 
 /**
- * One request after another, of which the median counts.
+ * Sends requests sequentially and reports the median latency.
  *
- * @param fewest how many there are at least
- * @param time how long they go on at least
+ * @param fewest the minimum number of requests
+ * @param time the minimum duration
  */
 record Tries(int fewest, Duration time) {
 
     /**
      * Sends the requests.
      *
-     * @param request makes the request of each try, whose numbers begin at 0
-     * @throws IOException when a connection fails; an answer of any status is an answer
+     * @param request builds a request from its zero-based number
+     * @throws IOException if a connection fails; an error status is not a failure
      */
     Cost measure(Target target, IntFunction<byte[]> request) throws IOException {
         LongStream.Builder times = LongStream.builder();
@@ -28,7 +28,7 @@ record Tries(int fewest, Duration time) {
         ProcessUse use = ProcessUse.of(target);
         long end = System.nanoTime() + time.toNanos();
         while (done < fewest || System.nanoTime() < end) {
-            // A server may hang up after a refusal.
+            // The server may close the connection after rejecting a request.
             try (SimpleClient client = new SimpleClient(target.address())) {
                 do {
                     byte[] bytes = request.apply(done++);

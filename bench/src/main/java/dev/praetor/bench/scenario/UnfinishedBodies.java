@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 
-/** Writes whose last byte does not come, all at once: what they hold of the server's memory, and how long another client waits meanwhile. */
+/** Holds many writes open with their last byte missing. Measures the server's memory and another client's latency. */
 final class UnfinishedBodies {
 
     private static final int WRITES = 25;
@@ -28,7 +28,7 @@ final class UnfinishedBodies {
             for (int write = 0; write < WRITES; write++) {
                 load.send(write, unfinished);
             }
-            // Nothing tells from outside that the server has read them: it is given time.
+            // There is no way to see that the server has read the bodies, so give it time.
             load.run(
                     System.nanoTime() + SENDING.toNanos(),
                     (connection, status, index) -> {

@@ -5,7 +5,7 @@ import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Requests each of which names a key or a path that no request has named before. Owned by one thread. */
+/** Requests that each use a new key or path. Not thread-safe. */
 final class UnseenNames implements Costly.Subject {
 
     private int named = 2;
@@ -17,7 +17,7 @@ final class UnseenNames implements Costly.Subject {
         return new Tries(names, Duration.ZERO).measure(target, number -> request(first + number));
     }
 
-    /** The request for a name: of a key when its number is even. */
+    /** Returns the request for a name: a key for even numbers and an unknown path for odd ones. */
     static byte[] request(int name) {
         return Requests.get((name % 2 == 0 ? "/v1/kv/bench/unseen/" : "/v1/bench-unseen/") + name);
     }

@@ -16,13 +16,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Blocking queries on one path, all woken by each write; a woken watcher asks again with its new index, as clients do.
+ * Parks blocking queries on one path and wakes them all with each write. Each watcher then repeats its query with the
+ * new index, as real clients do.
  *
- * @param watchers how many connections, one parked query on each
- * @param warmUpRounds how many writes come before those that are measured
- * @param rounds how many writes are measured, one after another once all have been woken
- * @param cpuBudget see {@link Figure#budget()}, for the CPU time a delivery
- * @param memoryBudget the same for the memory of a parked watcher
+ * @param watchers the number of connections, each with one blocking query
+ * @param warmUpRounds the number of unmeasured writes
+ * @param rounds the number of measured writes; each waits until all watchers have woken from the previous one
+ * @param cpuBudget the {@link Figure#budget()} for CPU time per delivery
+ * @param memoryBudget the budget for memory per parked watcher
  */
 public record Watchers(
         String name, int watchers, int warmUpRounds, int rounds, double cpuBudget, double memoryBudget, Subject subject)
@@ -30,21 +31,21 @@ public record Watchers(
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** What is watched. */
+    /** The data to watch. */
     public interface Subject {
 
-        /** Makes the data; called once. */
+        /** Creates the test data. Called once. */
         void prepare(SimpleClient client) throws IOException;
 
-        /** The path to watch, with its query but without {@code index} and {@code wait}. */
+        /** Returns the path to watch, including any query string but without {@code index} and {@code wait}. */
         String path();
 
-        /** The request with which a watcher asks for a path. */
+        /** Returns a watcher's request for the given path. */
         default byte[] request(int watcher, String blocking) {
             return Requests.get(blocking);
         }
 
-        /** The write that wakes every watcher, another one each round. */
+        /** Returns the write that wakes every watcher. It differs in each round. */
         byte[] write(int round);
     }
 
@@ -65,14 +66,14 @@ public record Watchers(
             long cpuBefore = process.isPresent() ? process.get().cpuMicros() : 0;
             long[] slowest = new long[rounds];
             for (int number = 0; number < rounds; number++) {
-                // Not the write that came last: each changes something.
+                // Continue the numbering so that every write changes something.
                 slowest[number] = wake(load, writer, round, warmUpRounds + number);
             }
             double cpu = process.isPresent() ? process.get().cpuMicros() - cpuBefore : Double.NaN;
             java.util.Arrays.sort(slowest);
             return List.of(
-                    new Figure(name + ": memory a watcher", "B", bytes / watchers, memoryBudget),
-                    new Figure(name + ": CPU a delivery", "us", cpu / ((double) watchers * rounds), cpuBudget),
+                    new Figure(name + ": memory per watcher", "B", bytes / watchers, memoryBudget),
+                    new Figure(name + ": CPU per delivery", "us", cpu / ((double) watchers * rounds), cpuBudget),
                     new Figure(name + ": write to last watcher woken, median", "ms", slowest[rounds / 2] / 1e6),
                     new Figure(name + ": write to last watcher woken, worst", "ms", slowest[rounds - 1] / 1e6));
         }
@@ -95,7 +96,7 @@ public record Watchers(
         for (int watcher = 0; watcher < watchers; watcher++) {
             load.send(watcher, blocking(watcher, index));
         }
-        // Nothing tells from outside that a query is parked: the server is given time to read them all.
+        // There is no way to see that a query is parked, so give the server time to read them all.
         load.run(
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2000 + watchers / 5),
                 (c, s, i) -> again(round, c, s, i),
@@ -133,7 +134,7 @@ public record Watchers(
                     name + ": " + round.woken + " of " + round.watchers + " watchers woken within " + LIMIT);
         }
         long last = System.nanoTime() - began;
-        // Parked again before the next write.
+        // Let the watchers park again before the next write.
         load.run(
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200 + watchers / 20),
                 (c, s, i) -> again(round, c, s, i),

@@ -1,4 +1,4 @@
-/** What is measured, one class a scenario. */
+/** The benchmark scenarios, one per class. */
 @NullMarked
 package dev.praetor.bench.scenario;
 

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client agent on free ports of 127.0.0.1, a member of the cluster of a server there. It is stopped and its files are removed on close. Owned by the thread that
- * measures it.
+ * A client agent on free loopback ports that joins a local server. Closing it stops the process and deletes its files.
+ * Not thread-safe.
  */
 public final class ClientAgent implements Closeable {
 
@@ -31,10 +31,10 @@ public final class ClientAgent implements Closeable {
     }
 
     /**
-     * Starts the executable and returns once the agent knows the cluster's leader.
+     * Starts the executable and returns once the agent knows the leader.
      *
-     * @param server the HTTP address of a server that it joins
-     * @throws IOException when it ends or knows no leader within a minute
+     * @param server the HTTP address of the server to join
+     * @throws IOException if the agent exits or finds no leader within a minute
      */
     public static ClientAgent start(String executable, InetSocketAddress server)
             throws IOException, InterruptedException {
@@ -74,12 +74,11 @@ public final class ClientAgent implements Closeable {
         }
     }
 
-    /** Where its HTTP API listens. */
+    /** Returns the address of the HTTP API. */
     public InetSocketAddress address() {
         return address;
     }
 
-    /** Its process. */
     public ProcessFigures process() {
         return new ProcessFigures(List.of(process.pid()));
     }

@@ -3,13 +3,13 @@ package dev.praetor.bench.subject;
 import java.net.InetSocketAddress;
 
 /**
- * The HTTPS port of an agent that was started with one.
+ * The HTTPS port of an agent.
  *
- * @param files what its clients need
+ * @param files the certificates that clients need
  */
 public record Https(InetSocketAddress address, HttpsFiles files) {
 
-    /** Whether an agent is started with an HTTPS port, and whom it lets in there. */
+    /** Whether an agent has an HTTPS port, and whether it requires client certificates. */
     public enum Access {
         NONE,
         EVERYBODY,

@@ -6,10 +6,13 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** The certificate of clients, and whom they believe. Safe for use by several threads. */
+/** The client certificate and trusted CAs. Thread-safe. */
 public record HttpsIdentity(KeyManagerFactory keys, TrustManagerFactory trust) {
 
-    /** A context that knows of no earlier connection, so that its first one needs a whole handshake, as that of a new {@code curl} does. */
+    /**
+     * Returns a context with an empty session cache, so that its first connection needs a full handshake, like a new
+     * {@code curl} process.
+     */
     public SSLContext context() throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");

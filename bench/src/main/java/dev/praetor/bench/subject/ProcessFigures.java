@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What Linux tells of processes in {@code /proc}: CPU time in user and kernel, and resident memory.
+ * Reads CPU time (user plus kernel) and resident memory from Linux's {@code /proc}.
  *
- * @param pids the processes, of which the sums are told
+ * @param pids the processes to sum over
  */
 public record ProcessFigures(List<Long> pids) {
 
-    /** Ticks a second of {@code /proc/PID/stat}: USER_HZ, 100 on every Linux that Java runs on. */
+    /** The tick rate of {@code /proc/PID/stat}. USER_HZ is 100 on every Linux that Java runs on. */
     private static final long TICKS_PER_SECOND = 100;
 
-    /** CPU time of all threads since the start, in microseconds, in steps of 10,000. */
+    /** Returns the total CPU time of all threads in microseconds, with a resolution of 10 ms. */
     public long cpuMicros() throws IOException {
         long sum = 0;
         for (long pid : pids) {

@@ -17,59 +17,59 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent started from an executable on free ports of 127.0.0.1, in memory ({@code -dev}) or durable. It is stopped and
- * its files are removed on close, and those of the other datacenter that joined it. Owned by the thread of the scenario.
+ * An agent process on free loopback ports, either in memory ({@code -dev}) or durable. Closing it stops the process and
+ * deletes its files, along with those of any secondary datacenter. Not thread-safe.
  */
 public final class Program implements Target {
 
     private static final long START_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int LOG_END = 2000;
 
-    /** Requests without a token are made with the one that may do everything, so that only those that are measured need to name one. */
-    private static final String ACCESS_CONTROL = """
+    /** The default token is the management token, so only the measured requests need to carry one. */
+    private static final String ACL_CONFIG = """
         {"enabled": true, "default_policy": "deny", "enable_token_replication": true,
          "tokens": {"initial_management": "%1$s", "default": "%1$s", "replication": "%1$s"}}\
         """.formatted("b5a1f0de-0000-4000-8000-000000000000");
 
-    private final Manner manner;
+    private final Settings settings;
     private final Process process;
     private final Path directory;
     private final InetSocketAddress address;
     private final InetSocketAddress dnsAddress;
     private final InetSocketAddress serverAddress;
-    private final int widePort;
+    private final int wanPort;
     private final StartTimes times;
     private final @Nullable Https https;
     private @Nullable Program other;
 
-    /** What an agent has in common with the one of another datacenter that joins it; for the rest see {@link #start}. */
-    private record Manner(String executable, boolean durable, boolean guarded) {}
+    /** The settings that an agent shares with its secondary datacenter. See {@link #start}. */
+    private record Settings(String executable, boolean durable, boolean guarded) {}
 
-    /** Nanoseconds from the start of the process until its HTTP port accepts, and until it names a leader. */
+    /** The nanoseconds from process start until the HTTP port accepts connections, and until there is a leader. */
     public record StartTimes(long portNanos, long leaderNanos) {}
 
     private Program(
-            Manner manner,
+            Settings settings,
             Process process,
             Path directory,
             InetSocketAddress address,
             InetSocketAddress dnsAddress,
             InetSocketAddress serverAddress,
-            int widePort,
+            int wanPort,
             StartTimes times,
             @Nullable Https https) {
-        this.manner = manner;
+        this.settings = settings;
         this.process = process;
         this.directory = directory;
         this.address = address;
         this.dnsAddress = dnsAddress;
         this.serverAddress = serverAddress;
-        this.widePort = widePort;
+        this.wanPort = wanPort;
         this.times = times;
         this.https = https;
     }
 
-    /** The same without an HTTPS port and access control. */
+    /** Starts an agent without HTTPS or ACLs. */
     public static Program start(String executable, boolean durable) throws IOException, InterruptedException {
         return start(executable, durable, Https.Access.NONE, false);
     }
@@ -77,20 +77,22 @@ public final class Program implements Target {
     /**
      * Starts the executable and returns once it has a leader.
      *
-     * @param durable with a data directory as a single bootstrapped server, rather than in memory
-     * @param access who may use its HTTPS port
-     * @param guarded whether tokens may do only what their rules allow
-     * @throws IOException when it ends or has no leader within a minute; the message holds the end of its log
+     * @param durable whether to run a single bootstrapped server with a data directory instead of in memory
+     * @param access the HTTPS setup
+     * @param guarded whether ACLs are enabled
+     * @throws IOException if the agent exits or has no leader within a minute; the message includes the end of its log
      */
     public static Program start(String executable, boolean durable, Https.Access access, boolean guarded)
             throws IOException, InterruptedException {
-        return start(new Manner(executable, durable, guarded), access, 0);
+        return start(new Settings(executable, durable, guarded), access, 0);
     }
 
-    /** @param joined the port in the wide pool of the primary datacenter's server, which an agent of another datacenter joins; 0 for that server itself */
-    private static Program start(Manner manner, Https.Access access, int joined)
+    /**
+     * @param joined the WAN gossip port of the primary datacenter's server, or 0 to start the primary itself
+     */
+    private static Program start(Settings settings, Https.Access access, int joined)
             throws IOException, InterruptedException {
-        String executable = manner.executable();
+        String executable = settings.executable();
         Path directory = Files.createTempDirectory("praetor-bench");
         List<Integer> ports = freePorts(6);
         InetAddress local = InetAddress.getLoopbackAddress();
@@ -117,12 +119,12 @@ public final class Program implements Target {
                         ports.get(3),
                         ports.get(4),
                         https == null ? -1 : ports.get(5),
-                        manner.guarded() ? ACCESS_CONTROL : "{}",
+                        settings.guarded() ? ACL_CONFIG : "{}",
                         secured,
                         datacenter));
         List<String> command = new ArrayList<>(List.of(executable, "agent", "-config-file", configuration.toString()));
         String data = directory.resolve("data").toString();
-        command.addAll(manner.durable() ? List.of("-server", "-bootstrap", "-data-dir", data) : List.of("-dev"));
+        command.addAll(settings.durable() ? List.of("-server", "-bootstrap", "-data-dir", data) : List.of("-dev"));
         long started = System.nanoTime();
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -131,9 +133,9 @@ public final class Program implements Target {
         InetSocketAddress address = new InetSocketAddress(local, ports.get(0));
         InetSocketAddress dnsAddress = new InetSocketAddress(local, ports.get(4));
         try {
-            StartTimes times = awaitLeader(process, address, started, manner.guarded() && joined == 0);
+            StartTimes times = awaitLeader(process, address, started, settings.guarded() && joined == 0);
             return new Program(
-                    manner,
+                    settings,
                     process,
                     directory,
                     address,
@@ -155,13 +157,13 @@ public final class Program implements Target {
         return times;
     }
 
-    /** Returns once an agent names a leader; fails when its process ends, and after a minute. */
+    /** Waits until an agent reports a leader. Fails if the process exits or a minute passes. */
     static StartTimes awaitLeader(Process process, InetSocketAddress address, long started, boolean guarded)
             throws IOException, InterruptedException {
         long portNanos = 0;
         while (System.nanoTime() - started < START_LIMIT_NANOS) {
             if (!process.isAlive()) {
-                throw new IOException("the agent ended with status " + process.exitValue());
+                throw new IOException("the agent exited with status " + process.exitValue());
             }
             try (SimpleClient client = new SimpleClient(address)) {
                 if (portNanos == 0) {
@@ -172,19 +174,19 @@ public final class Program implements Target {
                     return new StartTimes(portNanos, System.nanoTime() - started);
                 }
             } catch (IOException notYet) {
-                // The port is not open yet, or the agent hung up while it starts: asked again below.
+                // The port is not open yet, or the starting agent closed the connection. Retry.
             }
             TimeUnit.MILLISECONDS.sleep(5);
         }
         throw new IOException("no leader within a minute");
     }
 
-    /** The leader of the primary datacenter makes the first token after its election. */
+    /** The primary datacenter's leader creates the initial management token after its election. */
     private static boolean hasToken(SimpleClient client) throws IOException {
         return client.call(Requests.get("/v1/acl/token/self")).status() == 200;
     }
 
-    /** Ports of 127.0.0.1 on which nobody listened a moment ago. */
+    /** Returns loopback ports that were free a moment ago. */
     static List<Integer> freePorts(int count) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         try {
@@ -223,7 +225,7 @@ public final class Program implements Target {
     public Optional<Target> joinedDatacenter() throws IOException {
         if (other == null) {
             try {
-                other = start(manner, Https.Access.NONE, widePort);
+                other = start(settings, Https.Access.NONE, wanPort);
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 throw new IOException("interrupted", interrupted);
@@ -247,7 +249,7 @@ public final class Program implements Target {
         remove(directory);
     }
 
-    /** Kills a process and waits until it is gone. */
+    /** Kills a process and waits for it to exit. */
     static void end(Process process) {
         process.destroyForcibly();
         try {
@@ -257,7 +259,7 @@ public final class Program implements Target {
         }
     }
 
-    /** Removes a folder and what lies in it. */
+    /** Deletes a directory recursively. */
     static void remove(Path directory) throws IOException {
         try (Stream<Path> paths = Files.walk(directory)) {
             for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {

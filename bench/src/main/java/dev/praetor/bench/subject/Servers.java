@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Durable servers of one datacenter that join each other, each a process on a loopback address of its own. All are stopped, by their process IDs, and their files
- * removed on close. Owned by the thread of the scenario.
+ * A cluster of durable servers, each a process on its own loopback address. Closing it stops the processes and deletes
+ * their files. Not thread-safe.
  */
 public final class Servers implements Target {
 
@@ -42,9 +42,10 @@ public final class Servers implements Target {
     }
 
     /**
-     * Starts them and returns once all accept writes.
+     * Starts the servers and returns once all of them accept writes.
      *
-     * @throws IOException when one ends or they have no leader within two minutes; the message holds the end of a log
+     * @throws IOException if a server exits or there is no leader within two minutes; the message includes the end of a
+     *     log
      */
     public static Servers start(String executable, int count) throws IOException, InterruptedException {
         Servers servers = new Servers(executable, Files.createTempDirectory("praetor-bench"), freeAddresses(count));
@@ -61,7 +62,7 @@ public final class Servers implements Target {
         }
     }
 
-    /** A block of loopback addresses on whose first one nobody listens. */
+    /** Returns a block of loopback addresses whose first address is free. */
     private static List<String> freeAddresses(int count) throws IOException {
         SplittableRandom random = new SplittableRandom();
         while (true) {
@@ -72,7 +73,7 @@ public final class Servers implements Target {
                         .mapToObj(number -> prefix + number)
                         .toList();
             } catch (BindException taken) {
-                // Somebody else's: another block.
+                // The address is in use; try another block.
             }
         }
     }
@@ -108,11 +109,11 @@ public final class Servers implements Target {
         for (int number = 0; number < addresses.size(); number++) {
             while (!accepts(number)) {
                 if (!processes.get(number).isAlive()) {
-                    throw new IOException("a server ended with status "
+                    throw new IOException("a server exited with status "
                             + processes.get(number).exitValue() + "\n" + logEnd(number));
                 }
                 if (System.nanoTime() - began > START_LIMIT_NANOS) {
-                    throw new IOException("a server accepts no writes within two minutes\n" + logEnd(number));
+                    throw new IOException("a server did not accept a write within two minutes\n" + logEnd(number));
                 }
                 TimeUnit.MILLISECONDS.sleep(20);
             }
@@ -136,18 +137,18 @@ public final class Servers implements Target {
         long began = System.nanoTime();
         while (System.nanoTime() - began < START_LIMIT_NANOS) {
             for (int number = 0; number < addresses.size(); number++) {
-                int named = namedBy(number);
+                int named = leaderAccordingTo(number);
                 if (named >= 0) {
                     return named;
                 }
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }
-        throw new IOException("the servers name no leader");
+        throw new IOException("no server reports a leader");
     }
 
-    /** The living server that one of them calls the leader; -1 when it knows none. */
-    private int namedBy(int number) {
+    /** Returns the live server that the given server reports as leader, or -1 if there is none. */
+    private int leaderAccordingTo(int number) {
         try (SimpleClient client = new SimpleClient(http(number), CALL_LIMIT)) {
             String named = client.mustCall(Requests.get("/v1/status/leader")).body();
             for (int candidate = 0; candidate < addresses.size(); candidate++) {
@@ -157,7 +158,7 @@ public final class Servers implements Target {
                 }
             }
         } catch (IOException silent) {
-            // The next one may know.
+            // Another server may know.
         }
         return -1;
     }
@@ -191,9 +192,9 @@ public final class Servers implements Target {
     }
 
     /**
-     * Ends the present leader with signal 9.
+     * Kills the current leader with SIGKILL.
      *
-     * @return the moment, by {@link System#nanoTime}
+     * @return the time of the kill, from {@link System#nanoTime}
      */
     public long killLeader() throws IOException, InterruptedException {
         leader = findLeader();
@@ -202,7 +203,7 @@ public final class Servers implements Target {
         return killed;
     }
 
-    /** Starts the killed leader again and returns when all servers accept writes. */
+    /** Restarts the killed leader and returns once all servers accept writes. */
     public void restartKilled() throws IOException, InterruptedException {
         processes.set(leader, launch(leader));
         awaitWritable();

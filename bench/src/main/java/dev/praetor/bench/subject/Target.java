@@ -9,47 +9,48 @@ import java.util.Optional;
 /** A running agent to measure. */
 public interface Target extends Closeable {
 
-    /** Where its HTTP API listens; of several servers the one that led when it was asked first. */
+    /** Returns the address of the HTTP API. For a cluster, this is the last known leader. */
     InetSocketAddress address();
 
-    /** Where the HTTP API of the other servers listens. */
+    /** Returns the HTTP addresses of the other servers. */
     default List<InetSocketAddress> followers() {
         return List.of();
     }
 
-    /** Where its DNS interface listens. */
+    /** Returns the address of the DNS interface. */
     InetSocketAddress dnsAddress();
 
-    /** Its server port, which client agents call, when it was started here. */
+    /** Returns the server RPC address, if the benchmark started the agent. */
     default Optional<InetSocketAddress> serverAddress() {
         return Optional.empty();
     }
 
-    /** Its HTTPS port, when it was started here with one. */
+    /** Returns the HTTPS port, if the benchmark started the agent with one. */
     default Optional<Https> https() {
         return Optional.empty();
     }
 
     /**
-     * A server of another datacenter, {@code dc2}, when this one was started here: the first call starts it. It is like this one, joins it over the wide area and
-     * copies its tokens and configuration entries. From then on its process counts with this one's.
+     * Returns a server in the secondary datacenter {@code dc2}, if the benchmark started this agent. The first call
+     * starts it with the same settings. It joins over the WAN and replicates tokens and config entries. From then on,
+     * {@link #process} includes its process.
      */
     default Optional<Target> joinedDatacenter() throws IOException {
         return Optional.empty();
     }
 
-    /** Its process, or all of them, when it was started here. */
+    /** Returns the agent's processes, if the benchmark started them. */
     Optional<ProcessFigures> process();
 
     @Override
     void close() throws IOException;
 
-    /** An agent that somebody else started. Its CPU time and memory are not known. */
+    /** An agent that is already running. Its CPU time and memory are unknown. */
     record Remote(InetSocketAddress address) implements Target {
 
         private static final int DNS_PORT = 8600;
 
-        /** The usual port of the same machine. */
+        /** Assumes the default DNS port on the same host. */
         @Override
         public InetSocketAddress dnsAddress() {
             return new InetSocketAddress(address.getAddress(), DNS_PORT);

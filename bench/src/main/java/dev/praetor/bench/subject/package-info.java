@@ -1,4 +1,4 @@
-/** The program under load: started here, or found at an address. */
+/** The system under test: an agent started by the benchmark or one that is already running. */
 @NullMarked
 package dev.praetor.bench.subject;
 

@@ -14,7 +14,7 @@ class DnsLoadTest {
 
     private static final byte[] QUERY = DnsQueries.srv("web.service.consul");
 
-    /** A server that answers every query with one record, but for every tenth one, which it does not answer. */
+    /** Starts a server that responds with one record and drops every tenth query. */
     private static DatagramSocket server(int[] received) throws IOException {
         DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(() -> {
@@ -36,14 +36,14 @@ class DnsLoadTest {
     }
 
     @Test
-    void writesAQueryAsRfc1035Says() {
+    void encodesQueryPerRfc1035() {
         assertThat(QUERY).hasSize(12 + 20 + 4 + 11);
         assertThat(QUERY).startsWith(0, 0, 1, 0, 0, 1, 0, 0, 0, 0, 0, 1, 3, 'w', 'e', 'b', 7);
         assertThat(QUERY).endsWith(0, 0, 33, 0, 1, 0, 0, 41, 4, 208, 0, 0, 0, 0, 0, 0);
     }
 
     @Test
-    void countsAnswersAndWhatIsLost() throws Exception {
+    void countsResponsesAndLostQueries() throws Exception {
         int[] received = new int[1];
         Latencies latencies = new Latencies();
         try (DatagramSocket server = server(received);

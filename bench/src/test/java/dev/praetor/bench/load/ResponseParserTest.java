@@ -18,7 +18,7 @@ class ResponseParserTest {
                     + "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
 
     @Test
-    void readsResponsesHoweverTheyAreCut() throws IOException {
+    void parsesResponsesSplitAtAnyOffset() throws IOException {
         byte[] bytes = TWO_RESPONSES.getBytes(StandardCharsets.US_ASCII);
         for (int piece = 1; piece <= bytes.length; piece++) {
             assertThat(readInPieces(bytes, piece))
@@ -28,7 +28,7 @@ class ResponseParserTest {
     }
 
     @Test
-    void refusesWhatIsNotHttp() {
+    void rejectsNonHttpInput() {
         ByteBuffer bytes = ByteBuffer.wrap("SSH-2.0\r\n".getBytes(StandardCharsets.US_ASCII));
         assertThatThrownBy(() -> new ResponseParser(true).read(bytes)).hasMessageContaining("SSH-2.0");
     }

@@ -17,47 +17,47 @@ class TableTest {
         table.add("consul", List.of(new Figure("get", "us", 40, 0.3), new Figure("put", "us", 80, 0.3)));
 
         assertThat(print(table)).isEqualTo("""
-            figure  unit  praetor  consul  ratio        budget
+            metric  unit  praetor  consul  ratio        budget
             get     us       10.0    40.0   0.25   <= 0.30 met
             put     us       50.0    80.0   0.63  <= 0.30 OVER
             """);
     }
 
     @Test
-    void moreIsBetterWhereABudgetSaysAtLeast() {
+    void supportsLowerBoundBudgets() {
         Table table = new Table(List.of("praetor", "consul"));
         table.add("praetor", List.of(Figure.atLeast("get", "1/s", 90, 2), Figure.atLeast("put", "1/s", 50, 2)));
         table.add("consul", List.of(Figure.atLeast("get", "1/s", 40, 2), Figure.atLeast("put", "1/s", 40, 2)));
 
         assertThat(print(table)).isEqualTo("""
-            figure  unit  praetor  consul  ratio         budget
+            metric  unit  praetor  consul  ratio         budget
             get     1/s      90.0    40.0   2.25    >= 2.00 met
             put     1/s      50.0    40.0   1.25  >= 2.00 BELOW
             """);
     }
 
     @Test
-    void leavesOutRatiosOfOneProgram() {
+    void omitsRatiosForOneSubject() {
         Table table = new Table(List.of("praetor"));
         table.add("praetor", List.of(new Figure("get", "us", Double.NaN)));
 
-        assertThat(print(table)).isEqualTo("figure  unit  praetor\nget     us          -\n");
+        assertThat(print(table)).isEqualTo("metric  unit  praetor\nget     us          -\n");
     }
 
     @Test
-    void comparesNoAnswerWithARefusal() {
+    void omitsRatioForRejectedRequest() {
         Table table = new Table(List.of("praetor", "consul"));
         table.add("praetor", List.of(new Figure("get", "us", 10).refused(414)));
         table.add("consul", List.of(new Figure("get", "us", 40)));
 
         assertThat(print(table)).isEqualTo("""
-            figure  unit             praetor  consul  ratio  budget
-            get     us    refused (414) 10.0    40.0      -
+            metric  unit              praetor  consul  ratio  budget
+            get     us    rejected (414) 10.0    40.0      -
             """);
     }
 
     @Test
-    void comparesFiguresOfTheSameProgram() {
+    void comparesResultsOfTheSameSubject() {
         Table table = new Table(List.of("praetor", "consul"));
         table.add("praetor", List.of(new Figure("get", "us", 10), new Figure("acl-get", "us", 15)));
         table.add("consul", List.of(new Figure("get", "us", 40), new Figure("acl-get", "us", 40).refused(403)));
@@ -65,10 +65,10 @@ class TableTest {
         table.compare(new Comparison("acl-put, times put", "acl-put", "put", 1.2));
 
         assertThat(print(table)).isEqualTo("""
-            figure              unit  praetor              consul  ratio        budget
-            get                 us       10.0                40.0   0.25
-            acl-get             us       15.0  refused (403) 40.0      -
-            acl-get, times get  x        1.50                   -      -  <= 1.20 OVER
+            metric              unit  praetor               consul  ratio        budget
+            get                 us       10.0                 40.0   0.25
+            acl-get             us       15.0  rejected (403) 40.0      -
+            acl-get, times get  x        1.50                    -      -  <= 1.20 OVER
             """);
     }
 

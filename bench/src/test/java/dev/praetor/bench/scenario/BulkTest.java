@@ -21,7 +21,7 @@ class BulkTest {
     private final List<String> tokens = new CopyOnWriteArrayList<>();
     private HttpServer server;
 
-    /** A server that refuses the token {@code 50}. */
+    /** Starts a server that denies the token {@code 50}. */
     @BeforeEach
     void start() throws Exception {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -49,7 +49,7 @@ class BulkTest {
     }
 
     @Test
-    void stopsAtARefusal() {
+    void stopsAtFirstRejection() {
         assertThatThrownBy(() -> Bulk.send(new Target.Remote(server.getAddress()), 1_000, BulkTest::request))
                 .isInstanceOfSatisfying(
                         RefusedException.class,

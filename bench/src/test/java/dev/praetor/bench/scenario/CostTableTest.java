@@ -10,7 +10,7 @@ class CostTableTest {
     private static final CostTable TABLE = new CostTable("list", 5, 50, "keys");
 
     @Test
-    void tellsByHowMuchACostGrows() {
+    void reportsGrowthFactor() {
         Cost small = new Cost(2_000, 1, 0, 200);
         Cost large = new Cost(30_000, 4, 0, 404);
 
@@ -25,7 +25,7 @@ class CostTableTest {
     }
 
     @Test
-    void comparesNoAnswerWithARefusal() {
+    void omitsGrowthForRejectedRequest() {
         Cost answer = new Cost(2_000, 1, 3e6, 200);
         Cost refusal = new Cost(1_000, 1, 0, 413);
 

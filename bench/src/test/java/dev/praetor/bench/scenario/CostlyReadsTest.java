@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class CostlyReadsTest {
 
     @Test
-    void makesAnExpressionOfWordsOnly() {
+    void generatesAlternationOfWords() {
         assertThat(CostlyReads.words(5_000)).hasSize(4_999).matches("([a-z]{9}\\|)+[a-z]{9}");
     }
 }

@@ -19,7 +19,7 @@ class TriesTest {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private HttpServer server;
 
-    /** A server that refuses all but {@code /0}, and hangs up then. */
+    /** Starts a server that rejects every path except {@code /0} and then closes the connection. */
     @BeforeEach
     void start() throws Exception {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -41,7 +41,7 @@ class TriesTest {
     }
 
     @Test
-    void goesOnAfterARefusal() throws Exception {
+    void continuesAfterRejection() throws Exception {
         Target target = new Target.Remote(server.getAddress());
 
         Cost cost = new Tries(4, Duration.ZERO).measure(target, number -> Requests.get("/" + number));

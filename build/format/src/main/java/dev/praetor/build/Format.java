@@ -17,17 +17,17 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The formatter's command: {@code Format check|write CACHE}, run in the root of the tree.
+ * The formatter command: {@code Format check|write CACHE}, run from the repository root.
  *
- * <p>{@code check} names every Java file that is not formatted and exits 1 when there is one; {@code write} formats them in place. Javadoc
- * stays as its author wrote it. The cache file holds the digests of contents that are known to be formatted, so that a second run looks
- * only at what changed; it may be deleted at any time.
+ * <p>{@code check} lists the unformatted Java files and exits with status 1 if there are any. {@code write} formats
+ * them in place. Javadoc is left unchanged. The cache file holds the digests of files known to be formatted, so later
+ * runs examine only changed files. It is safe to delete.
  */
 public final class Format {
 
-    private static final Set<String> SKIPPED_FOLDERS = Set.of("node_modules", ".git", ".q");
+    private static final Set<String> SKIPPED_DIRECTORIES = Set.of("node_modules", ".git", ".q");
 
-    /** More passes than any file has needed. */
+    /** More passes than any file has needed so far. */
     private static final int PASSES = 5;
 
     private final Formatter formatter = Formatter.createFormatter(JavaFormatterOptions.builder()
@@ -37,7 +37,6 @@ public final class Format {
 
     private Format() {}
 
-    /** Runs the command; see the class. */
     public static void main(String[] arguments) throws IOException {
         System.exit(new Format().run(arguments[0].equals("write"), Path.of(arguments[1])));
     }
@@ -76,7 +75,7 @@ public final class Format {
 
     private String format(Path file, String source) {
         try {
-            // One pass can leave what the next one would change (text blocks among arguments): until it is stable.
+            // A pass is not always idempotent (text blocks as arguments), so repeat until the output is stable.
             String before = source;
             String after = formatter.formatSourceAndFixImports(before);
             for (int pass = 1; pass < PASSES && !after.equals(before); pass++) {
@@ -98,13 +97,13 @@ public final class Format {
         }
     }
 
-    /** Not what the build makes: a {@code target} that is not below {@code src}, where it may be a package. */
+    /** Excludes build output. A {@code target} directory below {@code src} is a package, not build output. */
     private static boolean isSource(Path file) {
-        List<String> folders = new ArrayList<>();
-        file.forEach(part -> folders.add(part.toString()));
-        int target = folders.indexOf("target");
-        int sources = folders.indexOf("src");
-        return folders.stream().noneMatch(SKIPPED_FOLDERS::contains)
+        List<String> directories = new ArrayList<>();
+        file.forEach(part -> directories.add(part.toString()));
+        int target = directories.indexOf("target");
+        int sources = directories.indexOf("src");
+        return directories.stream().noneMatch(SKIPPED_DIRECTORIES::contains)
                 && (target < 0 || sources >= 0 && sources < target);
     }
 

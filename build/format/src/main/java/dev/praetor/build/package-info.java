@@ -1,4 +1,4 @@
-/** What the build runs on its own sources; no part of the program. */
+/** Build tooling. Not part of the distribution. */
 @NullMarked
 package dev.praetor.build;
 

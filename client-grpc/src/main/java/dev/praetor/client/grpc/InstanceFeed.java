@@ -24,45 +24,45 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a channel the addresses of a service's healthy instances, whenever these change.
+ * Pushes the addresses of a service's healthy instances to a channel whenever they change.
  *
- * <p>They are looked up on threads that may wait, one at a time under the lock of this object. The channel is told in
- * its synchronization context, which owns the mutable fields.
+ * <p>Lookups run on the offload executor, serialized by this object's lock. The channel is notified in its
+ * synchronization context, which guards the mutable fields.
  */
 final class InstanceFeed implements AutoCloseable {
 
     private final String service;
     private final NameResolver.Args channel;
     private final NameResolver.Listener2 listener;
-    private final Executor waiting;
-    /** Waits for the first answer for the time of one call, where the watch would wait for ever. */
+    private final Executor offloadExecutor;
+    /** Bounds the wait for the first result by the call timeout. The watch alone would wait forever. */
     private final Balancer first;
 
     private final Watch<List<Instance>> instances;
 
-    private @Nullable StatusOr<List<EquivalentAddressGroup>> told;
+    private @Nullable StatusOr<List<EquivalentAddressGroup>> published;
     private boolean closed;
 
-    /** Begins to follow. */
+    /** Starts watching the service. */
     InstanceFeed(Services services, String service, NameResolver.Args channel, NameResolver.Listener2 listener) {
         this.service = service;
         this.channel = channel;
         this.listener = listener;
-        this.waiting = Objects.requireNonNullElse(channel.getOffloadExecutor(), Runnable::run);
-        // Both hear of each change in this order, so the balancer knows what the watch reports.
+        this.offloadExecutor = Objects.requireNonNullElse(channel.getOffloadExecutor(), Runnable::run);
+        // Changes are delivered in this order, so the balancer is never behind the watch.
         this.first = services.balancer(service, Balancing.RANDOM);
         this.instances = services.watch(service);
     }
 
-    /** Tells what there is now, also that there is nothing, and all changes after that. */
+    /** Publishes the current result, even if there are no instances, and every later change. */
     void begin() {
         tell();
         instances.onChange(changed -> tell());
     }
 
-    /** Tells what there is now, unless the channel knows. */
+    /** Publishes the current result if it has changed. */
     void tell() {
-        waiting.execute(this::lookUp);
+        offloadExecutor.execute(this::lookUp);
     }
 
     private synchronized void lookUp() {
@@ -70,7 +70,7 @@ final class InstanceFeed implements AutoCloseable {
         channel.getSynchronizationContext().execute(() -> tell(now));
     }
 
-    /** An empty list would be no answer for gRPC: calls would fail without a word about the service. */
+    /** Returns an error instead of an empty list, so that failed calls name the service. */
     private StatusOr<List<EquivalentAddressGroup>> addresses() {
         List<Instance> now;
         try {
@@ -79,9 +79,9 @@ final class InstanceFeed implements AutoCloseable {
         } catch (NoInstanceException none) {
             long silent = instances.silence().toSeconds();
             return unavailable("No healthy instance of " + service + " is known"
-                    + (silent == 0 ? "." : ", and no agent has answered for " + silent + " s."));
+                    + (silent == 0 ? "." : ", and no agent has responded for " + silent + " s."));
         } catch (PraetorException failure) {
-            return unavailable("The instances of " + service + " are not known. " + failure.getMessage());
+            return unavailable("Cannot look up the instances of " + service + ". " + failure.getMessage());
         }
         List<EquivalentAddressGroup> addresses = new ArrayList<>();
         for (Instance instance : now) {
@@ -95,12 +95,12 @@ final class InstanceFeed implements AutoCloseable {
                 : StatusOr.fromValue(addresses);
     }
 
-    /** Without a cause: the channel would log its trace each time it asks again. */
-    private static StatusOr<List<EquivalentAddressGroup>> unavailable(String words) {
-        return StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(words));
+    /** Omits the cause, because the channel would log its stack trace on every refresh. */
+    private static StatusOr<List<EquivalentAddressGroup>> unavailable(String description) {
+        return StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(description));
     }
 
-    /** All addresses of its host; none if the name is unknown. */
+    /** Resolves the instance's host. Returns an empty list if the host is unknown. */
     private List<SocketAddress> addresses(Instance instance) {
         int port = instance.port() == 0 ? channel.getDefaultPort() : instance.port();
         try {
@@ -113,15 +113,15 @@ final class InstanceFeed implements AutoCloseable {
     }
 
     private void tell(StatusOr<List<EquivalentAddressGroup>> now) {
-        if (closed || now.equals(told)) {
+        if (closed || now.equals(published)) {
             return;
         }
-        told = now;
+        published = now;
         listener.onResult2(
                 ResolutionResult.newBuilder().setAddressesOrError(now).build());
     }
 
-    /** Tells nothing more. */
+    /** Stops publishing. */
     @Override
     public void close() {
         closed = true;

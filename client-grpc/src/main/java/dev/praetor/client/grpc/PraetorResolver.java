@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets gRPC channels call the healthy instances of a service by its name, {@code praetor:///orders}.
+ * A gRPC name resolver that resolves targets such as {@code praetor:///orders} to the healthy instances of a service.
  *
  * {@snippet lang = java :
  * NameResolverRegistry.getDefaultRegistry().register(new PraetorResolver(client));
@@ -20,22 +20,23 @@ import org.jspecify.annotations.Nullable;
  *         .build();
  * }
  *
- * <p>Channels hear of instances as soon as these come or go. While none is known, calls fail with {@code UNAVAILABLE}.
- * {@code praetor://dc2/orders} is the service in the datacenter dc2. Close the client after the channels. Thread-safe.
+ * <p>Channels are updated as soon as instances come or go. While there is no healthy instance, calls fail with
+ * {@code UNAVAILABLE}. Use {@code praetor://dc2/orders} for a service in the datacenter dc2. Close the channels before
+ * the client. Thread-safe.
  */
 public final class PraetorResolver extends NameResolverProvider {
 
     private static final String SCHEME = "praetor";
 
-    /** More than that of {@code dns}, which is asked for targets without a scheme. */
+    /** Lower than the priority of {@code dns}, which remains the resolver for targets without a scheme. */
     private static final int PRIORITY = 4;
 
     private final PraetorClient client;
 
     /**
-     * Needs no agent yet.
+     * Creates a resolver provider. No agent has to be running yet.
      *
-     * @param client follows the services
+     * @param client the client used to watch services
      */
     public PraetorResolver(PraetorClient client) {
         this.client = client;
@@ -48,7 +49,8 @@ public final class PraetorResolver extends NameResolverProvider {
         }
         String path = target.getPath();
         if (path == null || !path.matches("/[^/]+")) {
-            throw new IllegalArgumentException("A target looks like praetor:///orders; this is none: " + target);
+            throw new IllegalArgumentException(
+                    "Invalid target " + target + ". Expected a target such as praetor:///orders.");
         }
         String datacenter = target.getAuthority();
         PraetorClient there = datacenter == null ? client : client.datacenter(datacenter);

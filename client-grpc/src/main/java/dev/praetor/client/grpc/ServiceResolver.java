@@ -4,7 +4,7 @@ import dev.praetor.client.Services;
 import io.grpc.NameResolver;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a service for as long as one channel needs it. Owned by that channel's synchronization context. */
+/** Watches a service on behalf of one channel. Confined to that channel's synchronization context. */
 final class ServiceResolver extends NameResolver {
 
     private final Services services;
@@ -14,10 +14,10 @@ final class ServiceResolver extends NameResolver {
     private @Nullable InstanceFeed feed;
 
     /**
-     * Follows nothing yet.
+     * Creates an idle resolver.
      *
-     * @param service its name
-     * @param authority its name as a part of an address
+     * @param service the service name
+     * @param authority the service name, encoded as a URI authority
      */
     ServiceResolver(Services services, String service, String authority, Args channel) {
         this.services = services;
@@ -37,7 +37,7 @@ final class ServiceResolver extends NameResolver {
         feed.begin();
     }
 
-    /** gRPC asks for it when a connection failed: a host name may have another address by now. */
+    /** gRPC calls this after a connection failure, since a host name may now resolve to a different address. */
     @Override
     public void refresh() {
         if (feed != null) {

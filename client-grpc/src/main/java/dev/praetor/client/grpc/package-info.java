@@ -1,4 +1,4 @@
-/** Finds the servers of gRPC channels in a Praetor or Consul cluster. */
+/** Service discovery for gRPC channels through a Praetor or Consul cluster. */
 @NullMarked
 package dev.praetor.client.grpc;
 

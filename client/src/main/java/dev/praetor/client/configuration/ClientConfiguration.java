@@ -13,20 +13,22 @@ import dev.praetor.client.keys.Entry;
 import dev.praetor.client.keys.KeyPath;
 import dev.praetor.client.watch.LiveWatch;
 
-/** Bindings that share one loop on their prefix. Immutable. */
+/** Bindings that share one blocking query on their prefix. Immutable. */
 public final class ClientConfiguration implements Configuration {
 
     private final Cluster cluster;
     private final String prefix;
 
-    /** @param prefix with or without a slash at its end */
+    /**
+     * @param prefix the key prefix, with or without a trailing slash
+     */
     public ClientConfiguration(Cluster cluster, String prefix) {
         this.cluster = cluster;
         this.prefix = prefix.endsWith("/") ? prefix : prefix + "/";
     }
 
     @Override
-    @SuppressWarnings("unchecked") // The class of a value is that of its type, for records are final.
+    @SuppressWarnings("unchecked") // Records are final, so the value's class is exactly T.
     public <T extends Record> Watch<T> bind(String path, T defaults) {
         Form<T> form = Forms.of((Class<T>) defaults.getClass());
         String place = prefix + path;
@@ -41,7 +43,7 @@ public final class ClientConfiguration implements Configuration {
             Object tree = Settings.below(place, Entry.all(answer));
             return tree == null ? defaults : form.read(tree, "", defaults);
         } catch (JsonException wrong) {
-            throw new UnreadableException(place + ": " + wrong.getMessage() + ". The old values stay in force.");
+            throw new UnreadableException(place + ": " + wrong.getMessage() + ". Keeping the previous values.");
         }
     }
 }

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one tree of the keys below a place. */
+/** Builds a JSON tree from the keys under a path. */
 final class Settings {
 
     private Settings() {}
 
     /**
-     * What stands at a place: the JSON of the key there, and over it the keys below, whose slashes are levels. Null if
-     * there is neither.
+     * Returns the JSON value of the key at {@code place}, overlaid with the keys under it, where each slash starts a
+     * nested object. Returns null if there are no such keys.
      *
-     * @param entries in the order of their keys, so that a level comes before what is below it
+     * @param entries sorted by key, so that parents precede their children
      */
     static @Nullable Object below(String place, List<Entry> entries) {
         Map<String, @Nullable Object> tree = new LinkedHashMap<>();

@@ -1,4 +1,4 @@
-/** Keys bound to records. */
+/** Binds keys to records. */
 @NullMarked
 package dev.praetor.client.configuration;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
-/** The result of calls that run on another thread. Cancelling it interrupts that thread, which ends the calls. */
+/** The result of calls that run on another thread. Cancelling it interrupts that thread, which aborts the calls. */
 final class Background<T> extends CompletableFuture<T> {
 
     private volatile Future<?> running = new CompletableFuture<>();

@@ -7,26 +7,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** What a client gives back to the cluster when it is closed: registrations and locks. Thread-safe. */
+/** The registrations and locks to release when the client is closed. Thread-safe. */
 public final class Belongings {
 
     private final Set<Supplier<CompletableFuture<?>>> all = ConcurrentHashMap.newKeySet();
 
     /**
-     * Remembers something to give back.
+     * Registers a resource.
      *
-     * @param giveBack begins to
+     * @param giveBack starts releasing the resource
      */
     public void add(Supplier<CompletableFuture<?>> giveBack) {
         all.add(giveBack);
     }
 
-    /** It was given back already. */
+    /** Unregisters a resource that has already been released. */
     public void remove(Supplier<CompletableFuture<?>> giveBack) {
         all.remove(giveBack);
     }
 
-    /** Gives all back at once, and waits for that long at most. */
+    /** Releases all resources concurrently, waiting at most {@code limit}. */
     void giveBack(Duration limit) {
         CompletableFuture<?>[] begun = all.stream().map(Supplier::get).toArray(CompletableFuture<?>[]::new);
         CompletableFuture.allOf(begun)

@@ -32,10 +32,10 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a client, and how its parts are put together. Owned by one thread. */
+/** Collects a client's settings and wires up its components. Not thread-safe. */
 public final class ClientBuilder implements PraetorClient.Builder {
 
-    private static final Duration TO_GIVE_BACK = Duration.ofSeconds(2);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
     private List<Address> addresses;
     private Supplier<String> token;
@@ -44,7 +44,7 @@ public final class ClientBuilder implements PraetorClient.Builder {
     private @Nullable Path lastKnown;
     private @Nullable Executor listeners;
 
-    /** Begins with what the environment says. */
+    /** Takes the defaults from the environment. */
     public ClientBuilder() {
         addresses = List.of(Address.parse(environment("CONSUL_HTTP_ADDR", "127.0.0.1:8500")));
         token = () -> environment("CONSUL_HTTP_TOKEN", "");
@@ -58,7 +58,7 @@ public final class ClientBuilder implements PraetorClient.Builder {
     @Override
     public ClientBuilder addresses(String... urls) {
         if (urls.length == 0) {
-            throw new IllegalArgumentException("A client needs an address, such as http://127.0.0.1:8500.");
+            throw new IllegalArgumentException("At least one address is required, such as http://127.0.0.1:8500.");
         }
         addresses = Arrays.stream(urls).map(Address::parse).toList();
         return this;
@@ -66,8 +66,8 @@ public final class ClientBuilder implements PraetorClient.Builder {
 
     @Override
     public ClientBuilder token(String secret) {
-        // Mostly a variable of the environment that is not set.
-        Objects.requireNonNull(secret, "The token is null. For none, use an empty text.");
+        // A null token usually comes from an unset environment variable.
+        Objects.requireNonNull(secret, "The token is null. Use an empty string for no token.");
         return token(() -> secret);
     }
 
@@ -96,7 +96,7 @@ public final class ClientBuilder implements PraetorClient.Builder {
     @Override
     public ClientBuilder timeout(Duration ofOneCall) {
         if (ofOneCall.isNegative() || ofOneCall.isZero()) {
-            throw new IllegalArgumentException("The time for a call is above zero, such as Duration.ofSeconds(5).");
+            throw new IllegalArgumentException("The timeout must be positive, got " + ofOneCall + ".");
         }
         limit = ofOneCall;
         return this;
@@ -121,9 +121,9 @@ public final class ClientBuilder implements PraetorClient.Builder {
     }
 
     /**
-     * Makes the client with another clock.
+     * Builds the client on the given thread and clock.
      *
-     * @param endOfThread called when the client is closed and needs its thread no more
+     * @param endOfThread called once the client is closed and no longer needs the thread
      */
     public PraetorClient build(ClientThread thread, Runnable endOfThread) {
         ExecutorService workers = Workers.start();
@@ -131,11 +131,11 @@ public final class ClientBuilder implements PraetorClient.Builder {
         Agents agents = new Agents(thread, exchanges, new Addresses(addresses), new Contact(thread), limit);
         LastKnown known = new LastKnown(lastKnown, thread, workers, InstantSource.system());
         Loops loops = new Loops(agents, known, new Random());
-        Executor calledBack = listeners == null ? oneThread() : listeners;
+        Executor listenerExecutor = listeners == null ? oneThread() : listeners;
         Belongings belongings = new Belongings();
-        Cluster cluster = new Cluster(agents, new Calls(agents), loops, calledBack, workers, belongings, "");
+        Cluster cluster = new Cluster(agents, new Calls(agents), loops, listenerExecutor, workers, belongings, "");
         return new ConnectedClient(cluster, () -> {
-            belongings.giveBack(TO_GIVE_BACK);
+            belongings.giveBack(RELEASE_TIMEOUT);
             loops.close();
             exchanges.close();
             workers.shutdownNow();
@@ -144,15 +144,14 @@ public final class ClientBuilder implements PraetorClient.Builder {
     }
 
     /**
-     * Without {@code https} addresses nothing is trusted: reading the JVM's authorities would take longer than all
-     * else.
+     * Uses an empty trust store if no address is {@code https}, because loading the JVM's CAs would dominate startup.
      */
     private @Nullable SSLContext tlsOrNone() {
         boolean needed = addresses.stream().anyMatch(Address::isSecure);
         return tls == null && !needed ? PemFiles.nobody() : tls;
     }
 
-    /** Ends by itself when there is nothing to tell for a while. */
+    /** Returns a single-thread executor whose thread exits when idle. */
     private static Executor oneThread() {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
                 1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new Daemons("praetor-client-listeners"));

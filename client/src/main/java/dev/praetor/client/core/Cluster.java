@@ -13,12 +13,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 
 /**
- * What keys, services, configuration and locks are made with. Immutable.
+ * The context shared by the key, service, configuration and lock APIs. Immutable.
  *
- * @param listeners where listeners of users are called
- * @param workers runs tasks that wait
- * @param belongings what is to be given back at the end
- * @param datacenter which one is asked, empty for that of the agents
+ * @param listeners runs user listeners
+ * @param workers runs blocking tasks
+ * @param belongings the resources to release on close
+ * @param datacenter the target datacenter, or empty for the agent's own
  */
 public record Cluster(
         Agents agents,
@@ -29,38 +29,38 @@ public record Cluster(
         Belongings belongings,
         String datacenter) {
 
-    /** The same for another datacenter. */
+    /** Returns a copy that targets another datacenter. */
     public Cluster in(String other) {
         return new Cluster(agents, calls, loops, listeners, workers, belongings, other);
     }
 
-    /** Sends a request, and gives an answer that is fine. */
+    /** Sends a request and returns the response. Throws if the agent rejects the request. */
     public Answer call(Request request, Repeat repeat) {
         return calls.callFine(there(request), repeat);
     }
 
-    /** Sends a request, and gives an answer whatever it says. */
+    /** Sends a request and returns the response, even if it is a rejection. */
     public Answer ask(Request request, Repeat repeat) {
         return calls.call(there(request), repeat);
     }
 
-    /** Follows the answers to a read. */
+    /** Watches the result of a read. */
     public <T> LiveWatch<T> watch(Request read, Function<Answer, T> value) {
         return watch(read, listeners, value);
     }
 
-    /** Follows the answers to a read, with listeners that are called elsewhere. */
+    /** Watches the result of a read, calling listeners on the given executor. */
     public <T> LiveWatch<T> watch(Request read, Executor calledOn, Function<Answer, T> value) {
         return new LiveWatch<>(loops, Question.about(there(read)), calledOn, value);
     }
 
-    /** Runs a task when what was just asked should have been answered, and after last-known data was looked for. */
+    /** Runs a task after one call timeout, once a watch that was just started has fallen back to last-known data. */
     public void afterOneCall(Runnable task) {
-        // The loop that was just begun set its timer on the same thread before.
+        // Going through the client thread puts this timer after the one set by the new watch's loop.
         agents.thread().execute(() -> agents.thread().after(agents.limit(), task));
     }
 
-    /** A request that names the datacenter. */
+    /** Adds the target datacenter to a request. */
     public Request there(Request request) {
         return datacenter.isEmpty() ? request : request.with("dc", datacenter);
     }

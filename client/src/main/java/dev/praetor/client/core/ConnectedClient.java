@@ -15,9 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A client, or its view of another datacenter. Immutable.
+ * A client, or a view of it for another datacenter. Immutable.
  *
- * @param end what closing does; nothing for a view
+ * @param end the close action; a no-op for a view
  */
 record ConnectedClient(Cluster cluster, Runnable end) implements PraetorClient {
 

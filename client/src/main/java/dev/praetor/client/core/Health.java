@@ -8,10 +8,10 @@ import dev.praetor.client.http.Repeat;
 import dev.praetor.client.http.Request;
 import java.time.Duration;
 
-/** Finds out how things are. */
+/** Implements the client's status check. */
 final class Health {
 
-    /** Leaves some time to say that nobody answered within a second. */
+    /** Leaves a margin so that a failed check still returns within one second. */
     private static final Duration LIMIT = Duration.ofMillis(900);
 
     private Health() {}

@@ -1,4 +1,4 @@
-/** Builds a client, connects its parts and ends them. */
+/** Builds, wires up and closes the client. */
 @NullMarked
 package dev.praetor.client.core;
 

@@ -4,20 +4,20 @@ import java.net.URI;
 import java.util.regex.Pattern;
 
 /**
- * Where an agent listens.
+ * The address of an agent.
  *
- * @param url {@code http://HOST:PORT}, {@code https://…} or {@code unix:///PATH}, without a slash at its end
+ * @param url {@code http://HOST:PORT}, {@code https://…} or {@code unix:///PATH}, without a trailing slash
  */
 public record Address(String url) {
 
-    /** A host that a machine could take for an address, as 8500 for 0.0.33.52. */
+    /** Matches hosts that a resolver would treat as a short IPv4 address, such as 8500 for 0.0.33.52. */
     private static final Pattern NUMBER =
             Pattern.compile("(0[xX][0-9a-fA-F]+|[0-9]+)(\\.(0[xX][0-9a-fA-F]+|[0-9]+)){0,2}");
 
     /**
-     * The address that a text means, by the rules of {@code CONSUL_HTTP_ADDR}: without a scheme it is one of HTTP.
+     * Parses an address by the rules of {@code CONSUL_HTTP_ADDR}. The scheme defaults to HTTP.
      *
-     * @throws IllegalArgumentException if it means none, with the words to use
+     * @throws IllegalArgumentException if the address is invalid
      */
     public static Address parse(String text) {
         String full = text.contains("://") ? text : "http://" + text;
@@ -48,13 +48,14 @@ public record Address(String url) {
         }
     }
 
-    /** Does not repeat the text, which may hold a password. */
+    /** The message omits the input, which may contain a password. */
     private static IllegalArgumentException wrong() {
-        return new IllegalArgumentException("An address looks like 127.0.0.1:8500, https://consul.example.com:8501 or"
-                + " unix:///run/consul/http.sock; one that was given does not.");
+        return new IllegalArgumentException(
+                "Invalid address. Expected a value such as 127.0.0.1:8500, https://consul.example.com:8501 or"
+                        + " unix:///run/consul/http.sock.");
     }
 
-    /** Whether it needs TLS. */
+    /** Returns whether this address uses TLS. */
     public boolean isSecure() {
         return url.startsWith("https:");
     }
@@ -89,7 +90,7 @@ public record Address(String url) {
         return isSocket() ? "" : URI.create(url).getRawPath();
     }
 
-    /** The file of a Unix socket. */
+    /** The path of a Unix socket. */
     String socket() {
         return url.substring("unix://".length());
     }

@@ -2,33 +2,32 @@ package dev.praetor.client.http;
 
 import java.util.List;
 
-/** The agents that a client may ask, and which of them answered last. Thread-safe. */
+/** The configured agent addresses, and which of them responded last. Thread-safe. */
 public final class Addresses {
 
     private final List<Address> all;
     private volatile int latest;
 
-    /** Begins with the first. */
+    /** Starts with the first address as the preferred one. */
     public Addresses(List<Address> all) {
         this.all = List.copyOf(all);
     }
 
-    /** How many there are. */
     public int size() {
         return all.size();
     }
 
-    /** The one that answered last, or the first. */
+    /** Returns the index of the address that responded last, initially 0. */
     public int latest() {
         return latest;
     }
 
-    /** The address of a number; numbers go round. */
+    /** Returns the address at an index, wrapping around. */
     public Address get(int number) {
         return all.get(Math.floorMod(number, all.size()));
     }
 
-    /** Others will ask this one first. */
+    /** Records a response, so that later requests try this address first. */
     public void answered(int number) {
         latest = Math.floorMod(number, all.size());
     }

@@ -4,10 +4,10 @@ import dev.praetor.client.time.ClientThread;
 import java.time.Duration;
 
 /**
- * The way to the agents, which calls, loops and registrations share.
+ * The connection state shared by calls, watches and registrations.
  *
- * @param thread on which they decide
- * @param contact what {@code status().silence()} tells
- * @param limit how long one call may take
+ * @param thread the client's event loop
+ * @param contact backs {@code status().silence()}
+ * @param limit the timeout of one call
  */
 public record Agents(ClientThread thread, Exchanges exchanges, Addresses addresses, Contact contact, Duration limit) {}

@@ -12,22 +12,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent answered.
+ * An HTTP response from an agent.
  *
- * @param headers by their names in lower case
+ * @param headers keyed by lowercase name
  */
 public record Answer(int status, Map<String, String> headers, byte[] body) {
 
     private static final int EXCERPT_LENGTH = 1_000;
     private static final String CHECK_ADDRESS =
-            " Check that the client's address leads to an agent and has no extra path.";
+            " Check that the client's address points to an agent and has no extra path.";
 
-    /** The value of a header, empty if there is none. */
+    /** Returns the value of a header, or an empty string if it is absent. */
     public String header(String name) {
         return headers.getOrDefault(name, "");
     }
 
-    /** The body as text, without the line break at its end. */
+    /** Returns the body as a string, without trailing whitespace. */
     public String text() {
         return new String(body, StandardCharsets.UTF_8).stripTrailing();
     }
@@ -81,14 +81,14 @@ public record Answer(int status, Map<String, String> headers, byte[] body) {
         throw refused(request);
     }
 
-    /** The agent's words as an exception. */
+    /** Returns an exception that carries the agent's error message. */
     public RefusedException refused(Request request) {
         String advice = switch (status) {
-            case 403 -> " Give the client a token that may do this.";
+            case 403 -> " Use an ACL token with the required permissions.";
             case 200, 404 -> CHECK_ADDRESS;
             default -> "";
         };
-        return new RefusedException(request + " was answered with " + status + ": " + excerpt() + "." + advice);
+        return new RefusedException(request + " returned " + status + ": " + excerpt() + "." + advice);
     }
 
     /** For a response to a read that no agent would send. */
@@ -102,7 +102,7 @@ public record Answer(int status, Map<String, String> headers, byte[] body) {
                 request + " was not confirmed; the response was " + status + ": " + excerpt() + "." + CHECK_ADDRESS);
     }
 
-    /** Whether it says the same as another one, whatever the index. */
+    /** Returns whether the status and body equal those of another response, ignoring the index. */
     public boolean saysTheSame(@Nullable Answer other) {
         return other != null && status == other.status && Arrays.equals(body, other.body);
     }

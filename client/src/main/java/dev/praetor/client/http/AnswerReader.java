@@ -8,19 +8,19 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Reads an answer of HTTP/1.1 (RFC 9112) from a connection that ends with it. */
+/** Reads one HTTP/1.1 response (RFC 9112) from a connection that closes after it. */
 final class AnswerReader {
 
-    private static final int LONGEST_LINE = 16_384;
-    private static final int MOST_HEADERS = 200;
+    private static final int MAX_LINE_BYTES = 16_384;
+    private static final int MAX_HEADERS = 200;
 
     private AnswerReader() {}
 
-    /** The answer; fails if it is cut off. */
+    /** Reads the response. Fails if it is truncated. */
     static Answer read(InputStream in) throws IOException {
         String[] first = line(in).split(" ", 3);
         if (first.length < 2 || !first[0].startsWith("HTTP/1.") || !first[1].matches("[1-5][0-9][0-9]")) {
-            throw new IOException("the answer is not HTTP");
+            throw new IOException("the response is not HTTP");
         }
         Map<String, String> headers = headers(in);
         return new Answer(Integer.parseInt(first[1]), headers, body(in, headers));
@@ -30,8 +30,8 @@ final class AnswerReader {
         Map<String, String> headers = new HashMap<>();
         for (String line = line(in); !line.isEmpty(); line = line(in)) {
             int colon = line.indexOf(':');
-            if (colon < 1 || headers.size() == MOST_HEADERS) {
-                throw new IOException("the answer's headers are not HTTP");
+            if (colon < 1 || headers.size() == MAX_HEADERS) {
+                throw new IOException("the response has invalid or too many headers");
             }
             headers.putIfAbsent(
                     line.substring(0, colon).toLowerCase(Locale.ROOT),
@@ -68,15 +68,15 @@ final class AnswerReader {
                 return number;
             }
         } catch (NumberFormatException wrong) {
-            // Said below.
+            // Reported below.
         }
-        throw new IOException("the answer's length is no number");
+        throw new IOException("the response has an invalid length");
     }
 
     private static byte[] exactly(InputStream in, int length) throws IOException {
         byte[] bytes = in.readNBytes(length);
         if (bytes.length < length) {
-            throw new IOException("the answer was cut off");
+            throw new IOException("the response was truncated");
         }
         return bytes;
     }
@@ -84,8 +84,8 @@ final class AnswerReader {
     private static String line(InputStream in) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = in.read(); next != '\n'; next = in.read()) {
-            if (next < 0 || line.size() == LONGEST_LINE) {
-                throw new IOException(next < 0 ? "the answer was cut off" : "a line of the answer is too long");
+            if (next < 0 || line.size() == MAX_LINE_BYTES) {
+                throw new IOException(next < 0 ? "the response was truncated" : "a response line is too long");
             }
             line.write(next);
         }

@@ -13,15 +13,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 
 /**
- * Single calls: asks one agent after the other until one answers or the time is over, which covers an agent that
- * restarts. Thread-safe.
+ * Makes one-off calls, trying each agent in turn until one responds or the timeout expires. This rides out an agent
+ * restart. Thread-safe.
  *
- * <p>Each round begins with the agent that answered last. One that is silent gets its share of the time that is left,
- * so the others have theirs.
+ * <p>Each round starts with the agent that responded last. The remaining time is split among the agents, so an
+ * unresponsive agent cannot use all of it.
  */
 public final class Calls {
 
-    private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(250);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     private final ClientThread thread;
     private final Exchanges exchanges;
@@ -29,7 +29,7 @@ public final class Calls {
     private final Contact contact;
     private final Duration limit;
 
-    /** Each call ends within the limit of the agents. */
+    /** Uses the call timeout of {@code agents}. */
     public Calls(Agents agents) {
         this.thread = agents.thread();
         this.exchanges = agents.exchanges();
@@ -38,26 +38,26 @@ public final class Calls {
         this.limit = agents.limit();
     }
 
-    /** How long a call may take. */
+    /** Returns the call timeout. */
     public Duration limit() {
         return limit;
     }
 
     /**
-     * Sends a request and waits for the answer, whatever its status below 500.
+     * Sends a request and waits for a response. Server errors and 429 count as no response.
      *
-     * @throws PraetorException if there is none, or the thread is interrupted
+     * @throws PraetorException if there is no response or the thread is interrupted
      */
     public Answer call(Request request, Repeat repeat) {
         return await(begin(request, repeat));
     }
 
-    /** The same for requests that either succeed or ask for something that is not there. */
+    /** Like {@link #call}, but throws unless the request succeeded or read something that does not exist. */
     public Answer callFine(Request request, Repeat repeat) {
         return call(request, repeat).orRefused(request);
     }
 
-    /** Waits for a future of this client. An interrupt cancels it and stays set. */
+    /** Waits for one of this client's futures. An interrupt cancels the future and leaves the interrupt status set. */
     public static <T> T await(CompletableFuture<T> future) {
         try {
             return future.get();
@@ -65,10 +65,10 @@ public final class Calls {
             future.cancel(true);
             Thread.currentThread().interrupt();
             throw new EndedException(
-                    "The thread was interrupted while it waited for the cluster. A write may have been done.");
+                    "The thread was interrupted while waiting for the cluster. A write may have been applied.");
         } catch (ExecutionException failed) {
             if (Failures.unwrapped(failed) instanceof PraetorException known) {
-                // It was made on the client's thread; its trace should lead to the caller.
+                // The exception was created on the client thread; point its stack trace at the caller.
                 known.fillInStackTrace();
                 throw known;
             }
@@ -76,7 +76,7 @@ public final class Calls {
         }
     }
 
-    /** Sends a request. Cancelling the future ends it. */
+    /** Sends a request asynchronously. Cancelling the future aborts it. */
     public CompletableFuture<Answer> begin(Request request, Repeat repeat) {
         Call call = new Call(request, repeat);
         exchanges.endAtClose(call.result);
@@ -84,7 +84,7 @@ public final class Calls {
         return call.result;
     }
 
-    /** Owned by the client's thread. */
+    /** Confined to the client thread. */
     private final class Call {
 
         final CompletableFuture<Answer> result = new CompletableFuture<>();
@@ -93,7 +93,7 @@ public final class Calls {
         private final long began = thread.nanoTime();
         private final int first = addresses.latest();
         private final Map<Address, String> failures = new LinkedHashMap<>();
-        private int asked;
+        private int attempts;
         private boolean repeated;
 
         Call(Request request, Repeat repeat) {
@@ -105,9 +105,9 @@ public final class Calls {
             if (result.isDone()) {
                 return;
             }
-            int number = first + asked;
-            int leftInRound = addresses.size() - asked % addresses.size();
-            asked++;
+            int number = first + attempts;
+            int leftInRound = addresses.size() - attempts % addresses.size();
+            attempts++;
             CompletableFuture<Answer> sent =
                     exchanges.send(addresses.get(number), request, left().dividedBy(leftInRound));
             Futures.whenDone(result, (answer, failure) -> sent.cancel(true));
@@ -143,11 +143,11 @@ public final class Calls {
                 return;
             }
             repeated |= uncertain;
-            boolean endOfRound = asked % addresses.size() == 0;
-            if (left().compareTo(endOfRound ? BETWEEN_ROUNDS : Duration.ZERO) <= 0) {
+            boolean endOfRound = attempts % addresses.size() == 0;
+            if (left().compareTo(endOfRound ? RETRY_DELAY : Duration.ZERO) <= 0) {
                 result.completeExceptionally(gaveUp(repeated));
             } else if (endOfRound) {
-                thread.after(BETWEEN_ROUNDS, this::next);
+                thread.after(RETRY_DELAY, this::next);
             } else {
                 next();
             }
@@ -156,9 +156,9 @@ public final class Calls {
         private PraetorException gaveUp(boolean uncertain) {
             return uncertain
                     ? new UncertainException(
-                            request + " may have been done: " + failures() + ". Read before you repeat it.")
+                            request + " may have been applied: " + failures() + ". Read the key before retrying.")
                     : new UnreachableException(
-                            "No address answered (" + failures() + "). Start an agent, or set CONSUL_HTTP_ADDR.");
+                            "No agent responded (" + failures() + "). Start an agent, or set CONSUL_HTTP_ADDR.");
         }
 
         private String failures() {

@@ -4,35 +4,35 @@ import dev.praetor.client.time.ClientThread;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Since when nobody answers. Thread-safe. */
+/** Tracks how long the agents have been unreachable. Thread-safe. */
 public final class Contact {
 
     private final ClientThread clock;
     private volatile @Nullable Long lostAt;
 
-    /** Begins with the belief that agents answer. */
+    /** Starts in the reachable state. */
     public Contact(ClientThread clock) {
         this.clock = clock;
     }
 
-    /** Somebody answered. */
+    /** Records a response. */
     public void found() {
         lostAt = null;
     }
 
-    /** Somebody did not answer. */
+    /** Records a failed request. */
     public void lost() {
         if (lostAt == null) {
             lostAt = clock.nanoTime();
         }
     }
 
-    /** Whether the last one who was asked did not answer. */
+    /** Returns whether the most recent request failed. */
     public boolean isLost() {
         return lostAt != null;
     }
 
-    /** How long nobody has answered; zero after an answer. */
+    /** Returns the duration of the current outage, or zero if there is none. */
     public Duration silence() {
         Long since = lostAt;
         return since == null ? Duration.ZERO : clock.since(since);

@@ -3,7 +3,7 @@ package dev.praetor.client.http;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-/** A future that ends what it came from when it is cancelled. Those of the JDK only end themselves. */
+/** A future that propagates cancellation to its source, which the JDK's dependent futures do not. */
 final class Dependent<T> extends CompletableFuture<T> {
 
     private final Future<?> origin;

@@ -9,23 +9,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sends single requests to single agents, each with a time limit, and a second time with a newer token when the first
- * was refused. Thread-safe; its futures complete on the client's thread.
+ * Sends one request to one agent with a timeout. If the request is denied and the token has changed, retries once with
+ * the new token. Thread-safe; futures complete on the client thread.
  *
- * <p>The limit is a timer of our own: that of the JDK's client ends with the headers, and a body that stalls would be
- * waited for without end.
+ * <p>The timeout uses our own timer because the JDK client's timeout stops at the headers and would let a stalled body
+ * hang forever.
  */
 public final class Exchanges implements AutoCloseable {
 
     private final ClientThread thread;
     private final Transport transport;
     private final Token token;
-    /** What ends each request that is open. */
+    /** The abort actions of the pending requests. */
     private final Set<Runnable> open = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
 
-    /** Closes the transport at its own end. */
+    /** Takes ownership of the transport and closes it on {@link #close}. */
     public Exchanges(ClientThread thread, Transport transport, Token token) {
         this.thread = thread;
         this.transport = transport;
@@ -39,13 +39,13 @@ public final class Exchanges implements AutoCloseable {
         ClientThread.Timer timer = thread.after(
                 limit,
                 () -> result.completeExceptionally(
-                        new HttpTimeoutException("no answer within " + limit.toMillis() + " ms")));
+                        new HttpTimeoutException("no response within " + limit.toMillis() + " ms")));
         Futures.whenDone(result, (answer, failure) -> timer.cancel());
         begin(address, request, token.secret(), true, result);
         return result;
     }
 
-    /** Fails a future with an {@link EndedException} when the client is closed, or at once if it is. */
+    /** Fails a future with an {@link EndedException} when the client is closed, or immediately if it already is. */
     public void endAtClose(CompletableFuture<?> result) {
         Runnable end = () -> result.completeExceptionally(closed());
         open.add(end);
@@ -92,10 +92,10 @@ public final class Exchanges implements AutoCloseable {
     }
 
     private static EndedException closed() {
-        return new EndedException("The client is closed. Make another one with PraetorClient.builder().");
+        return new EndedException("The client is closed. Create a new one with PraetorClient.builder().");
     }
 
-    /** Ends what is open; whoever waits for it gets an {@link EndedException}. */
+    /** Fails all pending requests with an {@link EndedException}. */
     @Override
     public void close() {
         closed = true;

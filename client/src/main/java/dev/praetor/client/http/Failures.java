@@ -7,18 +7,18 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import javax.net.ssl.SSLHandshakeException;
 
-/** What failures of a transport mean. */
+/** Classifies and describes transport failures. */
 public final class Failures {
 
     private Failures() {}
 
-    /** A failure without the wrappers of futures. */
+    /** Strips the wrapper exceptions that futures add. */
     public static Throwable unwrapped(Throwable failure) {
         boolean wrapper = failure instanceof CompletionException || failure instanceof ExecutionException;
         return wrapper && failure.getCause() != null ? unwrapped(failure.getCause()) : failure;
     }
 
-    /** Whether the request cannot have reached an agent. */
+    /** Returns whether the request definitely did not reach an agent. */
     static boolean neverSent(Throwable failure) {
         return failure instanceof ConnectException
                 || failure instanceof HttpConnectTimeoutException
@@ -27,7 +27,7 @@ public final class Failures {
                 || failure instanceof NotSentException;
     }
 
-    /** A few words for a message. */
+    /** Returns a short description for use in a message. */
     public static String words(Throwable failure) {
         Throwable bare = unwrapped(failure);
         if (bare instanceof UnresolvedAddressException) {

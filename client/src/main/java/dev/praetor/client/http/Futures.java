@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** What the JDK's futures lack. */
+/** Utilities for {@link CompletableFuture}. */
 public final class Futures {
 
     private static final System.Logger LOG = System.getLogger("dev.praetor.client");
@@ -12,16 +12,16 @@ public final class Futures {
     private Futures() {}
 
     /**
-     * Calls an action with the outcome. What the action throws is logged; the JDK's own method would keep it in a
-     * future that nobody looks at.
+     * Calls an action when the future completes. Logs exceptions from the action, which {@code whenComplete} would hide
+     * in an unused future.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // That future never fails.
+    @SuppressWarnings("FutureReturnValueIgnored") // The returned future carries no new failure.
     public static <T> void whenDone(CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> action) {
         future.whenComplete((value, failure) -> {
             try {
                 action.accept(value, failure);
             } catch (RuntimeException | Error fault) {
-                LOG.log(System.Logger.Level.ERROR, "what should follow an answer failed", fault);
+                LOG.log(System.Logger.Level.ERROR, "a completion callback failed", fault);
             }
         });
     }

@@ -1,11 +1,11 @@
 package dev.praetor.client.http;
 
-/** Whether a request may be sent again when its answer was lost. */
+/** The retry policy for a request whose response was lost. */
 public enum Repeat {
-    /** It changes nothing, or doing it twice is like doing it once. */
+    /** The request is read-only or idempotent. */
     ALWAYS,
-    /** Doing it twice is like doing it once, unless somebody else wrote in between. */
+    /** The request is idempotent unless another client writes between the attempts. */
     ONCE,
-    /** Done twice it would be refused, or do something else. */
+    /** A second attempt would be rejected or have a different effect. */
     NEVER
 }

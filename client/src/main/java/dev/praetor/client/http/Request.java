@@ -3,34 +3,31 @@ package dev.praetor.client.http;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What is asked, of whichever agent. The token is no part of it.
+ * An HTTP request, independent of the agent and the token.
  *
- * @param target path and query, encoded
+ * @param target the encoded path and query
  * @param body empty for reads
  */
 public record Request(String method, String target, byte[] body) {
 
-    /** A read. */
     public static Request get(String path) {
         return new Request("GET", path, new byte[0]);
     }
 
-    /** A write. */
     public static Request put(String path, byte[] body) {
         return new Request("PUT", path, body);
     }
 
-    /** A write whose body is a text, mostly JSON. */
+    /** Returns a PUT request with a UTF-8 body, usually JSON. */
     public static Request put(String path, String body) {
         return put(path, body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A removal. */
     public static Request delete(String path) {
         return new Request("DELETE", path, new byte[0]);
     }
 
-    /** The same with a parameter more; an empty value gives a parameter without one. */
+    /** Returns a copy with an added query parameter. An empty value adds only the name. */
     public Request with(String parameter, String value) {
         String separator = target.indexOf('?') < 0 ? "?" : "&";
         String assigned =
@@ -38,7 +35,7 @@ public record Request(String method, String target, byte[] body) {
         return new Request(method, target + separator + assigned, body);
     }
 
-    /** A text as part of a path: slashes stay. */
+    /** Percent-encodes a string for use in a path, keeping slashes. */
     public static String encoded(String text) {
         StringBuilder out = new StringBuilder();
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {

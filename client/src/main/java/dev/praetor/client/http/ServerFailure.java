@@ -2,14 +2,14 @@ package dev.praetor.client.http;
 
 import java.io.IOException;
 
-/** An agent answered that it cannot at the moment. */
+/** A response that reports a temporary failure: a 5xx status or 429. */
 public final class ServerFailure extends IOException {
 
     private static final long serialVersionUID = 1;
 
     private final int status;
 
-    /** Keeps status and words of the answer. */
+    /** Keeps the status and message of the response. */
     public ServerFailure(Answer answer) {
         super(
                 answer.status() == 429
@@ -19,12 +19,12 @@ public final class ServerFailure extends IOException {
         this.status = answer.status();
     }
 
-    /** Whether the agent asks for fewer requests. */
+    /** Returns whether the agent is rate limiting. */
     public boolean isBusy() {
         return status == 429;
     }
 
-    /** Whether the request cannot have changed anything. */
+    /** Returns whether the request definitely had no effect. */
     boolean didNothing() {
         return isBusy() || String.valueOf(getMessage()).contains("No cluster leader");
     }

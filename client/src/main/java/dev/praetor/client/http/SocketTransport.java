@@ -50,7 +50,7 @@ final class SocketTransport implements Transport {
 
     private record Streams(InputStream in, OutputStream out) {}
 
-    /** Its future is cancelled by closing the connection. */
+    /** Cancelling this future closes the connection. */
     private static final class Exchange extends CompletableFuture<Answer> {
 
         private volatile @Nullable SocketChannel connection;
@@ -106,7 +106,7 @@ final class SocketTransport implements Transport {
                     open.close();
                 }
             } catch (IOException alreadyBroken) {
-                // Then it is closed too.
+                // A broken connection is already closed.
             }
         }
     }

@@ -17,21 +17,21 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP/1.1 over TCP and TLS, by the JDK's client. */
+/** HTTP/1.1 over TCP and TLS, using the JDK's client. */
 final class TcpTransport implements Transport {
 
     private final HttpClient http;
 
     /**
-     * One thread is enough for a thousand answers that are waited for; the JDK's own choice would be sixty.
+     * Uses one thread, which is enough for a thousand pending responses. The JDK's default executor would start sixty.
      *
-     * @param tls null for the JVM's authorities and no certificate
+     * @param tls null for the JVM's CAs and no client certificate
      */
     TcpTransport(@Nullable SSLContext tls) {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
                 1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new Daemons("praetor-client-http"));
         thread.allowCoreThreadTimeOut(true);
-        // With HTTP/2 allowed, the first request of each connection would offer an upgrade.
+        // With HTTP/2 enabled, the first request on each connection would offer an upgrade.
         HttpClient.Builder builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(thread);
         http = (tls == null ? builder : builder.sslContext(tls)).build();
@@ -56,13 +56,13 @@ final class TcpTransport implements Transport {
         return new Answer(response.statusCode(), headers, response.body());
     }
 
-    /** From Java 21 on the client can be closed; before, it ends when nobody refers to it any more. */
+    /** The JDK's client is closeable only on Java 21 and later. On older versions it stops when garbage collected. */
     @Override
     public void close() {
         try {
             HttpClient.class.getMethod("shutdownNow").invoke(http);
         } catch (ReflectiveOperationException olderJava) {
-            // Nothing to do, see above.
+            // Before Java 21 there is nothing to close.
         }
     }
 }

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** The secret that goes with each request, and where a newer one comes from. Thread-safe. */
+/** The ACL token sent with each request, and the source that refreshes it. Thread-safe. */
 public final class Token {
 
     private final Supplier<String> source;
@@ -12,10 +12,10 @@ public final class Token {
     private volatile String secret;
 
     /**
-     * Asks the source once.
+     * Reads the initial token from the source.
      *
-     * @param source gives the present secret, empty for none; it may take its time
-     * @param threads where it is asked again
+     * @param source supplies the current secret, or an empty string for none; may block
+     * @param threads runs later calls to the source
      */
     public Token(Supplier<String> source, Executor threads) {
         this.source = source;
@@ -27,7 +27,7 @@ public final class Token {
         return secret;
     }
 
-    /** Asks the source again after a refusal. Gives whether there is another secret now than the refused one. */
+    /** Reloads the token after a denial. Completes with whether it now differs from the denied one. */
     CompletableFuture<Boolean> renew(String refused) {
         if (!secret.equals(refused)) {
             return CompletableFuture.completedFuture(true);
@@ -40,7 +40,7 @@ public final class Token {
                 threads);
     }
 
-    /** Tells nothing. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "a token";

@@ -2,13 +2,13 @@ package dev.praetor.client.http;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Carries a request to an agent, once. Thread-safe. */
+/** Sends a request to an agent, without retries. Thread-safe. */
 public interface Transport extends AutoCloseable {
 
     /**
-     * Sends a request. It has no time limit; cancelling the future ends it and closes its connection.
+     * Sends a request with no timeout. Cancelling the future aborts the request and closes its connection.
      *
-     * @param token empty for none
+     * @param token the ACL token, or empty for none
      */
     CompletableFuture<Answer> send(Address address, Request request, String token);
 

@@ -5,17 +5,17 @@ import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the transport that an address needs. */
+/** Selects the transport for each address. */
 public final class Transports implements Transport {
 
     private final Transport tcp;
     private final Transport sockets;
 
     /**
-     * Opens nothing yet.
+     * Opens no connections.
      *
-     * @param tls null for the JVM's authorities and no certificate
-     * @param threads runs one task for each request that is open on an address that the JDK's client does not support
+     * @param tls null for the JVM's CAs and no client certificate
+     * @param threads runs one task per pending request to an address that the JDK's client does not support
      */
     public Transports(@Nullable SSLContext tls, Executor threads) {
         this.tcp = new TcpTransport(tls);

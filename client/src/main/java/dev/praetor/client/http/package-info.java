@@ -1,4 +1,4 @@
-/** Requests and answers: over TCP, TLS and Unix sockets, to the first of several agents that answers. */
+/** HTTP over TCP, TLS and Unix sockets, with failover between agents. */
 @NullMarked
 package dev.praetor.client.http;
 

@@ -1,6 +1,6 @@
 package dev.praetor.client.json;
 
-/** Values with parts may also stand as a text that holds JSON: that is how one key holds a list. */
+/** Lets a list or object be given as a string that contains JSON, so that a single key can hold it. */
 final class Composite {
 
     private Composite() {}
@@ -17,7 +17,7 @@ final class Composite {
         return tree;
     }
 
-    /** The place of a part: {@code pool.size}. */
+    /** Returns the path of a member, such as {@code pool.size}. */
     static String part(String place, String name) {
         return place.isEmpty() ? name : place + "." + name;
     }

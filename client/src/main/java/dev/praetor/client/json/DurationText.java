@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as Consul writes them, {@code 1m30s}; read also as ISO-8601 has them, {@code PT1M30S}. */
+/** Formats and parses Go-style durations ({@code 1m30s}). Also parses ISO-8601 ({@code PT1M30S}). */
 public final class DurationText {
 
     private static final Pattern PART = Pattern.compile("([0-9]{1,18})(ms|h|m|s|us|ns)");
 
     private DurationText() {}
 
-    /** The text of a duration, such as {@code 1m30s}. */
+    /** Formats a duration, such as {@code 1m30s}. */
     public static String write(Duration duration) {
         if (duration.isZero()) {
             return "0s";
@@ -37,9 +37,9 @@ public final class DurationText {
     }
 
     /**
-     * The duration that a text names.
+     * Parses a duration.
      *
-     * @throws IllegalArgumentException if it names none
+     * @throws IllegalArgumentException if the string is not a duration
      */
     static Duration read(String text) {
         if (text.startsWith("P") || text.startsWith("-P")) {

@@ -2,23 +2,23 @@ package dev.praetor.client.json;
 
 import org.jspecify.annotations.Nullable;
 
-/** How values of one type look in a tree of {@link JsonText}. Immutable. */
+/** Converts values of one type to and from a {@link JsonText} tree. Immutable. */
 public interface Form<T> {
 
-    /** The value as a tree. */
+    /** Converts a value to a tree. */
     @Nullable
     Object write(T value);
 
     /**
-     * The value that a tree stands for.
+     * Converts a tree to a value.
      *
-     * @param place where the tree stands, such as {@code pool.size}, empty for the whole; for messages
-     * @param defaults what parts that the tree lacks are taken from; null where nothing is known
-     * @throws JsonException with the place and what was found, if it does not fit
+     * @param place the tree's path for error messages, such as {@code pool.size}; empty for the root
+     * @param defaults supplies the members that the tree lacks, or null if there are no defaults
+     * @throws JsonException if the tree does not match the type; the message gives the path and the value
      */
     T read(Object tree, String place, @Nullable T defaults);
 
-    /** What stands for a value that is not there: null, zero, or something empty. */
+    /** Returns the substitute for a missing value: null, zero or an empty container. */
     default @Nullable T absent() {
         return null;
     }

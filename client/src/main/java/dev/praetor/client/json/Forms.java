@@ -19,31 +19,30 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Finds the form of a type. Owned by one thread while it looks. */
+/** Looks up the JSON adapter for a type. Each instance is confined to the thread that does the lookup. */
 public final class Forms {
 
     private static final Map<Type, Form<?>> SCALARS = scalars();
 
-    /** Records may hold themselves, in lists. */
+    /** Caching the adapters supports recursive records, such as a record with a list of itself. */
     private final Map<Type, Form<?>> known = new HashMap<>(SCALARS);
 
     private Forms() {}
 
     /**
-     * The form of a record, a number, a text, an enum, a duration and the like.
+     * Returns the adapter for a record or a scalar type such as a number, string, enum or duration.
      *
-     * @throws IllegalArgumentException naming the type that has none
+     * @throws IllegalArgumentException if the type or one of its components is not supported
      */
-    @SuppressWarnings("unchecked") // A form is kept under its own type.
+    @SuppressWarnings("unchecked") // Each adapter is stored under its own type.
     public static <T> Form<T> of(Class<T> type) {
         return (Form<T>) new Forms().find(type);
     }
 
     /**
-     * The value of a whole text. Simple values need no quotes: whoever stores {@code 5s} by hand means what
-     * {@code "5s"} says.
+     * Parses a stored string. Scalars need no quotes, so a manually written {@code 5s} equals {@code "5s"}.
      *
-     * @throws JsonException with the place and what was found, if it does not fit
+     * @throws JsonException if the string does not match the type; the message gives the path and the value
      */
     public static <T> T read(Form<T> form, String text) {
         String bare = text.strip();
@@ -98,9 +97,9 @@ public final class Forms {
     }
 
     private static IllegalArgumentException unknown(Type type) {
-        return new IllegalArgumentException("No JSON form for " + type.getTypeName()
-                + ". Use records, lists, sets, maps with texts as keys, enums, numbers, texts, durations, or"
-                + " Key.of with a form of your own.");
+        return new IllegalArgumentException("Cannot map to JSON: " + type.getTypeName()
+                + ". Use records, lists, sets, maps with string keys, enums, numbers, strings or durations, or"
+                + " supply a custom encoding with Key.of.");
     }
 
     private static Form<?> enumeration(Class<?> type) {
@@ -115,30 +114,26 @@ public final class Forms {
 
     private static Map<Type, Form<?>> scalars() {
         Map<Type, Form<?>> forms = new HashMap<>();
-        number(forms, "a whole number", int.class, Integer.class, text -> new BigDecimal(text).intValueExact(), 0);
-        number(forms, "a whole number", long.class, Long.class, text -> new BigDecimal(text).longValueExact(), 0L);
-        number(
-                forms,
-                "a whole number",
-                short.class,
-                Short.class,
-                text -> new BigDecimal(text).shortValueExact(),
-                (short) 0);
-        number(forms, "a whole number", byte.class, Byte.class, text -> new BigDecimal(text).byteValueExact(), (byte)
+        number(forms, "an integer", int.class, Integer.class, text -> new BigDecimal(text).intValueExact(), 0);
+        number(forms, "an integer", long.class, Long.class, text -> new BigDecimal(text).longValueExact(), 0L);
+        number(forms, "an integer", short.class, Short.class, text -> new BigDecimal(text).shortValueExact(), (short)
                 0);
+        number(forms, "an integer", byte.class, Byte.class, text -> new BigDecimal(text).byteValueExact(), (byte) 0);
         number(forms, "a number", double.class, Double.class, Forms::finite, 0.0);
         number(forms, "a number", float.class, Float.class, text -> (float) finite(text), 0.0f);
         forms.put(BigDecimal.class, new Scalar<>("a number", Number.class, value -> value, BigDecimal::new, null));
+        forms.put(BigInteger.class, new Scalar<>("an integer", Number.class, value -> value, BigInteger::new, null));
         forms.put(
-                BigInteger.class, new Scalar<>("a whole number", Number.class, value -> value, BigInteger::new, null));
-        forms.put(boolean.class, new Scalar<>("true or false", Boolean.class, value -> value, Forms::truth, false));
-        forms.put(Boolean.class, new Scalar<>("true or false", Boolean.class, value -> value, Forms::truth, null));
-        forms.put(String.class, text("a text", text -> text));
+                boolean.class,
+                new Scalar<>("true or false", Boolean.class, value -> value, Forms::parseBoolean, false));
+        forms.put(
+                Boolean.class, new Scalar<>("true or false", Boolean.class, value -> value, Forms::parseBoolean, null));
+        forms.put(String.class, text("a string", text -> text));
         forms.put(
                 Duration.class,
                 new Scalar<>("a duration such as 1m30s", String.class, DurationText::write, DurationText::read, null));
         forms.put(Instant.class, text("a time such as 2026-01-31T12:00:00Z", Instant::parse));
-        forms.put(URI.class, text("an address", URI::create));
+        forms.put(URI.class, text("a URI", URI::create));
         forms.put(UUID.class, text("a UUID", UUID::fromString));
         return forms;
     }
@@ -158,7 +153,7 @@ public final class Forms {
         return new Scalar<>(expected, String.class, Object::toString, parse, null);
     }
 
-    private static Boolean truth(String text) {
+    private static Boolean parseBoolean(String text) {
         if (text.equals("true") || text.equals("false")) {
             return text.equals("true");
         }

@@ -1,6 +1,6 @@
 package dev.praetor.client.json;
 
-/** A text that is no JSON, or a value that does not fit its type. The message says where, and what was found. */
+/** Thrown for invalid JSON or a value that does not match its type. The message gives the location and the value. */
 public final class JsonException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -9,10 +9,10 @@ public final class JsonException extends RuntimeException {
         super(message);
     }
 
-    /** A value that does not fit. */
+    /** Returns the exception for a type mismatch. */
     static JsonException mismatch(String place, String expected, Object found) {
         return new JsonException(
-                (place.isEmpty() ? "" : place + ": ") + expected + " was expected, not " + shown(found));
+                (place.isEmpty() ? "" : place + ": ") + "expected " + expected + ", got " + shown(found));
     }
 
     private static String shown(Object found) {

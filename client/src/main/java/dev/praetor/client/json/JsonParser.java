@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one text as RFC 8259 says. Owned by one thread. */
+/** Parses one JSON document (RFC 8259). Not thread-safe. */
 final class JsonParser {
 
-    /** No input exhausts the stack. */
+    /** Prevents deeply nested input from overflowing the stack. */
     private static final int MAX_DEPTH = 500;
 
     private static final Pattern NUMBER =
@@ -30,14 +30,14 @@ final class JsonParser {
     Object whole() {
         Object value = value();
         if (next() != END) {
-            throw unexpected("the end");
+            throw unexpected("end of input");
         }
         return value;
     }
 
     private static final char END = '\uffff';
 
-    /** The next character that is no space. */
+    /** Skips whitespace and returns the next character without consuming it. */
     private char next() {
         while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
             at++;
@@ -62,7 +62,7 @@ final class JsonParser {
         Map<String, @Nullable Object> members = new LinkedHashMap<>();
         while (more(members.isEmpty(), '}')) {
             if (next() != '"') {
-                throw unexpected("a name in quotes");
+                throw unexpected("a quoted name");
             }
             String name = string();
             if (next() != ':') {
@@ -86,11 +86,11 @@ final class JsonParser {
     private void enter() {
         at++;
         if (++depth > MAX_DEPTH) {
-            throw new JsonException("more than " + MAX_DEPTH + " values within each other");
+            throw new JsonException("JSON is nested more than " + MAX_DEPTH + " levels deep");
         }
     }
 
-    /** Whether another element follows; passes over the comma in front of it, or over the end. */
+    /** Returns whether another element follows, consuming the comma or the closing bracket. */
     private boolean more(boolean first, char end) {
         char next = next();
         if (next == end) {
@@ -117,7 +117,7 @@ final class JsonParser {
                 return out.toString();
             }
             if (next < ' ') {
-                throw unexpected("no control character within a text");
+                throw unexpected("control characters to be escaped");
             }
             if (next == '\\') {
                 out.append(text, from, at++);
@@ -137,7 +137,7 @@ final class JsonParser {
         }
         int place = "\"\\/bfnrt".indexOf(kind);
         if (place < 0) {
-            throw unexpected("an escape");
+            throw unexpected("an escape sequence");
         }
         at++;
         return "\"\\/\b\f\n\r\t".charAt(place);
@@ -175,7 +175,7 @@ final class JsonParser {
     }
 
     private JsonException unexpected(String expected) {
-        String found = at < text.length() ? "'" + text.charAt(at) + "'" : "the end";
-        return new JsonException("no JSON: " + expected + " was expected at character " + (at + 1) + ", not " + found);
+        String found = at < text.length() ? "'" + text.charAt(at) + "'" : "end of input";
+        return new JsonException("invalid JSON: expected " + expected + " at character " + (at + 1) + ", got " + found);
     }
 }

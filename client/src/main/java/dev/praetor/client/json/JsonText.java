@@ -6,23 +6,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON as text, from and to trees of {@link Map} with texts as keys, {@link Collection}, {@link String}, {@link
- * Number}, {@link Boolean} and null.
+ * Converts between JSON strings and trees of {@link Map} (with string keys), {@link Collection}, {@link String},
+ * {@link Number}, {@link Boolean} and null.
  */
 public final class JsonText {
 
     private JsonText() {}
 
     /**
-     * The tree that a text holds; its numbers are {@link java.math.BigDecimal}.
+     * Parses a JSON document. Numbers are returned as {@link java.math.BigDecimal}.
      *
-     * @throws JsonException naming the place and what stands there, if the text is no JSON
+     * @throws JsonException if the JSON is invalid; the message gives the position and the character
      */
     public static @Nullable Object read(String text) {
         return new JsonParser(text).whole();
     }
 
-    /** The text of a tree, without spaces. */
+    /** Serializes a tree as compact JSON. */
     public static String write(@Nullable Object tree) {
         StringBuilder out = new StringBuilder();
         write(tree, out);
@@ -53,7 +53,7 @@ public final class JsonText {
         } else if (tree instanceof Number number
                 && !Double.isFinite(number.doubleValue())
                 && !(number instanceof BigDecimal)) {
-            throw new JsonException("JSON has no " + number);
+            throw new JsonException("JSON cannot represent " + number);
         } else {
             out.append(tree);
         }

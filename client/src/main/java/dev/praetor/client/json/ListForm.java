@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Lists and sets, none of which holds null. */
+/** The adapter for lists and sets. Null elements are rejected. */
 record ListForm<E, C extends Collection<E>>(Form<E> element, Function<List<E>, C> collect) implements Form<C> {
 
     @Override
@@ -23,7 +23,7 @@ record ListForm<E, C extends Collection<E>>(Form<E> element, Function<List<E>, C
         for (Object each : elements) {
             String here = place + "[" + values.size() + "]";
             if (each == null) {
-                throw new JsonException(here + ": null has no place in a list");
+                throw new JsonException(here + ": a list must not contain null");
             }
             values.add(element.read(each, here, null));
         }

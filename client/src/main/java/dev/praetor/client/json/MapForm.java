@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Maps with texts as keys, in the order of the JSON. A key whose value is null is left out. */
+/** The adapter for maps with string keys. Preserves the JSON order and drops null values. */
 record MapForm<V>(Form<V> value) implements Form<Map<String, V>> {
 
     @Override

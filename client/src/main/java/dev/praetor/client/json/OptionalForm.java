@@ -3,7 +3,7 @@ package dev.praetor.client.json;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A value that may be missing: then it is missing in the JSON too. */
+/** The adapter for {@link Optional}. An empty value is omitted from the JSON. */
 record OptionalForm<V>(Form<V> value) implements Form<Optional<V>> {
 
     @Override
@@ -12,7 +12,7 @@ record OptionalForm<V>(Form<V> value) implements Form<Optional<V>> {
     }
 
     @Override
-    @SuppressWarnings("NullableOptional") // Null says that no defaults are known, empty that the default is nothing.
+    @SuppressWarnings("NullableOptional") // Null means there are no defaults; empty means the default is empty.
     public Optional<V> read(Object tree, String place, @Nullable Optional<V> defaults) {
         return Optional.of(value.read(tree, place, null));
     }

@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as an object whose members are its components. Members that it does not know are passed over, so that an
- * older program reads what a newer one wrote.
+ * Maps a record to a JSON object with one field per component. Unknown fields are ignored, so an older application can
+ * read values written by a newer one.
  */
 final class RecordForm<R extends Record> implements Form<R> {
 
@@ -38,8 +38,8 @@ final class RecordForm<R extends Record> implements Form<R> {
         open(constructor);
     }
 
-    /** Looks for the forms of the components, which may hold this record again. */
-    @SuppressWarnings("unchecked") // Each form only meets values of its own component.
+    /** Looks up the adapters of the components, which may refer back to this record. */
+    @SuppressWarnings("unchecked") // Each adapter only receives values of its own component.
     void findParts(Forms forms) {
         for (RecordComponent component : type.getRecordComponents()) {
             open(component.getAccessor());
@@ -50,8 +50,8 @@ final class RecordForm<R extends Record> implements Form<R> {
 
     private void open(AccessibleObject member) {
         if (!member.trySetAccessible()) {
-            throw new IllegalArgumentException(type.getName() + " is closed to this library. Say `opens "
-                    + type.getPackageName() + " to dev.praetor.client;` in your module-info.java.");
+            throw new IllegalArgumentException(type.getName() + " is not accessible to this library. Add `opens "
+                    + type.getPackageName() + " to dev.praetor.client;` to your module-info.java.");
         }
     }
 
@@ -87,8 +87,8 @@ final class RecordForm<R extends Record> implements Form<R> {
         try {
             return call(() -> constructor.newInstance(values));
         } catch (RuntimeException refused) {
-            throw new JsonException((place.isEmpty() ? "" : place + ": ") + type.getSimpleName() + " refused it: "
-                    + refused.getMessage());
+            throw new JsonException((place.isEmpty() ? "" : place + ": ") + type.getSimpleName()
+                    + " rejected the value: " + refused.getMessage());
         }
     }
 
@@ -96,7 +96,7 @@ final class RecordForm<R extends Record> implements Form<R> {
         T call() throws ReflectiveOperationException;
     }
 
-    /** What the record's own code throws comes out as it is. */
+    /** Rethrows runtime exceptions from the record's own code unwrapped. */
     private static <T extends @Nullable Object> T call(Reflective<T> call) {
         try {
             return call.call();

@@ -5,11 +5,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value without parts. Numbers and truth values may also stand in quotes, because a key's value is a text.
+ * The adapter for a scalar. Numbers and booleans may be quoted, because key values are strings.
  *
- * @param expected words for the type, such as {@code a whole number}
- * @param write gives a text, a number or a truth value
- * @param parse throws any {@link RuntimeException} if the text does not fit
+ * @param expected describes the type in error messages, such as {@code an integer}
+ * @param write returns a string, number or boolean
+ * @param parse throws any {@link RuntimeException} if the string is invalid
  */
 record Scalar<T>(
         String expected,
@@ -29,7 +29,7 @@ record Scalar<T>(
             try {
                 return parse.apply(tree instanceof BigDecimal number ? number.toString() : String.valueOf(tree));
             } catch (RuntimeException doesNotFit) {
-                // Said below, with the place.
+                // Reported below, with the path.
             }
         }
         throw JsonException.mismatch(place, expected, tree);

@@ -1,4 +1,4 @@
-/** JSON as text, and how records and other values look in it. */
+/** A JSON parser and writer, and adapters for records and other types. */
 @NullMarked
 package dev.praetor.client.json;
 

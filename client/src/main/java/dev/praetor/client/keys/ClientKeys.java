@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Keys over HTTP. Immutable. */
+/** Implements {@link Keys} on the HTTP API. Immutable. */
 public record ClientKeys(Cluster cluster) implements Keys {
 
     @Override
@@ -74,7 +74,7 @@ public record ClientKeys(Cluster cluster) implements Keys {
         return putIf(seen.key(), value, seen.index());
     }
 
-    /** Writes if the key's last write has this index; 0 means that there is no key. */
+    /** Writes if the key's modify index equals {@code index}. An index of 0 requires that the key does not exist. */
     private <T> boolean putIf(Key<T> key, T value, long index) {
         Request put = Request.put(KeyPath.of(key.name()), key.encode(value)).with("cas", Long.toUnsignedString(index));
         return tryWrite(put, Repeat.NEVER);
@@ -122,7 +122,7 @@ public record ClientKeys(Cluster cluster) implements Keys {
     public void deleteAll(String prefix) {
         if (prefix.isEmpty()) {
             throw new IllegalArgumentException(
-                    "deleteAll(\"\") would remove every key of the cluster. Name a prefix, or say it in full:"
+                    "deleteAll(\"\") would delete every key in the cluster. Pass a prefix, or do it explicitly:"
                             + " keys.list(\"\").keySet().forEach(keys::delete).");
         }
         write(Request.delete(KeyPath.of(prefix)).with("recurse", ""));

@@ -16,16 +16,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Collects operations and sends them in one request. Owned by one thread. */
+/** Collects operations and sends them in one request. Not thread-safe. */
 public final class ClientTransaction implements Transaction {
 
-    /** What servers take. */
-    private static final int MOST = 128;
+    /** The servers' limit. */
+    private static final int MAX_OPERATIONS = 128;
 
     private final Cluster cluster;
     private final List<Operation> operations = new ArrayList<>();
 
-    /** Begins empty. */
     public ClientTransaction(Cluster cluster) {
         this.cluster = cluster;
     }
@@ -70,7 +69,7 @@ public final class ClientTransaction implements Transaction {
         Answer answer = send();
         if (answer.status() == 409) {
             throw new RefusedException(
-                    "Nothing was written: " + refusals(answer) + ". Read again what changed, then repeat.");
+                    "Nothing was written: " + describeErrors(answer) + ". Read the changed keys again and retry.");
         }
     }
 
@@ -79,19 +78,19 @@ public final class ClientTransaction implements Transaction {
         return send().status() != 409;
     }
 
-    /** The answer; its status is 200, or 409 if nothing was done. */
+    /** Returns a response with status 200, or 409 if the transaction was rolled back. */
     private Answer send() {
         if (operations.isEmpty()) {
             return new Answer(200, Map.of(), new byte[0]);
         }
-        if (operations.size() > MOST) {
-            throw new IllegalArgumentException(operations.size() + " operations are more than the " + MOST
-                    + " that a cluster does together. Nothing was sent.");
+        if (operations.size() > MAX_OPERATIONS) {
+            throw new IllegalArgumentException("The transaction has " + operations.size() + " operations; the limit is "
+                    + MAX_OPERATIONS + ". Nothing was sent.");
         }
         return send(cluster, operations, Repeat.NEVER);
     }
 
-    /** Sends operations, at most 128. The answer's status is 200, or 409 if nothing was done. */
+    /** Sends up to 128 operations. Returns a response with status 200, or 409 if the transaction was rolled back. */
     public static Answer send(Cluster cluster, List<Operation> operations, Repeat repeat) {
         Request request = Request.put("/v1/txn", operations.toString());
         Answer answer = cluster.ask(request, repeat);
@@ -108,14 +107,14 @@ public final class ClientTransaction implements Transaction {
         return answer;
     }
 
-    private String refusals(Answer answer) {
+    private String describeErrors(Answer answer) {
         Object errors = answer.json() instanceof Map<?, ?> fields ? fields.get("Errors") : null;
         return errors instanceof List<?> all
-                ? all.stream().map(this::refusal).collect(Collectors.joining("; "))
+                ? all.stream().map(this::describeError).collect(Collectors.joining("; "))
                 : answer.text();
     }
 
-    private String refusal(@Nullable Object error) {
+    private String describeError(@Nullable Object error) {
         if (error instanceof Map<?, ?> fields && fields.get("OpIndex") instanceof BigDecimal number) {
             return operations.get(number.intValue()).words() + " (" + fields.get("What") + ")";
         }

@@ -12,14 +12,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key as servers tell of it.
+ * A KV entry as returned by the HTTP API.
  *
- * @param session who holds it as a lock, empty for nobody
- * @param index of its last write
+ * @param session the session that holds the key's lock, or empty if it is unlocked
+ * @param index the modify index
  */
 public record Entry(String key, byte[] value, String session, long index) {
 
-    /** The keys of an answer; none if it says that there are none. */
+    /** Returns the entries in a response, or an empty list for a 404. */
     public static List<Entry> all(Answer answer) {
         List<Entry> entries = new ArrayList<>();
         if (answer.status() != 404) {
@@ -28,7 +28,7 @@ public record Entry(String key, byte[] value, String session, long index) {
         return entries;
     }
 
-    /** A key of a tree. */
+    /** Converts a JSON object to an entry. */
     public static Entry of(@Nullable Object tree) {
         if (tree instanceof Map<?, ?> fields
                 && fields.get("Key") instanceof String key
@@ -42,7 +42,7 @@ public record Entry(String key, byte[] value, String session, long index) {
         throw new UnreadableException("Unexpected response: an entry has no Key or ModifyIndex.");
     }
 
-    /** Its value with its index. */
+    /** Decodes the value and pairs it with the modify index. */
     <T> Versioned<T> as(Key<T> key) {
         return new Versioned<>(key, key.decode(value), index);
     }

@@ -3,31 +3,31 @@ package dev.praetor.client.keys;
 import dev.praetor.client.http.Request;
 import java.util.regex.Pattern;
 
-/** Where a key is found over HTTP. */
+/** Builds the URL paths of keys. */
 public final class KeyPath {
 
-    /** Names that servers would tidy up: with empty parts, or with dots for a part. */
-    private static final Pattern UNTIDY = Pattern.compile("^/.*|.*//.*|(.*/)?\\.\\.?(/.*)?", Pattern.DOTALL);
+    /** Matches names that servers would normalize: those with empty, "." or ".." segments. */
+    private static final Pattern NON_CANONICAL = Pattern.compile("^/.*|.*//.*|(.*/)?\\.\\.?(/.*)?", Pattern.DOTALL);
 
     private KeyPath() {}
 
     /**
-     * The path of a key or of a prefix.
+     * Returns the path of a key or prefix.
      *
      * @throws IllegalArgumentException if the name is empty
      */
     public static String of(String key) {
         if (key.isEmpty()) {
-            throw new IllegalArgumentException("A key has a name, such as app/colour.");
+            throw new IllegalArgumentException("The key name must not be empty.");
         }
         return ofPrefix(key);
     }
 
-    /** The path of a prefix, which may be empty. */
+    /** Returns the path of a prefix, which may be empty. */
     static String ofPrefix(String prefix) {
         String encoded = Request.encoded(prefix);
         return "/v1/kv/"
-                + (UNTIDY.matcher(prefix).matches()
+                + (NON_CANONICAL.matcher(prefix).matches()
                         ? encoded.replace("/", "%2F").replace(".", "%2E")
                         : encoded);
     }

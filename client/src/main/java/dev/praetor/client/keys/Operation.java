@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * One step of a transaction.
+ * One operation of a transaction.
  *
- * @param words what it does, for messages
- * @param tree as servers take it
+ * @param words a description for error messages
+ * @param tree the operation's JSON
  */
 public record Operation(String words, Map<String, Object> tree) {
 
@@ -39,12 +39,12 @@ public record Operation(String words, Map<String, Object> tree) {
         return of("unchanged", "check-index", key, Map.of("Index", index));
     }
 
-    /** The session holds the key as a lock. */
+    /** Checks that the session holds the key's lock. */
     public static Operation held(String key, String session) {
         return of("held", "check-session", key, Map.of("Session", session));
     }
 
-    /** Takes the key as a lock, which succeeds too for the session that has it. */
+    /** Acquires the key's lock. Also succeeds if the session already holds it. */
     public static Operation lock(String key, String session) {
         return of("lock", "lock", key, Map.of("Session", session));
     }

@@ -20,32 +20,32 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One wait for one lock. Owned by the thread that waits. */
+/** One attempt to acquire a lock, including the wait. Confined to the waiting thread. */
 final class Acquisition implements AutoCloseable {
 
-    /** A lock whose holder died is refused for some time though nobody has it. */
-    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
+    /** A free lock is polled, because it stays unavailable for the lock delay after its holder dies. */
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final Cluster cluster;
     private final String key;
-    private final Duration patience;
+    private final Duration timeout;
     private final long began;
 
-    /** Who has the lock, as that changes; an empty text for nobody. */
+    /** The successive holders of the lock. An empty string means it is free. */
     private final BlockingQueue<String> holders = new LinkedBlockingQueue<>();
 
     private boolean free;
     private @Nullable LiveWatch<String> watch;
     private @Nullable Session session;
 
-    Acquisition(Cluster cluster, String key, Duration patience) {
+    Acquisition(Cluster cluster, String key, Duration timeout) {
         this.cluster = cluster;
         this.key = key;
-        this.patience = patience;
+        this.timeout = timeout;
         this.began = cluster.agents().thread().nanoTime();
     }
 
-    /** The lock; empty if the patience ended. */
+    /** Returns the lock, or empty on timeout. */
     Optional<HeldLock> run() {
         while (true) {
             Optional<HeldLock> lock = tryOnce();
@@ -58,7 +58,7 @@ final class Acquisition implements AutoCloseable {
     private Optional<HeldLock> tryOnce() {
         Session own = session == null || !session.isAlive() ? Session.create(cluster) : session;
         session = own;
-        // Done twice, it is the same lock with a higher fence.
+        // Safe to retry: a second attempt acquires the same lock with a higher fencing token.
         Answer answer = ClientTransaction.send(cluster, List.of(Operation.lock(key, own.id())), Repeat.ALWAYS);
         if (answer.status() == 409) {
             return Optional.empty();
@@ -69,7 +69,7 @@ final class Acquisition implements AutoCloseable {
         return Optional.of(new ClientLock(cluster, key, fence, own));
     }
 
-    /** The index of the write that took the lock. The key's lock index is none: a plain put sets it back. */
+    /** Returns the index of the write that acquired the lock. LockIndex is unsuitable because a plain put resets it. */
     private static long fence(Answer answer) {
         if (answer.json() instanceof Map<?, ?> fields
                 && fields.get("Results") instanceof List<?> results
@@ -80,7 +80,7 @@ final class Acquisition implements AutoCloseable {
         throw answer.unreadable();
     }
 
-    /** Waits until it makes sense to try again; false if the patience ended before. */
+    /** Waits until another attempt could succeed. Returns false on timeout. */
     private boolean awaitChance() {
         if (watch == null) {
             Request read = Request.get(KeyPath.of(key));
@@ -88,11 +88,11 @@ final class Acquisition implements AutoCloseable {
             watch.onChange(holders::add);
         }
         while (true) {
-            Duration left = patience.minus(cluster.agents().thread().since(began));
+            Duration left = timeout.minus(cluster.agents().thread().since(began));
             if (left.compareTo(Duration.ZERO) <= 0) {
                 return false;
             }
-            String holder = next(free && left.compareTo(BETWEEN_TRIES) > 0 ? BETWEEN_TRIES : left);
+            String holder = next(free && left.compareTo(RETRY_DELAY) > 0 ? RETRY_DELAY : left);
             boolean again = free && holder == null;
             free = holder == null ? free : holder.isEmpty();
             if (again || holder != null && free) {
@@ -110,7 +110,7 @@ final class Acquisition implements AutoCloseable {
             return holders.poll(limit.toMillis() + 1, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new EndedException("The thread was interrupted while it waited for the lock " + key + ".");
+            throw new EndedException("The thread was interrupted while waiting for the lock " + key + ".");
         }
     }
 

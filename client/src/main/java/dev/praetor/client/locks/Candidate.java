@@ -10,15 +10,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Stands for one election again and again. Who leads, and on which thread, is guarded by its lock. */
+/** Takes part in a leader election repeatedly. The leadership state and the thread are guarded by {@code this}. */
 final class Candidate implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("dev.praetor.client");
 
-    /** After leading, others get their chance; after a failure, the cluster gets some time. */
-    private static final Duration BETWEEN_ELECTIONS = Duration.ofSeconds(1);
+    /** Gives other candidates a chance after this one has led, and the cluster time to recover after a failure. */
+    private static final Duration ELECTION_DELAY = Duration.ofSeconds(1);
 
-    private static final Duration TO_END = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Supplier<HeldLock> election;
     private final Consumer<HeldLock> task;
@@ -34,7 +34,9 @@ final class Candidate implements AutoCloseable {
         this.clientClosed = clientClosed;
     }
 
-    /** @param election waits until this client has won */
+    /**
+     * @param election blocks until this client is elected
+     */
     static Candidate stand(Cluster cluster, Supplier<HeldLock> election, Consumer<HeldLock> task) {
         Candidate candidate = new Candidate(election, task, cluster.workers()::isShutdown);
         cluster.workers().execute(candidate::run);
@@ -52,7 +54,7 @@ final class Candidate implements AutoCloseable {
                 if (!isClosed()) {
                     LOG.log(
                             System.Logger.Level.WARNING,
-                            "an election or its leader failed, the next one follows",
+                            "leader election or the leader's task failed; retrying",
                             failure);
                 }
             }
@@ -72,7 +74,7 @@ final class Candidate implements AutoCloseable {
             synchronized (this) {
                 leading = false;
                 if (!closed) {
-                    // What interrupted the task is over with it.
+                    // The interrupt was meant for the task, so clear it.
                     Thread.interrupted();
                 }
             }
@@ -91,13 +93,13 @@ final class Candidate implements AutoCloseable {
 
     private static void pause() {
         try {
-            Thread.sleep(BETWEEN_ELECTIONS.toMillis());
+            Thread.sleep(ELECTION_DELAY.toMillis());
         } catch (InterruptedException closing) {
-            // The loop looks whether it is closed.
+            // The loop checks whether the candidate is closed.
         }
     }
 
-    /** Interrupts the wait or the task, and waits two seconds at most until it has returned. */
+    /** Interrupts the election or the task, and waits up to two seconds for it to return. */
     @Override
     public void close() {
         synchronized (this) {
@@ -109,6 +111,7 @@ final class Candidate implements AutoCloseable {
                 return;
             }
         }
-        ended.completeOnTimeout(false, TO_END.toMillis(), TimeUnit.MILLISECONDS).join();
+        ended.completeOnTimeout(false, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 }

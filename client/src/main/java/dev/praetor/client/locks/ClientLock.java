@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** A lock that is held by its own session. Thread-safe. */
+/** A lock held by a dedicated session. Thread-safe. */
 final class ClientLock implements HeldLock {
 
-    private static final Duration TO_GIVE_BACK = Duration.ofSeconds(2);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Cluster cluster;
     private final String key;
@@ -63,7 +63,7 @@ final class ClientLock implements HeldLock {
         return session.id();
     }
 
-    /** Releases it first: a session that ends with a lock would leave it blocked for the lock delay. */
+    /** Releases the lock before destroying the session, which would otherwise trigger the lock delay. */
     private CompletableFuture<?> giveBack() {
         if (closed.getAndSet(true)) {
             return CompletableFuture.completedFuture(true);
@@ -76,12 +76,12 @@ final class ClientLock implements HeldLock {
         return done;
     }
 
-    /** If no agent answers, the cluster frees it when the session has ended. */
+    /** If no agent responds, the cluster releases the lock when the session expires. */
     @Override
     public void close() {
         cluster.belongings().remove(giveBack);
         giveBack()
-                .completeOnTimeout(null, TO_GIVE_BACK.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(null, RELEASE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 }

@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Locks over HTTP. Immutable. */
+/** Implements {@link Locks} on the HTTP API. Immutable. */
 public record ClientLocks(Cluster cluster) implements Locks {
 
-    private static final Duration FOR_EVER = Duration.ofDays(36_500);
+    private static final Duration FOREVER = Duration.ofDays(36_500);
 
     @Override
     public HeldLock acquire(String key) {
-        return tryAcquire(key, FOR_EVER).orElseThrow();
+        return tryAcquire(key, FOREVER).orElseThrow();
     }
 
     @Override

@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What holds one lock: it lives as long as it is renewed. Each lock has its own, because a cluster gives a lock again
- * to the session that has it. Thread-safe; renewed on the client's thread.
+ * The session that holds one lock. Each lock has its own session, because the servers let a session reacquire a lock it
+ * already holds. Thread-safe; renewals run on the client thread.
  *
- * <p>It counts as dead 15 seconds after the last renewal that succeeded was sent, by our clock. A cluster waits at
- * least that long from the arrival, and then for the lock delay, so nobody else has the lock while this says that it
- * lives.
+ * <p>The session counts as expired 15 seconds after the last successful renewal was sent, by the local clock. The
+ * servers wait at least that long after receiving the renewal and then apply the lock delay, so no other client can
+ * hold the lock while this session reports that it is alive.
  */
 final class Session {
 
     private static final Duration TTL = Duration.ofSeconds(15);
-    private static final Duration BETWEEN_RENEWALS = Duration.ofSeconds(5);
+    private static final Duration RENEW_INTERVAL = Duration.ofSeconds(5);
     private static final String SETTINGS =
             "{\"Name\":\"praetor-client\",\"TTL\":\"15s\",\"LockDelay\":\"15s\",\"Behavior\":\"release\"}";
 
@@ -39,10 +39,10 @@ final class Session {
         this.renewedAt = createdAt;
     }
 
-    /** Makes a session; waits for the cluster. */
+    /** Creates a session, blocking until the cluster responds. */
     static Session create(Cluster cluster) {
         long now = cluster.agents().thread().nanoTime();
-        // One whose answer is lost ends by itself.
+        // Safe to retry: a session whose response was lost expires on its own.
         Answer answer = cluster.call(Request.put("/v1/session/create", SETTINGS), Repeat.ALWAYS);
         if (!(answer.json() instanceof Map<?, ?> fields && fields.get("ID") instanceof String id)) {
             throw answer.unreadable();
@@ -50,7 +50,7 @@ final class Session {
         Session session = new Session(cluster, id, now);
         session.thread.execute(() -> {
             session.renewLater();
-            session.lookLater();
+            session.scheduleExpiryCheck();
         });
         return session;
     }
@@ -63,7 +63,7 @@ final class Session {
         return !dead.isDone() && left().compareTo(Duration.ZERO) > 0;
     }
 
-    /** Runs a task when it is dead, or at once if it is. */
+    /** Runs a task when the session expires, or immediately if it already has. */
     void onDeath(Runnable task) {
         Futures.whenDone(dead, (yes, failure) -> task.run());
     }
@@ -73,7 +73,7 @@ final class Session {
     }
 
     private void renewLater() {
-        thread.after(BETWEEN_RENEWALS, this::renew);
+        thread.after(RENEW_INTERVAL, this::renew);
     }
 
     private void renew() {
@@ -92,19 +92,19 @@ final class Session {
         });
     }
 
-    private void lookLater() {
-        thread.after(left(), this::look);
+    private void scheduleExpiryCheck() {
+        thread.after(left(), this::checkExpiry);
     }
 
-    private void look() {
+    private void checkExpiry() {
         if (left().compareTo(Duration.ZERO) <= 0) {
             dead.complete(true);
         } else if (!dead.isDone()) {
-            lookLater();
+            scheduleExpiryCheck();
         }
     }
 
-    /** Renews it no more, and begins to destroy it; its lock is free at once if it was released before. */
+    /** Stops renewing the session and starts destroying it. A lock that was released first is available immediately. */
     CompletableFuture<Answer> end() {
         dead.complete(true);
         return cluster.calls().begin(cluster.there(Request.put("/v1/session/destroy/" + id, "")), Repeat.ALWAYS);

@@ -1,4 +1,4 @@
-/** Locks, their sessions, and elections. */
+/** Locks, sessions and leader election. */
 @NullMarked
 package dev.praetor.client.locks;
 

@@ -26,25 +26,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Keeps one service registered at one agent: a blocking query is answered as soon as the agent has lost the service,
- * and then it is registered again. Owned by the client's thread.
+ * Keeps a service registered with one agent. A blocking query returns as soon as the agent loses the service, which
+ * triggers a new registration. Confined to the client thread.
  */
 final class AtAgent implements Follower {
 
     private static final System.Logger LOG = System.getLogger("dev.praetor.client");
 
-    /** The agent is near, and others wait to find this instance. */
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    /** Kept short because the agent is local and other services are waiting to discover this instance. */
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
-    /** Rights may change; an agent that is gone may come back. */
-    private static final Duration LONG_PAUSE = Duration.ofSeconds(20);
+    /**
+     * The retry delay after a rejection or a failed deregistration. Permissions can change, and agents can come back.
+     */
+    private static final Duration SLOW_RETRY_DELAY = Duration.ofSeconds(20);
 
     private final ClientThread thread;
     private final ExecutorService workers;
     private final Agents agent;
     private final Definition definition;
     private final Loop loop;
-    /** Done with the first registration, or with its refusal. */
+    /** Completes when the first registration succeeds or is rejected. */
     private final CompletableFuture<Boolean> first = new CompletableFuture<>();
 
     private boolean again;
@@ -52,7 +54,9 @@ final class AtAgent implements Follower {
     private boolean following;
     private boolean left;
 
-    /** @param again the service was registered before, elsewhere */
+    /**
+     * @param again whether the service was previously registered with another agent
+     */
     AtAgent(Cluster cluster, Address address, Definition definition, boolean again) {
         Agents all = cluster.agents();
         this.thread = all.thread();
@@ -62,7 +66,7 @@ final class AtAgent implements Follower {
         this.definition = definition;
         this.again = again;
         Question question = new Question(path(""), Question.Mark.HASH);
-        this.loop = new Loop(agent, question, new Pace(LONGEST_PAUSE, new Random()), (asked, answer) -> {});
+        this.loop = new Loop(agent, question, new Pace(MAX_BACKOFF, new Random()), (asked, answer) -> {});
         loop.add(this);
     }
 
@@ -74,12 +78,12 @@ final class AtAgent implements Follower {
         return first;
     }
 
-    /** How long the agent has not answered. */
+    /** Returns how long the agent has been unreachable. */
     Duration silence() {
         return agent.contact().silence();
     }
 
-    /** Registers the service, however often that takes. */
+    /** Registers the service, retrying until it succeeds. */
     void register() {
         if (registering || left) {
             return;
@@ -87,27 +91,27 @@ final class AtAgent implements Follower {
         registering = true;
         Futures.whenDone(
                 CompletableFuture.supplyAsync(definition::look, workers),
-                (looks, fault) -> thread.execute(() -> {
-                    if (looks != null) {
-                        send(looks);
+                (results, fault) -> thread.execute(() -> {
+                    if (results != null) {
+                        send(results);
                     }
                 }));
     }
 
-    private void send(List<Boolean> looks) {
+    private void send(List<Boolean> results) {
         Request put =
-                Request.put("/v1/agent/service/register?replace-existing-checks=true", definition.json(looks, again));
+                Request.put("/v1/agent/service/register?replace-existing-checks=true", definition.json(results, again));
         Futures.whenDone(new Calls(agent).begin(put, Repeat.ONCE), (answer, failure) -> {
             registering = false;
             if (failure != null) {
-                tryAgain(Failures.unwrapped(failure), LONGEST_PAUSE);
+                tryAgain(Failures.unwrapped(failure), MAX_BACKOFF);
             } else if (answer.status() == 200 && answer.text().isEmpty()) {
                 registered();
             } else {
                 RefusedException refused = answer.refused(put);
                 LOG.log(System.Logger.Level.WARNING, refused.getMessage());
                 first.completeExceptionally(refused);
-                tryAgain(refused, LONG_PAUSE);
+                tryAgain(refused, SLOW_RETRY_DELAY);
             }
         });
     }
@@ -137,7 +141,7 @@ final class AtAgent implements Follower {
         }
     }
 
-    /** Reports how one of the checks is. */
+    /** Evaluates a heartbeat check and reports the result. */
     private void beat(int number) {
         if (left) {
             return;
@@ -176,10 +180,10 @@ final class AtAgent implements Follower {
 
     @Override
     public void ended(PraetorException reason) {
-        // The client was closed, or the agent does not know such questions: then heartbeats tell.
+        // The client was closed, or the agent does not support this query. Heartbeats still detect a lost registration.
     }
 
-    /** Takes the service from the agent; gives up after a while. */
+    /** Deregisters the service, giving up after {@code limit}. */
     CompletableFuture<Answer> leave(Duration limit) {
         left = true;
         loop.stop();
@@ -187,11 +191,11 @@ final class AtAgent implements Follower {
         return new Calls(hurried).begin(Request.put(path("deregister/"), ""), Repeat.ALWAYS);
     }
 
-    /** Takes the service from an agent that is silent, as soon as it is back. */
+    /** Deregisters the service from an unreachable agent once it is back. */
     void leaveLater() {
         Futures.whenDone(leave(agent.limit()), (answer, failure) -> {
             if (failure != null && !(Failures.unwrapped(failure) instanceof EndedException)) {
-                thread.after(LONG_PAUSE, this::leaveLater);
+                thread.after(SLOW_RETRY_DELAY, this::leaveLater);
             }
         });
     }

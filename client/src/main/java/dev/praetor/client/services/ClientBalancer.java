@@ -14,11 +14,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Chooses among what a watch knows.
+ * Balances across the instances that a watch reports.
  *
- * @param loads owns the counts
- * @param lastResort for when the watch knows none
- * @param none says why there is none
+ * @param loads tracks the calls in flight
+ * @param lastResort the fallback for when the watch has no instances
+ * @param none creates the exception for when there is no instance at all
  */
 record ClientBalancer(
         Watch<List<Instance>> watch, Loads loads, List<Instance> lastResort, Supplier<NoInstanceException> none)

@@ -14,18 +14,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A service that is registered at one agent: the next one after 30 seconds of silence, whereupon it leaves the old one
- * when that is back. Its state is owned by the client's thread.
+ * A service registration with failover. If its agent is unreachable for 30 seconds, it moves to the next agent and
+ * deregisters from the old one when that returns. Its state is confined to the client thread.
  */
 final class ClientRegistration implements Registration {
 
     private static final System.Logger LOG = System.getLogger("dev.praetor.client");
 
-    private static final Duration SILENCE = Duration.ofSeconds(30);
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
+    private static final Duration FAILOVER_AFTER = Duration.ofSeconds(30);
+    private static final Duration FAILOVER_CHECK_INTERVAL = Duration.ofSeconds(5);
 
-    /** Whoever ends has little time. */
-    private static final Duration TO_LEAVE = Duration.ofSeconds(2);
+    /** Kept short because the application is usually shutting down. */
+    private static final Duration DEREGISTER_TIMEOUT = Duration.ofSeconds(2);
 
     private final Cluster cluster;
     private final ClientThread thread;
@@ -55,7 +55,7 @@ final class ClientRegistration implements Registration {
         cluster.agents().exchanges().endAtClose(first);
         thread.execute(() -> {
             home.register();
-            lookLater();
+            scheduleFailoverCheck();
         });
     }
 
@@ -64,9 +64,9 @@ final class ClientRegistration implements Registration {
     }
 
     /**
-     * Waits until the agent has answered, or for the time of a call.
+     * Waits for the agent's response, up to the call timeout.
      *
-     * @throws PraetorException if the agent refuses the service; it is closed then
+     * @throws PraetorException if the agent rejects the service; the registration is then closed
      */
     void awaitFirst() {
         try {
@@ -78,20 +78,20 @@ final class ClientRegistration implements Registration {
         }
     }
 
-    private void lookLater() {
+    private void scheduleFailoverCheck() {
         if (addresses().size() > 1 && !closed) {
-            thread.after(BETWEEN_LOOKS, this::look);
+            thread.after(FAILOVER_CHECK_INTERVAL, this::failOverIfUnreachable);
         }
     }
 
-    private void look() {
-        if (!closed && home.silence().compareTo(SILENCE) >= 0) {
+    private void failOverIfUnreachable() {
+        if (!closed && home.silence().compareTo(FAILOVER_AFTER) >= 0) {
             home.leaveLater();
             number++;
             home = new AtAgent(cluster, addresses().get(number), definition, true);
             home.register();
         }
-        lookLater();
+        scheduleFailoverCheck();
     }
 
     @Override
@@ -105,7 +105,7 @@ final class ClientRegistration implements Registration {
         return this;
     }
 
-    /** Begins to take the service from its agent. */
+    /** Starts deregistering the service. */
     private CompletableFuture<?> end() {
         CompletableFuture<Object> gone = new CompletableFuture<>();
         thread.execute(() -> {
@@ -114,11 +114,11 @@ final class ClientRegistration implements Registration {
                 return;
             }
             closed = true;
-            Futures.whenDone(home.leave(TO_LEAVE), (answer, failure) -> {
+            Futures.whenDone(home.leave(DEREGISTER_TIMEOUT), (answer, failure) -> {
                 if (failure != null) {
                     LOG.log(
                             System.Logger.Level.WARNING,
-                            id() + " is not deregistered, the cluster drops it within two minutes: "
+                            "failed to deregister " + id() + "; the cluster will remove it within two minutes: "
                                     + Failures.words(failure));
                 }
                 gone.complete(true);
@@ -131,22 +131,22 @@ final class ClientRegistration implements Registration {
     public void close() {
         cluster.belongings().remove(end);
         if (!Thread.currentThread().equals(atShutdown)) {
-            forgetShutdown();
+            removeShutdownHook();
         }
         CompletableFuture<?> gone = end();
         cluster.agents().exchanges().endAtClose(gone);
         try {
             Calls.await(gone);
         } catch (PraetorException clientClosed) {
-            // Then the client has deregistered it.
+            // Closing the client has already deregistered the service.
         }
     }
 
-    private void forgetShutdown() {
+    private void removeShutdownHook() {
         try {
             Runtime.getRuntime().removeShutdownHook(atShutdown);
         } catch (IllegalStateException alreadyEnding) {
-            // The JVM calls it, and it finds nothing to do.
+            // The JVM is shutting down. The hook will run and do nothing.
         }
     }
 }

@@ -16,7 +16,7 @@ import dev.praetor.client.watch.LiveWatch;
 import java.util.List;
 import java.util.Map;
 
-/** Services over HTTP. Immutable. */
+/** Implements {@link Services} on the HTTP API. Immutable. */
 public record ClientServices(Cluster cluster) implements Services {
 
     @Override
@@ -49,21 +49,21 @@ public record ClientServices(Cluster cluster) implements Services {
     }
 
     private NoInstanceException none(String name) {
-        return new NoInstanceException("There is no healthy instance of " + name + ". " + instead());
+        return new NoInstanceException("There is no healthy instance of " + name + ". " + hint());
     }
 
-    /** Does not wait for a cluster that is known to be away: whoever balances is in a hurry. */
-    private String instead() {
+    /** Skips the catalog lookup if the cluster is known to be unreachable, so that the balancer fails fast. */
+    private String hint() {
         if (!cluster.agents().contact().isLost()) {
             try {
                 Object all = cluster.call(Request.get("/v1/catalog/services"), Repeat.ALWAYS)
                         .json();
-                return "Registered are " + (all instanceof Map<?, ?> services ? services.keySet() : List.of())
-                        + ", healthy or not. Register it, or use orElse.";
+                return "Registered services: " + (all instanceof Map<?, ?> services ? services.keySet() : List.of())
+                        + " (healthy or not). Register it, or use orElse.";
             } catch (PraetorException away) {
-                // Said below.
+                // Reported below.
             }
         }
-        return "The cluster is away. Use orElse, or PraetorClient.builder().lastKnown(…).";
+        return "The cluster is unreachable. Use orElse, or PraetorClient.builder().lastKnown(…).";
     }
 }

@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * A service as agents take it. Immutable.
+ * A service definition as sent to the agent. Immutable.
  *
  * @param checks never empty
  */
 record Definition(Service service, String id, List<Check> checks) {
 
-    /** Agents allow no less, and look every 30 seconds. */
-    private static final String GONE_AFTER = "1m";
+    /** The minimum that agents allow. They look for critical services every 30 seconds. */
+    private static final String DEREGISTER_AFTER = "1m";
 
-    /** So many reports may be late. */
+    /** The TTL, in heartbeat intervals. */
     private static final int HEARTBEATS = 3;
 
     static Definition of(Service service) {
@@ -44,12 +44,12 @@ record Definition(Service service, String id, List<Check> checks) {
         }
     }
 
-    /** What one of the checks is told apart by at its agent. */
+    /** Returns the ID of a check, unique per agent. */
     String checkId(int number) {
         return "service:" + id + ":" + number;
     }
 
-    /** Whether each check is good as far as this process knows. Runs code of users. */
+    /** Returns whether each check passes, as far as this process knows. Runs user code. */
     List<Boolean> look() {
         return checks.stream().map(Definition::look).toList();
     }
@@ -63,12 +63,13 @@ record Definition(Service service, String id, List<Check> checks) {
     }
 
     /**
-     * The body of a registration.
+     * Returns the body of the registration request.
      *
-     * @param looks what {@link #look} found
-     * @param again it was registered before: what the agent checks begins as good, for it lives
+     * @param results the result of {@link #look}
+     * @param again whether this is a re-registration; if so, HTTP checks start as passing because the service is
+     *     running
      */
-    String json(List<Boolean> looks, boolean again) {
+    String json(List<Boolean> results, boolean again) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("ID", id);
         fields.put("Name", service.name());
@@ -78,7 +79,7 @@ record Definition(Service service, String id, List<Check> checks) {
         fields.put("Meta", service.meta());
         List<Object> all = new ArrayList<>();
         for (int number = 0; number < checks.size(); number++) {
-            all.add(check(number, looks.get(number), again));
+            all.add(check(number, results.get(number), again));
         }
         fields.put("Checks", all);
         return JsonText.write(fields);
@@ -90,7 +91,7 @@ record Definition(Service service, String id, List<Check> checks) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("CheckID", checkId(number));
         fields.put("Name", heartbeat ? "heartbeat" : "HTTP " + check.path());
-        fields.put("DeregisterCriticalServiceAfter", GONE_AFTER);
+        fields.put("DeregisterCriticalServiceAfter", DEREGISTER_AFTER);
         if (heartbeat) {
             fields.put("TTL", DurationText.write(check.interval().multipliedBy(HEARTBEATS)));
         } else {
@@ -103,7 +104,7 @@ record Definition(Service service, String id, List<Check> checks) {
         return fields;
     }
 
-    /** Without an address, the agent is on the same machine. */
+    /** A service without an address runs on the agent's host. */
     private String url(String path) {
         String host = service.address().isEmpty() ? "127.0.0.1" : service.address();
         String literal = host.indexOf(':') < 0 ? host : "[" + host + "]";

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads instances of an answer about the health of a service. */
+/** Parses the instances in a service health response. */
 final class Found {
 
-    /** Always the same one, so that a changed order is no change. */
+    /** A fixed order, so that a reordered response does not count as a change. */
     private static final Comparator<Instance> ORDER = Comparator.comparing(Instance::host)
             .thenComparingInt(Instance::port)
             .thenComparing(Instance::id);

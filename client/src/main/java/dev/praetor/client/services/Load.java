@@ -4,16 +4,16 @@ import dev.praetor.client.Instance;
 import dev.praetor.client.Pick;
 import java.net.URI;
 
-/** An instance as it is now, with the count that it keeps when its tags or its weight change. */
+/** An instance and its call statistics, which survive changes to its tags or weight. */
 record Load(Instance instance, Count count) {
 
-    /** Counts a call until the result is closed. */
+    /** Counts a call as in flight until the returned pick is closed. */
     Pick pick() {
         count.begin();
         return new Counted(this);
     }
 
-    /** A plain flag, unlike an atomic one, lets the compiler do without the object where a pick stays within a method. */
+    /** Uses a plain flag instead of an atomic one so that escape analysis can remove the allocation. */
     private static final class Counted implements Pick {
 
         private final Load load;

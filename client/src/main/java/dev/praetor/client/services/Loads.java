@@ -10,7 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/** Chooses among the instances that there are now. Thread-safe. */
+/** Applies a balancing strategy to the current instances. Thread-safe. */
 final class Loads {
 
     private final Balancing strategy;
@@ -18,13 +18,13 @@ final class Loads {
     private final AtomicInteger turn = new AtomicInteger();
     private volatile Present present = new Present(List.of(), List.of());
 
-    /** Loads of the list that they were made of. */
+    /** The loads, with the instance list they were built from. */
     private record Present(List<Instance> instances, List<Load> loads) {}
 
-    /** What an instance keeps when its tags or weight change. */
-    private record Place(String id, String host, int port) {
-        static Place of(Instance instance) {
-            return new Place(instance.id(), instance.host(), instance.port());
+    /** The identity of an instance, which does not depend on its tags or weight. */
+    private record Identity(String id, String host, int port) {
+        static Identity of(Instance instance) {
+            return new Identity(instance.id(), instance.host(), instance.port());
         }
     }
 
@@ -33,7 +33,7 @@ final class Loads {
         this.clock = clock;
     }
 
-    /** One of these instances, which are not empty. */
+    /** Chooses from a non-empty list of instances. */
     Load choose(List<Instance> instances) {
         List<Load> all = of(instances);
         List<Load> reachable = all;
@@ -48,22 +48,22 @@ final class Loads {
         return switch (strategy) {
             case ROUND_ROBIN -> some.get(Math.floorMod(turn.getAndIncrement(), some.size()));
             case RANDOM -> byWeight(some);
-            case LEAST_IN_FLIGHT -> idlest(some);
+            case LEAST_IN_FLIGHT -> leastInFlight(some);
         };
     }
 
-    /** An instance that stays keeps its count; one that went and came back begins at 0. */
+    /** An instance keeps its count while it stays in the list, and restarts at 0 if it leaves and returns. */
     private List<Load> of(List<Instance> instances) {
         Present known = present;
         if (known.instances.equals(instances)) {
             return known.loads;
         }
         synchronized (this) {
-            Map<Place, Count> before = new HashMap<>();
-            present.loads.forEach(load -> before.put(Place.of(load.instance()), load.count()));
+            Map<Identity, Count> before = new HashMap<>();
+            present.loads.forEach(load -> before.put(Identity.of(load.instance()), load.count()));
             List<Load> loads = new ArrayList<>();
             for (Instance instance : instances) {
-                Count old = before.get(Place.of(instance));
+                Count old = before.get(Identity.of(instance));
                 loads.add(new Load(instance, old == null ? new Count(clock) : old));
             }
             present = new Present(instances, List.copyOf(loads));
@@ -86,8 +86,8 @@ final class Loads {
         return some.get(0);
     }
 
-    /** Begins each time with the next one, so that those who are equally idle take turns. */
-    private Load idlest(List<Load> some) {
+    /** Rotates the starting point so that ties are broken round-robin. */
+    private Load leastInFlight(List<Load> some) {
         int first = turn.getAndIncrement();
         Load best = some.get(Math.floorMod(first, some.size()));
         for (int i = 1; i < some.size(); i++) {

@@ -1,4 +1,4 @@
-/** Registering services, finding them, and choosing among their instances. */
+/** Service registration, discovery and load balancing. */
 @NullMarked
 package dev.praetor.client.services;
 

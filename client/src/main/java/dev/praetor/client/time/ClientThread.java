@@ -4,27 +4,27 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * The one thread on which a client decides: all that changes by answers and by time is owned by it and needs no lock.
- * No task on it may wait.
+ * The client's event loop. All state that changes with responses or timers is confined to it and needs no locks. Tasks
+ * must not block.
  *
- * <p>It is also the only clock of the client, so that tests push an hour forward in a moment.
+ * <p>It is also the client's only clock, so tests can skip ahead in time.
  */
 public interface ClientThread extends Executor {
 
-    /** Nanoseconds since an arbitrary moment: only differences mean something. */
+    /** Returns monotonic time in nanoseconds, from an arbitrary origin. */
     long nanoTime();
 
-    /** Runs a task on this thread later. */
+    /** Runs a task on this thread after a delay. */
     Timer after(Duration delay, Runnable task);
 
-    /** A task that waits for its time. */
+    /** A scheduled task. */
     interface Timer {
 
-        /** The task will not begin any more. */
+        /** Prevents the task from starting. */
         void cancel();
     }
 
-    /** The time since an earlier {@link #nanoTime}. */
+    /** Returns the time elapsed since an earlier {@link #nanoTime}. */
     default Duration since(long nanoTime) {
         return Duration.ofNanos(nanoTime() - nanoTime);
     }

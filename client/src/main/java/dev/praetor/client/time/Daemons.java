@@ -2,7 +2,7 @@ package dev.praetor.client.time;
 
 import java.util.concurrent.ThreadFactory;
 
-/** Makes threads that do not keep the JVM alive. */
+/** Creates daemon threads. */
 public record Daemons(String name) implements ThreadFactory {
 
     @Override

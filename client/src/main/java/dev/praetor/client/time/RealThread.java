@@ -6,14 +6,14 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** A daemon thread and the clock of the JVM. */
+/** A {@link ClientThread} backed by a daemon thread and the system clock. */
 public final class RealThread implements ClientThread, AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("dev.praetor.client");
 
     private final ScheduledThreadPoolExecutor thread;
 
-    /** Starts with the first task. */
+    /** The thread starts with the first task. */
     public RealThread() {
         thread = new ScheduledThreadPoolExecutor(
                 1, new Daemons("praetor-client"), new ThreadPoolExecutor.DiscardPolicy());
@@ -36,18 +36,18 @@ public final class RealThread implements ClientThread, AutoCloseable {
         return () -> waiting.cancel(false);
     }
 
-    /** A task that fails is a fault of the client: the log tells, and the thread goes on. */
+    /** A failing task is a bug in the client. Logs it and keeps the thread running. */
     private static Runnable logged(Runnable task) {
         return () -> {
             try {
                 task.run();
             } catch (RuntimeException | Error fault) {
-                LOG.log(System.Logger.Level.ERROR, "a task of the client failed", fault);
+                LOG.log(System.Logger.Level.ERROR, "a client task failed", fault);
             }
         };
     }
 
-    /** Drops what waits for its time. Tasks that come later do nothing. */
+    /** Cancels scheduled tasks. Tasks submitted later are discarded. */
     @Override
     public void close() {
         thread.shutdownNow();

@@ -3,12 +3,12 @@ package dev.praetor.client.time;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Threads for what waits: virtual ones where the JVM has them, daemons that are kept for a minute elsewhere. */
+/** Threads for blocking tasks: virtual threads if the JVM supports them, otherwise a cached pool of daemon threads. */
 public final class Workers {
 
     private Workers() {}
 
-    /** As many threads as there are tasks. */
+    /** Returns an unbounded executor. */
     public static ExecutorService start() {
         try {
             return (ExecutorService)

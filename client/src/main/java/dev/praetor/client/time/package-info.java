@@ -1,4 +1,4 @@
-/** The client's own thread and its clock. */
+/** The client's event loop and clock. */
 @NullMarked
 package dev.praetor.client.time;
 

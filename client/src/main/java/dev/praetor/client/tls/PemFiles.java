@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Makes TLS contexts of PEM files. */
+/** Creates TLS contexts from PEM files. */
 public final class PemFiles {
 
     private static final char[] NO_PASSWORD = {};
@@ -23,15 +23,15 @@ public final class PemFiles {
     private PemFiles() {}
 
     /**
-     * Trusts these authorities only.
+     * Returns a context that trusts only the given CAs.
      *
-     * @throws IllegalArgumentException naming the file that cannot be used
+     * @throws IllegalArgumentException if the file is unusable
      */
     public static SSLContext context(Path authorities) {
         return context(authorities, new KeyManager[0]);
     }
 
-    /** Trusts nobody. */
+    /** Returns a context that trusts no certificate. */
     public static SSLContext nobody() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -43,9 +43,9 @@ public final class PemFiles {
     }
 
     /**
-     * Trusts these authorities only, and shows a certificate.
+     * Returns a context that trusts only the given CAs and presents a client certificate.
      *
-     * @throws IllegalArgumentException naming the file that cannot be used
+     * @throws IllegalArgumentException if a file is unusable; the message names it
      */
     public static SSLContext context(Path authorities, Path certificate, Path key) {
         try {
@@ -89,7 +89,7 @@ public final class PemFiles {
         Collection<? extends Certificate> all = CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(file)));
         if (all.isEmpty()) {
-            throw new IllegalArgumentException(file + " holds no certificate.");
+            throw new IllegalArgumentException(file + " contains no certificate.");
         }
         return all;
     }

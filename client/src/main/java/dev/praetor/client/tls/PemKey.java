@@ -16,15 +16,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads private keys in the three forms that tools write: {@code PRIVATE KEY}, {@code RSA PRIVATE KEY} and
- * {@code EC PRIVATE KEY}, which is that of {@code praetor tls cert create}. The JDK takes the first one only, so the
- * others are put into it (RFC 5208).
+ * Reads private keys in the three common PEM formats: {@code PRIVATE KEY}, {@code RSA PRIVATE KEY} and {@code EC
+ * PRIVATE KEY} (which {@code praetor tls cert create} writes). The JDK reads only the first, so the others are wrapped
+ * in PKCS #8 (RFC 5208).
  */
 final class PemKey {
 
     private static final Pattern KEY = Pattern.compile("-----BEGIN ((?:RSA |EC )?)PRIVATE KEY-----([^-]+)-----END");
 
-    /** Names of algorithms as DER has them: RSA; keys of elliptic curves. */
+    /** The DER-encoded algorithm identifiers for RSA and EC keys. */
     private static final byte[] RSA = HexFormat.of().parseHex("06092a864886f70d0101010500");
 
     private static final byte[] EC = HexFormat.of().parseHex("06072a8648ce3d0201");
@@ -35,11 +35,13 @@ final class PemKey {
 
     private PemKey() {}
 
-    /** @param algorithm that of the certificate's key */
+    /**
+     * @param algorithm the algorithm of the certificate's public key
+     */
     static PrivateKey read(Path file, String algorithm) throws IOException, GeneralSecurityException {
         Matcher pem = KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
         if (!pem.find()) {
-            throw new IllegalArgumentException(file + " holds no private key without a password.");
+            throw new IllegalArgumentException(file + " contains no unencrypted private key.");
         }
         byte[] key = Base64.getMimeDecoder().decode(pem.group(2));
         byte[] whole = switch (pem.group(1)) {
@@ -56,8 +58,8 @@ final class PemKey {
     }
 
     /**
-     * The curve's name, which such a key carries behind its number: {@code SEQUENCE { 1, OCTETS number, [0] { curve },
-     * … }} (RFC 5915).
+     * Returns the curve identifier, which follows the private value in an EC key: {@code SEQUENCE { 1, OCTETS number,
+     * [0] { curve }, … }} (RFC 5915).
      */
     private static byte[] curve(byte[] key) throws GeneralSecurityException {
         try {

@@ -1,4 +1,4 @@
-/** Certificates and keys as PEM files. */
+/** Loads certificates and keys from PEM files. */
 @NullMarked
 package dev.praetor.client.tls;
 

@@ -3,25 +3,26 @@ package dev.praetor.client.watch;
 import java.time.Duration;
 
 /**
- * How soon to ask again after an answer: two questions are free, and one more each second. So the first changes arrive
- * at once, and a key that is written a thousand times a second costs one read a second. Owned by the client's thread.
+ * A token bucket that paces a watch's queries, with a burst of two and a rate of one per second. The first changes
+ * arrive immediately, and a key that is written a thousand times per second costs one read per second. Confined to the
+ * client thread.
  */
 final class Allowance {
 
-    private static final long GAIN_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final long FREE = 2;
+    private static final long REFILL_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long BURST = 2;
 
-    /** Since when there would be nothing to wait for if no question had been asked. */
-    private long paidUntil;
+    /** The time at which the bucket is, or was, exactly empty. */
+    private long emptyAt;
 
     Allowance(long now) {
-        paidUntil = now - FREE * GAIN_NANOS;
+        emptyAt = now - BURST * REFILL_NANOS;
     }
 
-    /** Takes one question and gives the time to wait before it may be asked. */
+    /** Takes a token and returns how long to wait before sending the query. */
     Duration take(long now) {
-        long oldest = now - FREE * GAIN_NANOS;
-        paidUntil = (paidUntil - oldest < 0 ? oldest : paidUntil) + GAIN_NANOS;
-        return Duration.ofNanos(Math.max(0, paidUntil - now));
+        long oldest = now - BURST * REFILL_NANOS;
+        emptyAt = (emptyAt - oldest < 0 ? oldest : emptyAt) + REFILL_NANOS;
+        return Duration.ofNanos(Math.max(0, emptyAt - now));
     }
 }

@@ -3,15 +3,15 @@ package dev.praetor.client.watch;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.http.Answer;
 
-/** Whom a loop tells what it hears, on the client's thread. */
+/** Receives the results of a watch loop, on the client thread. */
 public interface Follower {
 
-    /** The first answer, and each one that says something else than the last. */
+    /** Called with the first response and with each response that differs from the previous one. */
     void answered(Answer answer);
 
-    /** Something that a user should know; the loop goes on. */
+    /** Called with an error that the user should see. The loop continues. */
     void warned(PraetorException problem);
 
-    /** The question is wrong: no other answer will come. */
+    /** Called when the query is invalid or the client is closed. No further responses follow. */
     void ended(PraetorException reason);
 }

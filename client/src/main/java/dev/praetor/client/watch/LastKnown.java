@@ -22,15 +22,15 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the newest answer of each loop in a file, for a start while no agent answers. The file is written whole, at
- * most once a second, for its owner's eyes only; tokens are no part of it. Answers that nobody has asked for in 30 days
- * are dropped. Owned by the client's thread.
+ * Caches the latest response of each watch in a file, so that an application can start while no agent is reachable. The
+ * file is replaced atomically at most once per second, is readable only by its owner, and contains no tokens. Entries
+ * unused for 30 days are dropped. Confined to the client thread.
  */
 public final class LastKnown {
 
     private static final System.Logger LOG = System.getLogger("dev.praetor.client");
-    private static final Duration BETWEEN_WRITES = Duration.ofSeconds(1);
-    private static final Duration KEPT = Duration.ofDays(30);
+    private static final Duration WRITE_DELAY = Duration.ofSeconds(1);
+    private static final Duration RETENTION = Duration.ofDays(30);
 
     private final @Nullable Path directory;
     private final ClientThread thread;
@@ -41,10 +41,10 @@ public final class LastKnown {
     private boolean due;
 
     /**
-     * An answer.
+     * A cached response.
      *
-     * @param answer its body; empty if there was nothing
-     * @param wanted when a loop last asked
+     * @param answer the body, or empty for a 404
+     * @param wanted when a watch last used the entry
      */
     private record Entry(String answer, Instant wanted) {
 
@@ -62,11 +62,11 @@ public final class LastKnown {
     }
 
     /**
-     * Reads the file, if there is one.
+     * Loads the file if it exists.
      *
-     * @param directory where the file lies; null to keep nothing
-     * @param writer runs what writes to the disk
-     * @param clock tells what is 30 days old, also after a restart
+     * @param directory the directory of the file, or null to disable the cache
+     * @param writer runs the disk writes
+     * @param clock the wall clock, so that entry ages survive restarts
      */
     public LastKnown(@Nullable Path directory, ClientThread thread, Executor writer, InstantSource clock) {
         this.directory = directory;
@@ -93,13 +93,13 @@ public final class LastKnown {
                 });
             }
         } catch (NoSuchFileException firstStart) {
-            // Nothing is known yet.
+            // Nothing is cached yet.
         } catch (IOException | JsonException | DateTimeParseException unreadable) {
             LOG.log(System.Logger.Level.WARNING, "the last-known data in " + directory + " cannot be read", unreadable);
         }
     }
 
-    /** A loop begins to ask. Gives the answer that is remembered; null if there is none. */
+    /** Marks a query as watched and returns its cached response, or null if there is none. */
     @Nullable
     Answer begin(Question question) {
         followed.add(question.target());
@@ -112,13 +112,13 @@ public final class LastKnown {
                 : new Answer(200, Map.of(), entry.answer.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The loop asks no more. */
+    /** Marks a query as no longer watched. */
     void end(Question question) {
         followed.remove(question.target());
         entries.computeIfPresent(question.target(), (target, entry) -> new Entry(entry.answer, clock.instant()));
     }
 
-    /** Remembers an answer. */
+    /** Caches a response. */
     void keep(Question question, Answer answer) {
         if (directory == null) {
             return;
@@ -126,17 +126,17 @@ public final class LastKnown {
         entries.put(question.target(), new Entry(answer.status() == 200 ? answer.text() : "", clock.instant()));
         if (!due) {
             due = true;
-            thread.after(BETWEEN_WRITES, () -> write(directory));
+            thread.after(WRITE_DELAY, () -> write(directory));
         }
     }
 
     private void write(Path directory) {
         due = false;
-        String all = JsonText.write(stillWanted());
+        String all = JsonText.write(unexpiredEntries());
         writer.execute(() -> {
             try {
                 Files.createDirectories(directory);
-                // Made for its owner only.
+                // Temporary files are created with owner-only permissions.
                 Path whole = Files.createTempFile(directory, "praetor", ".tmp");
                 Files.writeString(whole, all);
                 Files.move(whole, file(directory), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -149,11 +149,11 @@ public final class LastKnown {
         });
     }
 
-    /** What loops ask is wanted now, however long ago it changed. */
-    private Map<String, Object> stillWanted() {
+    /** Drops expired entries. Watched entries count as just used, however long ago they changed. */
+    private Map<String, Object> unexpiredEntries() {
         Instant now = clock.instant();
         entries.replaceAll((target, entry) -> followed.contains(target) ? new Entry(entry.answer, now) : entry);
-        entries.values().removeIf(entry -> entry.wanted.isBefore(now.minus(KEPT)));
+        entries.values().removeIf(entry -> entry.wanted.isBefore(now.minus(RETENTION)));
         Map<String, Object> trees = new TreeMap<>();
         entries.forEach((target, entry) -> trees.put(target, entry.tree()));
         return trees;

@@ -18,8 +18,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch whose values are read from the answers of a loop. Its state is guarded by its lock; readers are called
- * without it.
+ * A watch that decodes its values from the responses of a {@link Loop}. State is guarded by {@code this}; readers are
+ * called without holding the lock.
  */
 public final class LiveWatch<T> implements Watch<T>, Follower {
 
@@ -34,14 +34,14 @@ public final class LiveWatch<T> implements Watch<T>, Follower {
     private @Nullable Numbered<T> latest;
     private @Nullable PraetorException problem;
     private boolean ended;
-    /** Done with the next change of the fields above. Threads wait for it without the lock, as virtual ones should. */
+    /** Completes when the fields above change. Threads wait on it outside the lock to avoid pinning virtual threads. */
     private CompletableFuture<Boolean> changed = new CompletableFuture<>();
 
     /**
-     * Begins to follow.
+     * Starts the watch.
      *
-     * @param read makes a value of an answer; throws a {@link PraetorException} if it cannot, and the last value stays
-     * @param listeners where listeners are called
+     * @param read decodes a response; if it throws a {@link PraetorException}, the previous value is kept
+     * @param listeners runs the listeners
      */
     public LiveWatch(Loops loops, Question question, Executor listeners, Function<Answer, T> read) {
         this.read = read;
@@ -58,13 +58,13 @@ public final class LiveWatch<T> implements Watch<T>, Follower {
             warned(unreadable);
             return;
         } catch (RuntimeException noAnswer) {
-            warned(new UnreadableException("An agent's answer makes no sense: " + noAnswer));
+            warned(new UnreadableException("Cannot decode the agent's response: " + noAnswer));
             return;
         }
         take(next);
     }
 
-    /** Takes a value unless there is one already. */
+    /** Sets a fallback value unless the watch already has a value. */
     public void standIn(T whenNothingIsKnown) {
         synchronized (this) {
             if (latest != null) {
@@ -90,7 +90,7 @@ public final class LiveWatch<T> implements Watch<T>, Follower {
         now.forEach(reader -> reader.offer(newest));
     }
 
-    /** The lock is held. */
+    /** The caller must hold the lock. */
     private void wake() {
         changed.complete(true);
         changed = new CompletableFuture<>();
@@ -162,7 +162,7 @@ public final class LiveWatch<T> implements Watch<T>, Follower {
         }
     }
 
-    /** Waits for a value after one that was seen. Null if the watch was closed. */
+    /** Waits for a value newer than {@code seen}. Returns null if the watch is closed. */
     @Nullable
     Numbered<T> newerThan(long seen) {
         while (true) {

@@ -23,13 +23,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one question for as long as anybody wants to know. It outlives whatever happens to agents: only a question that
- * is wrong ends it. Owned by the client's thread.
+ * Repeats a blocking query for as long as it has listeners. It survives agent failures and ends only if the query is
+ * invalid. Confined to the client thread.
  */
 public final class Loop {
 
-    /** An agent adds a sixteenth to the time that it waits; the rest is for the way. */
-    private static final Duration LIMIT_OF_WAIT =
+    /** The agent adds up to a sixteenth of the wait time as jitter. The rest allows for network delay. */
+    private static final Duration BLOCKING_TIMEOUT =
             Question.WAIT.plus(Question.WAIT.dividedBy(16)).plusSeconds(10);
 
     private final Agents agents;
@@ -47,13 +47,13 @@ public final class Loop {
     private @Nullable Answer latest;
     private @Nullable PraetorException end;
     private boolean warned;
-    private Future<Answer> asked = new CompletableFuture<>();
+    private Future<Answer> pending = new CompletableFuture<>();
     private ClientThread.Timer next = () -> {};
 
     /**
-     * Asks nothing yet.
+     * Creates an idle loop.
      *
-     * @param kept hears each new answer
+     * @param kept receives each changed response
      */
     public Loop(Agents agents, Question question, Pace pace, BiConsumer<Question, Answer> kept) {
         this.agents = agents;
@@ -67,12 +67,12 @@ public final class Loop {
         this.address = addresses.latest();
     }
 
-    /** How long this question has had no answer; zero after one. May be called from anywhere. */
+    /** Returns how long this query has been failing, or zero if it is not. Thread-safe. */
     public Duration silence() {
         return contact.silence();
     }
 
-    /** Tells a follower what is known, and all that comes. */
+    /** Adds a listener and sends it the current result, if there is one. */
     public void add(Follower follower) {
         followers.add(follower);
         if (end != null) {
@@ -82,37 +82,37 @@ public final class Loop {
         }
     }
 
-    /** Gives whether anybody is left. */
+    /** Removes a listener and returns whether any remain. */
     boolean remove(Follower follower) {
         followers.remove(follower);
         return !followers.isEmpty();
     }
 
-    /** Takes what was known before this process began, unless an agent has answered. */
+    /** Publishes a response cached by an earlier process, unless an agent has already responded. */
     void recall(Answer earlier) {
         if (latest == null) {
             latest = earlier;
-            tell(follower -> follower.answered(earlier));
+            notifyFollowers(follower -> follower.answered(earlier));
         }
     }
 
-    /** The next answer is news, whatever it says. */
+    /** Treats the next response as a change, regardless of its content. */
     public void forget() {
         latest = null;
     }
 
-    /** Asks, and goes on by itself until {@link #stop}. */
+    /** Sends the query and keeps repeating it until {@link #stop}. */
     public void ask() {
         if (mark.isEmpty()) {
             send(question.plain(), agents.limit());
         } else {
-            send(question.after(mark), LIMIT_OF_WAIT);
+            send(question.after(mark), BLOCKING_TIMEOUT);
         }
     }
 
     private void send(Request request, Duration limit) {
         CompletableFuture<Answer> sent = agents.exchanges().send(addresses.get(address), request, limit);
-        asked = sent;
+        pending = sent;
         Futures.whenDone(sent, (answer, failure) -> {
             if (sent.isCancelled()) {
                 return;
@@ -121,7 +121,7 @@ public final class Loop {
                 failed(Failures.unwrapped(failure));
             } else if (answer.status() == 403) {
                 warn(answer.refused(request));
-                failed(new IOException("refused"));
+                failed(new IOException("permission denied"));
             } else if (answer.status() >= 500 || answer.status() == 429) {
                 failed(new ServerFailure(answer));
             } else if (answer.status() != 200 && answer.status() != 404) {
@@ -144,7 +144,7 @@ public final class Loop {
                 && (answer.status() == 404 || !(answer.json() instanceof List));
     }
 
-    /** Nobody's list is emptied because a cluster has no leader. Answers from a stream never name one. */
+    /** A leaderless response must not empty a list. Streaming responses never report a leader, so they are exempt. */
     private static boolean hasNoLeader(Answer answer) {
         return answer.header("x-consul-knownleader").equals("false")
                 && !answer.header("x-consul-query-backend").equals("streaming");
@@ -161,13 +161,13 @@ public final class Loop {
         if (!answer.saysTheSame(latest)) {
             latest = answer;
             kept.accept(question, answer);
-            tell(follower -> follower.answered(answer));
+            notifyFollowers(follower -> follower.answered(answer));
         }
     }
 
     /**
-     * The next question is a plain read: an agent that was restarted may have a lower index, a higher one, or by chance
-     * the same one for other data.
+     * Retries with a non-blocking read, because a restarted agent may have a lower index, a higher one, or the same
+     * index for different data.
      */
     private void failed(Throwable failure) {
         if (failure instanceof EndedException closed) {
@@ -185,29 +185,29 @@ public final class Loop {
         next = thread.after(pace.afterFailure(busy), this::ask);
     }
 
-    /** Once, until an agent answers again. */
+    /** Warns only once until the next successful response. */
     private void warn(PraetorException problem) {
         if (!warned) {
             warned = true;
-            tell(follower -> follower.warned(problem));
+            notifyFollowers(follower -> follower.warned(problem));
         }
     }
 
-    /** Asks no more, and tells why. */
+    /** Stops the loop and gives the listeners the reason. */
     void end(PraetorException reason) {
         stop();
         end = reason;
-        tell(follower -> follower.ended(reason));
+        notifyFollowers(follower -> follower.ended(reason));
     }
 
-    /** Followers may leave while they are told. */
-    private void tell(Consumer<Follower> news) {
+    /** Iterates over a copy because listeners may remove themselves. */
+    private void notifyFollowers(Consumer<Follower> news) {
         List.copyOf(followers).forEach(news);
     }
 
-    /** Asks no more, and closes the connection of what it asked. */
+    /** Stops the loop and closes the connection of the pending query. */
     public void stop() {
         next.cancel();
-        asked.cancel(true);
+        pending.cancel(true);
     }
 }

@@ -10,32 +10,28 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The loops of a client, one for each question. Its methods may be called from anywhere; its state is owned by the
- * client's thread.
- */
+/** A client's watch loops, one per distinct query. Thread-safe; its state is confined to the client thread. */
 public final class Loops implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("dev.praetor.client");
 
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(20);
 
-    /** An agent grants 200 connections to one address. */
-    private static final int MANY = 100;
+    /** The number of watches that triggers a warning. By default an agent allows 200 connections per client address. */
+    private static final int WARNING_THRESHOLD = 100;
 
     private final Agents agents;
     private final LastKnown lastKnown;
     private final RandomGenerator random;
     private final Map<Question, Loop> loops = new HashMap<>();
 
-    /** Follows nothing yet. */
     public Loops(Agents agents, LastKnown lastKnown, RandomGenerator random) {
         this.agents = agents;
         this.lastKnown = lastKnown;
         this.random = random;
     }
 
-    /** One follower of one question. */
+    /** One listener's subscription to a query. */
     public final class Following implements AutoCloseable {
 
         private final Question question;
@@ -53,13 +49,13 @@ public final class Loops implements AutoCloseable {
             found.add(follower);
         }
 
-        /** How long the question has had no answer; zero after one. */
+        /** Returns how long the query has been failing, or zero if it is not. */
         public Duration silence() {
             Loop known = loop;
             return known == null ? Duration.ZERO : known.silence();
         }
 
-        /** The loop ends with its last follower. */
+        /** Unsubscribes, and stops the loop if this was its last listener. */
         @Override
         public void close() {
             agents.thread().execute(() -> {
@@ -74,14 +70,14 @@ public final class Loops implements AutoCloseable {
         }
     }
 
-    /** Tells a follower what agents answer, from now on. */
+    /** Subscribes a listener to a query, starting a loop if necessary. */
     public Following follow(Question question, Follower follower) {
         Following following = new Following(question, follower);
         agents.thread().execute(following::begin);
         return following;
     }
 
-    /** Ends all loops, and tells their followers. */
+    /** Stops all loops and notifies their listeners. */
     @Override
     public void close() {
         agents.thread().execute(() -> {
@@ -92,17 +88,17 @@ public final class Loops implements AutoCloseable {
     }
 
     private Loop start(Question question) {
-        Loop loop = new Loop(agents, question, new Pace(LONGEST_PAUSE, random), lastKnown::keep);
+        Loop loop = new Loop(agents, question, new Pace(MAX_BACKOFF, random), lastKnown::keep);
         Answer earlier = lastKnown.begin(question);
         if (earlier != null) {
             agents.thread().after(agents.limit(), () -> loop.recall(earlier));
         }
-        if (loops.size() + 1 == MANY) {
+        if (loops.size() + 1 == WARNING_THRESHOLD) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    MANY
-                            + " watches have a connection each, and an agent grants 200 to one address. Watch a prefix"
-                            + " with watchAll.");
+                    WARNING_THRESHOLD
+                            + " watches each use a connection, and an agent allows 200 per client address. Watch a"
+                            + " prefix with watchAll.");
         }
         loop.ask();
         return loop;

@@ -1,4 +1,4 @@
 package dev.praetor.client.watch;
 
-/** A value of a watch and its number, by which a newer one is told from an older one. */
+/** A watch value with a sequence number that orders it among the others. */
 record Numbered<T>(T value, long number) {}

@@ -4,36 +4,36 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * How long to wait after failures: the time doubles up to a limit, and each wait is between half and all of it, so that
- * many clients do not come back at once. Owned by the client's thread.
+ * Exponential backoff with jitter. The delay doubles up to a limit, and each wait is between half and all of it, so
+ * that clients do not all retry at once. Confined to the client thread.
  */
 public final class Pace {
 
-    private static final Duration SHORTEST = Duration.ofMillis(250);
+    private static final Duration MIN_DELAY = Duration.ofMillis(250);
 
-    /** An agent that refuses for having too many connections gets some time to lose them. */
-    private static final Duration WHEN_BUSY = Duration.ofSeconds(5);
+    /** The minimum delay after a 429, which gives the agent time to shed connections. */
+    private static final Duration BUSY_DELAY = Duration.ofSeconds(5);
 
     private final Duration longest;
     private final RandomGenerator random;
-    private Duration next = SHORTEST;
+    private Duration next = MIN_DELAY;
 
-    /** Begins at the shortest time. */
+    /** Starts at the minimum delay. */
     public Pace(Duration longest, RandomGenerator random) {
         this.longest = longest;
         this.random = random;
     }
 
-    /** The time to wait after another failure. */
+    /** Records a failure and returns the time to wait. */
     public Duration afterFailure(boolean busy) {
-        Duration all = busy && next.compareTo(WHEN_BUSY) < 0 ? WHEN_BUSY : next;
+        Duration all = busy && next.compareTo(BUSY_DELAY) < 0 ? BUSY_DELAY : next;
         Duration doubled = all.multipliedBy(2);
         next = doubled.compareTo(longest) < 0 ? doubled : longest;
         return Duration.ofNanos(all.toNanos() / 2 + random.nextLong(all.toNanos() / 2 + 1));
     }
 
-    /** The next failure is the first one again. */
+    /** Returns to the minimum delay. */
     public void reset() {
-        next = SHORTEST;
+        next = MIN_DELAY;
     }
 }

@@ -5,46 +5,46 @@ import dev.praetor.client.http.Request;
 import java.time.Duration;
 
 /**
- * What a loop asks again and again.
+ * The blocking query that a watch loop repeats.
  *
- * @param target path and query of the read
- * @param mark what an answer is told apart by
+ * @param target the path and query string
+ * @param mark how changes are detected
  */
 public record Question(String target, Mark mark) {
 
     /**
-     * How long an agent may wait for a change. A line that was cut is so noticed within 75 seconds, at the price of a
-     * request a minute.
+     * The wait time of a blocking query. A dead connection is detected within 75 seconds, at the cost of one request
+     * per minute.
      */
     static final Duration WAIT = Duration.ofSeconds(60);
 
-    /** What an answer is told apart by. */
+    /** How a blocking query detects changes. */
     public enum Mark {
-        /** The index of the state that it shows: for all that servers know. */
+        /** By index, for state held by the servers. */
         INDEX,
-        /** A hash of what it says: for the services that an agent keeps. */
+        /** By content hash, for an agent's local services. */
         HASH
     }
 
-    /** A question about what servers know. */
+    /** Returns an index-based query. */
     public static Question about(Request read) {
         return new Question(read.target(), Mark.INDEX);
     }
 
-    /** The read that is answered at once. */
+    /** Returns the non-blocking form of the request. */
     Request plain() {
         return Request.get(target);
     }
 
-    /** The read that is answered when something differs from an earlier answer. */
+    /** Returns a request that blocks until the result differs from an earlier one. */
     Request after(String earlier) {
         return plain().with(mark == Mark.INDEX ? "index" : "hash", earlier).with("wait", WAIT.toSeconds() + "s");
     }
 
     /**
-     * What to give to {@link #after}. An index that is missing, unreadable or zero counts as 1: asked with none, an
-     * agent would answer at once, for ever. One that is lower than before is taken as it is, for the answer shows the
-     * state that belongs to it.
+     * Returns the value to pass to {@link #after}. A missing, invalid or zero index becomes 1, because the agent would
+     * otherwise respond immediately every time. An index that went backwards is used as is, since it belongs to the
+     * state in the response.
      */
     String markOf(Answer answer) {
         if (mark == Mark.HASH) {

@@ -5,8 +5,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who hears the values of one watch, one at a time, on an executor. Whoever is slow gets the newest value
- * next, not a queue of old ones. Owned by its own lock.
+ * Delivers the values of a watch to one consumer, one at a time, on an executor. A slow consumer gets the latest value
+ * instead of a backlog. State is guarded by {@code this}.
  */
 abstract class Reader<T> {
 
@@ -21,19 +21,21 @@ abstract class Reader<T> {
     private boolean finished;
     private @Nullable PraetorException reason;
 
-    /** @param wanted how many values may come before more are asked for */
+    /**
+     * @param wanted the initial demand, in values
+     */
     Reader(Executor executor, long wanted) {
         this.executor = executor;
         this.wanted = wanted;
     }
 
-    /** Takes a value. What it throws is logged. */
+    /** Consumes a value. Exceptions are logged. */
     abstract void take(T value);
 
-    /** Nothing else comes. The reason is null if the watch was closed. */
+    /** Signals the end of the values. The reason is null if the watch was closed. */
     void finish(@Nullable PraetorException reason) {}
 
-    /** There is another value; an older one than before is not wanted any more. */
+    /** Offers a value. It is ignored unless it is newer than the previous one. */
     final void offer(Numbered<T> value) {
         synchronized (this) {
             if (value.number() <= newest) {
@@ -52,7 +54,7 @@ abstract class Reader<T> {
         wake();
     }
 
-    /** No value comes any more, not even the one that waits. */
+    /** Ends delivery and drops any pending value. */
     final void end(@Nullable PraetorException why) {
         synchronized (this) {
             if (!ended) {
@@ -63,7 +65,7 @@ abstract class Reader<T> {
         wake();
     }
 
-    /** Whoever cancelled hears nothing more, not even the end. */
+    /** Stops all signals, including the final one, after a cancellation. */
     final synchronized void silence() {
         ended = true;
         finished = true;

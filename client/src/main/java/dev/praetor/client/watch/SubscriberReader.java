@@ -6,13 +6,15 @@ import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a subscriber no more values than it asked for. */
+/** Adapts a {@link Flow.Subscriber}, delivering no more values than it requested. */
 final class SubscriberReader<T> extends Reader<T> implements Flow.Subscription {
 
     private final Flow.Subscriber<? super T> subscriber;
     private final Consumer<Reader<T>> leave;
 
-    /** @param leave called when the subscriber wants nothing more */
+    /**
+     * @param leave called when the subscriber cancels
+     */
     SubscriberReader(Executor executor, Flow.Subscriber<? super T> subscriber, Consumer<Reader<T>> leave) {
         super(executor, 0);
         this.subscriber = subscriber;
@@ -40,7 +42,7 @@ final class SubscriberReader<T> extends Reader<T> implements Flow.Subscription {
             return;
         }
         cancel();
-        subscriber.onError(new IllegalArgumentException("request(" + count + "): ask for at least one value"));
+        subscriber.onError(new IllegalArgumentException("request(" + count + "): the count must be positive"));
     }
 
     @Override

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the values of a watch as they come. Owned by the thread that iterates. */
+/** A blocking iterator over the values of a watch. Not thread-safe. */
 final class Values<T> implements Iterator<T> {
 
     private final LiveWatch<T> watch;

@@ -1,4 +1,4 @@
-/** Values that follow the cluster: one loop of blocking queries for each question, any number of readers. */
+/** Watches: one blocking query loop per distinct query, shared by any number of readers. */
 @NullMarked
 package dev.praetor.client.watch;
 

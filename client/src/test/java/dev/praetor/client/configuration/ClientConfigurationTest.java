@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Records bound to keys, while the keys change. */
+/** Tests configuration bindings while their keys change. */
 final class ClientConfigurationTest {
 
     record Pool(int size) {}
@@ -27,7 +27,7 @@ final class ClientConfigurationTest {
     record Database(String host, int port, Duration timeout, List<String> names, Pool pool) {
         Database {
             if (port == 0) {
-                throw new IllegalArgumentException("port 0 is none");
+                throw new IllegalArgumentException("port must not be 0");
             }
         }
     }
@@ -44,7 +44,7 @@ final class ClientConfigurationTest {
         fixture.close();
     }
 
-    /** Answers the next question about all keys with these keys and values. */
+    /** Responds to the next prefix query with the given keys and values. */
     private void answer(long index, String... keysAndValues) throws InterruptedException {
         TreeMap<String, String> keys = new TreeMap<>();
         for (int i = 0; i < keysAndValues.length; i += 2) {
@@ -61,8 +61,8 @@ final class ClientConfigurationTest {
     }
 
     @Test
-    @DisplayName("database/host and one JSON at database bind alike; a missing component takes its default")
-    void keysAndOneJsonBindAlikeAndWhatIsMissingTakesItsDefault() throws InterruptedException {
+    @DisplayName("Individual keys and a single JSON value bind the same way; missing components use defaults")
+    void bindsKeysOrJsonAndFillsInDefaults() throws InterruptedException {
         Database expected = new Database("db1", 5432, Duration.ofSeconds(1), List.of("a", "b"), new Pool(8));
         answer(
                 1,
@@ -91,30 +91,29 @@ final class ClientConfigurationTest {
     }
 
     @Test
-    @DisplayName(
-            "A value that the record's constructor refuses leaves the old one in force and is reported with key and"
-                    + " reason")
-    void valueThatTheConstructorRefusesLeavesTheOldOneInForceAndIsReported() throws InterruptedException {
+    @DisplayName("A value that the record's constructor rejects keeps the previous value and is reported with key and"
+            + " reason")
+    void keepsPreviousValueAndReportsInvalidOne() throws InterruptedException {
         BlockingQueue<PraetorException> problems = new LinkedBlockingQueue<>();
         database.onProblem(problems::add);
         answer(1, "database/port", "1");
         assertThat(database.current().port()).isEqualTo(1);
         answer(2, "database/port", "0");
         assertThat(problems.poll(60, TimeUnit.SECONDS))
-                .hasMessage("my/config/database: Database refused it: port 0 is none. The old values stay in force.");
+                .hasMessage("my/config/database: Database rejected the value: port must not be 0. Keeping the previous"
+                        + " values.");
         answer(3, "database/port", "many");
         assertThat(problems.poll(60, TimeUnit.SECONDS))
-                .hasMessage(
-                        "my/config/database: port: a whole number was expected, not \"many\". The old values stay in"
-                                + " force.");
+                .hasMessage("my/config/database: port: expected an integer, got \"many\". Keeping the previous"
+                        + " values.");
         assertThat(database.current().port()).isEqualTo(1);
         answer(4, "database/port", "2");
         await().until(() -> database.current().port() == 2);
     }
 
     @Test
-    @DisplayName("bind returns at once and takes effect when the agent is there")
-    void defaultsAreInForceUntilAnAgentAnswers() throws InterruptedException {
+    @DisplayName("bind returns immediately and takes effect when an agent responds")
+    void usesDefaultsUntilAnAgentResponds() throws InterruptedException {
         fixture.server.next();
         fixture.thread.push(Duration.ofSeconds(5));
         assertThat(database.current()).isEqualTo(DEFAULTS);

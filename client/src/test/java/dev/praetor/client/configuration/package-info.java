@@ -1,2 +1,2 @@
-/** Records bound to keys. */
+/** Tests for configuration bindings. */
 package dev.praetor.client.configuration;

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What clients leave behind, and what they say when nobody answers. */
+/** Tests that closed clients leak no threads, and the status of an unreachable cluster. */
 final class ClientEndTest {
 
-    /** From Java 21 on; before, they go with the next garbage collection. */
+    /** The threads stop on close from Java 21 on. On older versions they stop at the next garbage collection. */
     private static Set<String> threads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .map(Thread::getName)
@@ -24,8 +24,8 @@ final class ClientEndTest {
     }
 
     @Test
-    @DisplayName("100 clients made, watching and closed leave no thread behind")
-    void hundredClientsLeaveNoThreadBehind() throws InterruptedException {
+    @DisplayName("Closing 100 clients with active watches leaks no threads")
+    void closedClientsLeakNoThreads() throws InterruptedException {
         try (ScriptedServer server = new ScriptedServer()) {
             for (int i = 0; i < 100; i++) {
                 PraetorClient client =
@@ -42,7 +42,7 @@ final class ClientEndTest {
     }
 
     @Test
-    @DisplayName("status() never throws, also when no address answers")
+    @DisplayName("status() never throws, even if no agent responds")
     void statusNeverThrows() {
         String silent;
         try (ScriptedServer server = new ScriptedServer()) {

@@ -1,2 +1,2 @@
-/** Clients as a whole. */
+/** Tests for the client's lifecycle. */
 package dev.praetor.client.core;

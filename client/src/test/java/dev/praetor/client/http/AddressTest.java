@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Addresses as people write them. */
+/** Tests address parsing. */
 final class AddressTest {
 
     @ParameterizedTest
@@ -19,7 +19,7 @@ final class AddressTest {
         "consul_server:8500,http://consul_server:8500",
         "unix:///run/a.sock,unix:///run/a.sock"
     })
-    void readsWhatConsulHttpAddrMayHold(String text, String url) {
+    void parsesConsulHttpAddrFormats(String text, String url) {
         assertThat(Address.parse(text)).hasToString(url);
     }
 
@@ -47,7 +47,7 @@ final class AddressTest {
         assertThat(SocketTls.matches(pattern, host)).isEqualTo(matches);
     }
 
-    /** The JDK would take 8500 for the address 0.0.33.52. */
+    /** The JDK would resolve 8500 to the address 0.0.33.52. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -63,10 +63,10 @@ final class AddressTest {
                 "a_b:port",
                 "http://"
             })
-    void refusesTheRestWithoutRepeatingIt(String text) {
+    void rejectsInvalidAddressWithoutEchoingIt(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Address.parse(text))
-                .withMessageStartingWith("An address looks like 127.0.0.1:8500")
+                .withMessageStartingWith("Invalid address. Expected a value such as 127.0.0.1:8500")
                 .withMessageNotContaining("secret");
     }
 }

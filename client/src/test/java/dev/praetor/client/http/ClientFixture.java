@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** A client whose clock is pushed, and the agent that it asks. */
+/** A client with a manual clock, connected to a scripted agent. */
 public final class ClientFixture implements AutoCloseable {
 
     public final ScriptedServer server = new ScriptedServer();
@@ -15,12 +15,12 @@ public final class ClientFixture implements AutoCloseable {
     public final PraetorClient client =
             new ClientBuilder().addresses(server.url()).token("secret").build(thread, () -> {});
 
-    /** Calls the client on another thread, while the test answers. */
+    /** Calls the client on another thread so that the test can respond. */
     public <T> CompletableFuture<T> calling(Supplier<T> call) {
         return client.async(call);
     }
 
-    /** Refuses all that the client gives back, and lets the time pass that it waits for that. */
+    /** Stops the server, then advances the clock until the client gives up releasing its resources. */
     @Override
     public void close() {
         server.close();

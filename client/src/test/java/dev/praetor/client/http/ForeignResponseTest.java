@@ -27,10 +27,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the client does when its address leads to a proxy's own pages, to a wrong path, or nowhere. */
+/** Tests an address that points to a proxy's own pages, a wrong path, or nothing. */
 final class ForeignResponseTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ClientFixture fixture = new ClientFixture();
 
@@ -76,16 +76,17 @@ final class ForeignResponseTest {
 
     @ParameterizedTest
     @MethodSource("calls")
-    void noCallTakesItForAResult(Consumer<PraetorClient> call, Class<?> after200) throws InterruptedException {
+    void noCallTreatsForeignResponseAsResult(Consumer<PraetorClient> call, Class<?> after200)
+            throws InterruptedException {
         assertThat(failure(call, 404, "")).isInstanceOf(RefusedException.class);
         assertThat(failure(call, 409, "conflict")).isInstanceOf(RefusedException.class);
         for (String body : new String[] {"", "{}", "<html>Sign in</html>"}) {
-            assertThat(failure(call, 200, body)).isInstanceOf(after200).hasMessageContaining("leads to an agent");
+            assertThat(failure(call, 200, body)).isInstanceOf(after200).hasMessageContaining("points to an agent");
         }
     }
 
     @Test
-    void putThatIsAnsweredWithFalseIsRejected() throws InterruptedException {
+    void putThrowsIfAgentReturnsFalse() throws InterruptedException {
         assertThat(failure(client -> client.keys().put("a", "1"), 200, "false")).isInstanceOf(RefusedException.class);
     }
 
@@ -108,7 +109,7 @@ final class ForeignResponseTest {
             fixture.thread.push(Duration.ofSeconds(1));
             fixture.server.next().answer(status, "", "{}");
 
-            assertThat(problem).succeedsWithin(PATIENCE);
+            assertThat(problem).succeedsWithin(TIMEOUT);
             assertThat(watch.current()).contains("1");
         }
     }
@@ -118,7 +119,7 @@ final class ForeignResponseTest {
         String missing = "unix://" + directory.resolve("none");
         try (PraetorClient client = PraetorClient.builder()
                 .addresses(missing, fixture.server.url())
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .build()) {
             CompletableFuture<Boolean> committed =
                     client.async(() -> client.transaction().put("a", "1").tryCommit());

@@ -19,12 +19,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An agent that does what a test says: it hands over each request, and the test answers it truly, falsely, by half or
- * not at all. Listens on a free port of 127.0.0.1.
+ * A fake agent on a free loopback port. It hands each request to the test, which can send a valid, invalid or partial
+ * response, or none.
  */
 public final class ScriptedServer implements AutoCloseable {
 
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final int port;
     private volatile ServerSocket server;
@@ -46,7 +46,7 @@ public final class ScriptedServer implements AutoCloseable {
         }
     }
 
-    /** Listens again after {@link #close}, at the same port. */
+    /** Listens on the same port again after {@link #close}. */
     public void restart() {
         server = listen(port);
     }
@@ -61,16 +61,16 @@ public final class ScriptedServer implements AutoCloseable {
         return "http://127.0.0.1:" + port;
     }
 
-    /** The next request of any connection. */
+    /** Waits for the next request on any connection. */
     public Asked next() throws InterruptedException {
-        Asked next = asked.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Asked next = asked.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (next == null) {
-            throw new AssertionError("no request came");
+            throw new AssertionError("timed out waiting for a request");
         }
         return next;
     }
 
-    /** Whether a request waits to be handed over. */
+    /** Returns whether a request is queued. */
     public boolean isAsked() {
         return !asked.isEmpty();
     }
@@ -81,13 +81,13 @@ public final class ScriptedServer implements AutoCloseable {
                 Socket connection = socket.accept();
                 connections.add(connection);
                 if (socket.isClosed()) {
-                    // It came in that moment, and close() may not have seen it.
+                    // The connection raced with close(), which may have missed it.
                     connection.close();
                 }
                 thread(() -> serve(connection));
             }
         } catch (IOException closed) {
-            // Until it is restarted.
+            // Stop accepting until restarted.
         }
     }
 
@@ -107,7 +107,7 @@ public final class ScriptedServer implements AutoCloseable {
                         parts[0], parts[1], headers, new String(body, StandardCharsets.UTF_8), connection, closed));
             }
         } catch (IOException gone) {
-            // Counted below.
+            // Signaled by the latch below.
         }
         closed.countDown();
     }
@@ -120,7 +120,7 @@ public final class ScriptedServer implements AutoCloseable {
         return line.toString().strip();
     }
 
-    /** A request that waits for the test's answer. */
+    /** A request that is waiting for the test to respond. */
     public record Asked(
             String method,
             String target,
@@ -129,7 +129,7 @@ public final class ScriptedServer implements AutoCloseable {
             Socket connection,
             CountDownLatch closed) {
 
-        /** Answers as an agent does. */
+        /** Responds with an agent's query headers. */
         public void answer(int status, long index, String text) {
             answer(status, "X-Consul-Index: " + index + "\r\nX-Consul-KnownLeader: true\r\n", text);
         }
@@ -139,7 +139,7 @@ public final class ScriptedServer implements AutoCloseable {
             send("HTTP/1.1 " + status + " Status\r\n" + headers + "Content-Length: " + length + "\r\n\r\n" + text);
         }
 
-        /** Sends any bytes. */
+        /** Sends raw bytes. */
         public void send(String raw) {
             try {
                 connection.getOutputStream().write(raw.getBytes(StandardCharsets.UTF_8));
@@ -158,13 +158,13 @@ public final class ScriptedServer implements AutoCloseable {
 
         /** Waits until the client has closed the connection. */
         public void awaitClosed() throws InterruptedException {
-            if (!closed.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!closed.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError("the connection of " + target + " stays open");
             }
         }
     }
 
-    /** Refuses connections, and cuts those that there are. */
+    /** Stops listening and closes all connections. */
     @Override
     public void close() {
         try {

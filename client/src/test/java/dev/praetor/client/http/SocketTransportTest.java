@@ -21,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** HTTP over a Unix socket. */
+/** Tests HTTP over a Unix socket. */
 final class SocketTransportTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;
@@ -99,8 +99,8 @@ final class SocketTransportTest {
                 "HTTP/1.1 200 OK\r\nno header\r\n\r\n",
                 "220 mail.example.com\r\n\r\n"
             })
-    void answerThatIsCutOrNoHttpIsAFailure(String raw) throws IOException {
-        assertThat(answered(raw)).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(IOException.class);
+    void truncatedOrMalformedResponseFails(String raw) throws IOException {
+        assertThat(answered(raw)).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(IOException.class);
     }
 
     @Test
@@ -117,6 +117,6 @@ final class SocketTransportTest {
     void missingSocketIsAFailureBeforeSending() throws IOException {
         CompletableFuture<Answer> answer =
                 transport.send(Address.parse("unix://" + directory.resolve("none")), Request.get("/"), "");
-        assertThat(answer).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(NotSentException.class);
+        assertThat(answer).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(NotSentException.class);
     }
 }

@@ -1,2 +1,2 @@
-/** Requests and answers, also from servers that lie, stall and hang up. */
+/** Tests for the HTTP layer, including servers that misbehave, stall or disconnect. */
 package dev.praetor.client.http;

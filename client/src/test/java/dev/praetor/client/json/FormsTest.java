@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Records and their like as JSON. */
+/** Tests the JSON adapters. */
 final class FormsTest {
 
     enum Colour {
@@ -63,7 +63,7 @@ final class FormsTest {
     }
 
     @Test
-    void recordComesBackEqual() {
+    void recordRoundTrips() {
         Everything all = new Everything(
                 "a\"b",
                 Colour.BLUE,
@@ -91,7 +91,7 @@ final class FormsTest {
     }
 
     @Test
-    void whatIsMissingIsNullZeroOrEmpty() {
+    void missingFieldsAreNullZeroOrEmpty() {
         assertThat(read(Everything.class, "{\"unknown\":1,\"text\":null}"))
                 .isEqualTo(new Everything(
                         null,
@@ -111,7 +111,7 @@ final class FormsTest {
     }
 
     @Test
-    void whatIsMissingComesFromTheDefaults() {
+    void missingFieldsUseDefaults() {
         Pool standard = new Pool(4, Duration.ofSeconds(5));
         assertThat(Forms.of(Pool.class).read(Map.of("size", "6"), "", standard))
                 .isEqualTo(new Pool(6, Duration.ofSeconds(5)));
@@ -122,31 +122,31 @@ final class FormsTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"size\":\"many\"}|size: a whole number was expected, not \"many\"",
-                "{\"size\":1.5}|size: a whole number was expected, not 1.5",
-                "{\"size\":3000000000}|size: a whole number was expected, not 3000000000",
-                "{\"size\":[1]}|size: a whole number was expected, not [1]",
-                "{\"timeout\":5}|timeout: a duration such as 1m30s was expected, not 5",
-                "{\"timeout\":\"5 s\"}|timeout: a duration such as 1m30s was expected, not \"5 s\"",
-                "{\"size\":-1}|Pool refused it: size is below 0",
-                "blue|an object was expected, not \"blue\"",
-                "{|no JSON: a name in quotes was expected at character 2, not the end"
+                "{\"size\":\"many\"}|size: expected an integer, got \"many\"",
+                "{\"size\":1.5}|size: expected an integer, got 1.5",
+                "{\"size\":3000000000}|size: expected an integer, got 3000000000",
+                "{\"size\":[1]}|size: expected an integer, got [1]",
+                "{\"timeout\":5}|timeout: expected a duration such as 1m30s, got 5",
+                "{\"timeout\":\"5 s\"}|timeout: expected a duration such as 1m30s, got \"5 s\"",
+                "{\"size\":-1}|Pool rejected the value: size is below 0",
+                "blue|expected an object, got \"blue\"",
+                "{|invalid JSON: expected a quoted name at character 2, got end of input"
             })
-    void namesComponentAndTextThatDoNotFit(String text, String message) {
+    void mismatchNamesFieldAndValue(String text, String message) {
         assertThatExceptionOfType(JsonException.class)
                 .isThrownBy(() -> read(Pool.class, text))
                 .withMessage(message);
     }
 
     @Test
-    void namesThePlaceWithinLists() {
+    void mismatchNamesListIndex() {
         assertThatExceptionOfType(JsonException.class)
                 .isThrownBy(() -> read(Everything.class, "{\"pools\":[{\"size\":1},{\"size\":true}]}"))
-                .withMessage("pools[1].size: a whole number was expected, not true");
+                .withMessage("pools[1].size: expected an integer, got true");
     }
 
     @Test
-    void simpleValuesNeedNoQuotes() {
+    void scalarsNeedNoQuotes() {
         assertThat(read(Duration.class, "5s"))
                 .isEqualTo(read(Duration.class, "\"5s\""))
                 .isEqualTo(Duration.ofSeconds(5));
@@ -156,10 +156,10 @@ final class FormsTest {
     }
 
     @Test
-    void refusesTypesWithoutAForm() {
+    void rejectsUnsupportedTypes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Forms.of(Raw.class))
-                .withMessageStartingWith("No JSON form for java.lang.Object.");
+                .withMessageStartingWith("Cannot map to JSON: java.lang.Object.");
     }
 
     @ParameterizedTest

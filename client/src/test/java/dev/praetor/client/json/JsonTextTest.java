@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** JSON as text (RFC 8259). */
+/** Tests JSON parsing and writing (RFC 8259). */
 final class JsonTextTest {
 
     @ParameterizedTest
@@ -30,7 +30,7 @@ final class JsonTextTest {
                 "{\"a\":[1,{\"b\":null}],\"c\":\"d\"}",
                 "\"a\\\"b\\\\c\\nd\\u0001e\u00e4\""
             })
-    void writesWhatItRead(String text) {
+    void roundTrips(String text) {
         assertThat(JsonText.write(JsonText.read(text))).isEqualTo(text);
     }
 
@@ -45,39 +45,39 @@ final class JsonTextTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "``|a value was expected at character 1, not the end",
-                "{\"a\" 1}|':' was expected at character 6, not '1'",
-                "{\"a\":1,}|a name in quotes was expected at character 8, not '}'",
-                "[1 2]|',' or ']' was expected at character 4, not '2'",
-                "[1,]|a value was expected at character 4, not ']'",
-                "\"abc|'\"' was expected at character 5, not the end",
-                "\"\\x\"|an escape was expected at character 3, not 'x'",
-                "\"\\u12g4\"|a hexadecimal digit was expected at character 6, not 'g'",
-                "nul|a value was expected at character 1, not 'n'",
-                "01|the end was expected at character 2, not '1'",
-                "1 x|the end was expected at character 3, not 'x'"
+                "``|expected a value at character 1, got end of input",
+                "{\"a\" 1}|expected ':' at character 6, got '1'",
+                "{\"a\":1,}|expected a quoted name at character 8, got '}'",
+                "[1 2]|expected ',' or ']' at character 4, got '2'",
+                "[1,]|expected a value at character 4, got ']'",
+                "\"abc|expected '\"' at character 5, got end of input",
+                "\"\\x\"|expected an escape sequence at character 3, got 'x'",
+                "\"\\u12g4\"|expected a hexadecimal digit at character 6, got 'g'",
+                "nul|expected a value at character 1, got 'n'",
+                "01|expected end of input at character 2, got '1'",
+                "1 x|expected end of input at character 3, got 'x'"
             })
-    void namesThePlaceOfWhatIsNoJson(String text, String message) {
+    void syntaxErrorGivesPosition(String text, String message) {
         assertThatExceptionOfType(JsonException.class)
                 .isThrownBy(() -> JsonText.read(text))
-                .withMessage("no JSON: " + message);
+                .withMessage("invalid JSON: " + message);
     }
 
     @Test
-    void refusesWhatWouldExhaustTheStack() {
+    void rejectsExcessiveNesting() {
         assertThatExceptionOfType(JsonException.class)
                 .isThrownBy(() -> JsonText.read("[".repeat(100_000)))
-                .withMessageContaining("more than 500 values");
+                .withMessageContaining("more than 500 levels");
     }
 
     @Test
-    void refusesToWriteWhatJsonLacks() {
+    void rejectsWritingNaN() {
         assertThatExceptionOfType(JsonException.class).isThrownBy(() -> JsonText.write(List.of(Double.NaN)));
     }
 
-    /** Whatever stands in a text, reading ends with a value or a {@link JsonException}. */
+    /** Parsing any input either returns a value or throws {@link JsonException}. */
     @Test
-    void anyTextEndsWithAValueOrARefusal() {
+    void corruptedInputParsesOrThrowsJsonException() {
         Random random = new Random(Long.getLong("praetor.seed", 1));
         int values = 0;
         for (int i = 0; i < 2_000; i++) {
@@ -90,7 +90,7 @@ final class JsonTextTest {
                 JsonText.read(damaged);
                 values++;
             } catch (JsonException refused) {
-                assertThat(refused).hasMessageStartingWith("no JSON: ");
+                assertThat(refused).hasMessageStartingWith("invalid JSON: ");
             }
         }
         assertThat(values).isBetween(100, 1_900);

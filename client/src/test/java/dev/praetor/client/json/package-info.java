@@ -1,2 +1,2 @@
-/** JSON as text, and the forms of records. */
+/** Tests for JSON parsing and adapters. */
 package dev.praetor.client.json;

@@ -31,14 +31,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Keys over HTTP: what is asked, and what becomes of each answer. */
+/** Tests the requests that the key API sends and how it handles each response. */
 final class ClientKeysTest {
 
     record Pool(int size) {}
 
     private static final Key<Pool> POOL = Key.json("app/pool", Pool.class);
 
-    /** Between two rounds of a call. */
+    /** The delay between two rounds of a call. */
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     private final ClientFixture fixture = new ClientFixture();
@@ -76,16 +76,16 @@ final class ClientKeysTest {
     }
 
     @Test
-    void valueThatDoesNotFitNamesKeyComponentAndTextFound() throws InterruptedException {
+    void decodeErrorNamesKeyFieldAndValue() throws InterruptedException {
         CompletableFuture<?> read = fixture.calling(() -> keys.get(POOL));
         fixture.server.next().answer(200, 9, "[" + entry("app/pool", "{\"size\":\"many\"}", 7) + "]");
         assertThat(failure(read))
                 .isInstanceOf(UnreadableException.class)
-                .hasMessage("app/pool: size: a whole number was expected, not \"many\"");
+                .hasMessage("app/pool: size: expected an integer, got \"many\"");
     }
 
     @Test
-    void listOfNothingIsAnEmptyMap() throws InterruptedException {
+    void listReturnsEmptyMapIfNoKeyMatches() throws InterruptedException {
         CompletableFuture<Map<String, String>> list = fixture.calling(() -> keys.list("a/"));
         Asked asked = fixture.server.next();
         assertThat(asked.target()).isEqualTo("/v1/kv/a/?recurse");
@@ -94,8 +94,8 @@ final class ClientKeysTest {
     }
 
     @Test
-    @DisplayName("deleteAll(\"\") is refused with the words to use instead")
-    void deleteAllOfNothingIsRefusedWithTheWordsToUseInstead() {
+    @DisplayName("deleteAll(\"\") is rejected with a suggested alternative")
+    void deleteAllRejectsEmptyPrefix() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> keys.deleteAll(""))
                 .withMessageContaining("keys.list(\"\").keySet().forEach(keys::delete)");
@@ -103,14 +103,14 @@ final class ClientKeysTest {
 
     @Test
     @DisplayName("putAll of 129 keys names the limit before anything is sent")
-    void putAllOf129KeysNamesTheLimitBeforeAnythingIsSent() {
+    void putAllRejectsMoreThan128Keys() {
         Map<String, String> many = new TreeMap<>();
         for (int i = 0; i < 129; i++) {
             many.put("many/" + i, "x");
         }
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> keys.putAll(many))
-                .withMessage("129 operations are more than the 128 that a cluster does together. Nothing was sent.");
+                .withMessage("The transaction has 129 operations; the limit is 128. Nothing was sent.");
     }
 
     @ParameterizedTest
@@ -122,7 +122,7 @@ final class ClientKeysTest {
         "../a,/v1/kv/%2E%2E%2Fa",
         "a/.b,/v1/kv/a/.b"
     })
-    void anyNameReachesTheServerAsItIs(String key, String target) throws InterruptedException {
+    void keyNamesAreEscaped(String key, String target) throws InterruptedException {
         CompletableFuture<?> read = fixture.calling(() -> keys.get(key));
         Asked asked = fixture.server.next();
         assertThat(asked.target()).isEqualTo(target);
@@ -131,7 +131,7 @@ final class ClientKeysTest {
     }
 
     @Test
-    void replaceTellsWhetherSomebodyWroteInBetween() throws InterruptedException {
+    void replaceReturnsFalseOnConflict() throws InterruptedException {
         Versioned<Pool> seen = new Versioned<>(POOL, new Pool(8), 7);
         CompletableFuture<Boolean> replaced = fixture.calling(() -> keys.replace(seen, new Pool(9)));
         Asked asked = fixture.server.next();
@@ -142,7 +142,7 @@ final class ClientKeysTest {
     }
 
     @Test
-    void updateBeginsAgainWhenSomebodyWroteInBetween() throws InterruptedException {
+    void updateRetriesOnConflict() throws InterruptedException {
         Key<Integer> visits = Key.json("visits", Integer.class);
         CompletableFuture<Integer> now = fixture.calling(() -> keys.updateAndGet(visits, 0, count -> count + 1));
         fixture.server.next().answer(404, 3, "");
@@ -157,7 +157,7 @@ final class ClientKeysTest {
     }
 
     @Test
-    void plainPutWhoseAnswerIsLostIsRepeatedOnce() throws InterruptedException {
+    void putIsRetriedOnceIfResponseIsLost() throws InterruptedException {
         AtomicBoolean done = new AtomicBoolean();
         Supplier<Boolean> put = () -> {
             keys.put("a", "b");
@@ -174,10 +174,10 @@ final class ClientKeysTest {
         repeated().hangUp();
         assertThat(failure(lost))
                 .isInstanceOf(UncertainException.class)
-                .hasMessageContaining("PUT /v1/kv/a may have been done");
+                .hasMessageContaining("PUT /v1/kv/a may have been applied");
     }
 
-    /** The request that follows a failure, after a pause. */
+    /** Advances past the retry delay and returns the retried request. */
     private Asked repeated() throws InterruptedException {
         await().atMost(Duration.ofSeconds(60)).until(() -> fixture.thread.isDueWithin(PAUSE));
         fixture.thread.push(PAUSE);
@@ -185,16 +185,16 @@ final class ClientKeysTest {
     }
 
     @Test
-    void conditionalWriteWhoseAnswerIsLostIsNotRepeated() throws InterruptedException {
+    void conditionalWriteIsNotRetriedIfResponseIsLost() throws InterruptedException {
         CompletableFuture<Boolean> call = fixture.calling(() -> keys.putIfAbsent(POOL, new Pool(1)));
         fixture.server.next().hangUp();
         assertThat(failure(call))
                 .isInstanceOf(UncertainException.class)
-                .hasMessageEndingWith("Read before you repeat it.");
+                .hasMessageEndingWith("Read the key before retrying.");
     }
 
     @Test
-    void unreachableAgentIsNamedAfterTheCallsTimeOut() {
+    void timeoutErrorNamesUnreachableAgent() {
         fixture.server.close();
         CompletableFuture<?> call = fixture.calling(() -> keys.get("a"));
         await().atMost(Duration.ofSeconds(60)).until(() -> {
@@ -205,13 +205,13 @@ final class ClientKeysTest {
         });
         assertThat(failure(call))
                 .isInstanceOf(UnreachableException.class)
-                .hasMessage("No address answered (" + fixture.server.url()
+                .hasMessage("No agent responded (" + fixture.server.url()
                         + ": connection refused). Start an agent, or set CONSUL_HTTP_ADDR.");
     }
 
-    /** The repetition found nobody, but the first one may have been done. */
+    /** The retry cannot connect, but the first attempt may have been applied. */
     @Test
-    void putWhoseAgentGoesAwayWithTheAnswerMayHaveBeenDone() throws InterruptedException {
+    void putIsUncertainIfAgentStopsBeforeResponding() throws InterruptedException {
         CompletableFuture<?> call = fixture.calling(() -> {
             keys.put("a", "b");
             return true;
@@ -229,17 +229,17 @@ final class ClientKeysTest {
     }
 
     @Test
-    void missingRightIsRefusedWithAdvice() throws InterruptedException {
+    void permissionErrorSuggestsAToken() throws InterruptedException {
         CompletableFuture<?> call = fixture.calling(() -> keys.get("a"));
         fixture.server.next().answer(403, "", "Permission denied\n");
         assertThat(failure(call))
                 .isInstanceOf(RefusedException.class)
-                .hasMessage("GET /v1/kv/a was answered with 403: Permission denied. Give the client a token that may do"
-                        + " this.");
+                .hasMessage("GET /v1/kv/a returned 403: Permission denied. Use an ACL token with the required"
+                        + " permissions.");
     }
 
     @Test
-    void transactionNamesEachOperationThatCouldNotBeDone() throws InterruptedException {
+    void transactionErrorNamesFailedOperations() throws InterruptedException {
         Versioned<Pool> seen = new Versioned<>(POOL, new Pool(8), 7);
         CompletableFuture<?> call = fixture.calling(() -> {
             fixture.client
@@ -261,9 +261,8 @@ final class ClientKeysTest {
         asked.answer(409, "", "{\"Results\":null,\"Errors\":[{\"OpIndex\":1,\"What\":\"current modify index is 8\"}]}");
         assertThat(failure(call))
                 .isInstanceOf(RefusedException.class)
-                .hasMessage(
-                        "Nothing was written: unchanged app/pool (current modify index is 8). Read again what changed,"
-                                + " then repeat.");
+                .hasMessage("Nothing was written: unchanged app/pool (current modify index is 8). Read the changed keys"
+                        + " again and retry.");
     }
 
     @Test
@@ -276,8 +275,8 @@ final class ClientKeysTest {
     }
 
     @Test
-    @DisplayName("client.datacenter(\"dc2\").keys() asks there; the token is in no URL and no toString")
-    void otherDatacenterIsAskedThereAndTheTokenIsInNoUrl() throws InterruptedException {
+    @DisplayName("client.datacenter(\"dc2\").keys() targets dc2; the token is not in URLs or toString")
+    void datacenterViewAddsDcParameterAndHidesToken() throws InterruptedException {
         CompletableFuture<?> call =
                 fixture.calling(() -> fixture.client.datacenter("dc2").keys().get("a"));
         Asked asked = fixture.server.next();
@@ -288,7 +287,7 @@ final class ClientKeysTest {
     }
 
     @Test
-    void callsInARowShareAConnection() throws InterruptedException {
+    void consecutiveCallsReuseConnection() throws InterruptedException {
         CompletableFuture<?> first = fixture.calling(() -> keys.get("a"));
         Asked one = fixture.server.next();
         one.answer(404, 9, "");
@@ -301,7 +300,7 @@ final class ClientKeysTest {
     }
 
     @Test
-    void closedClientEndsWhoeverWaits() throws InterruptedException {
+    void closingClientAbortsPendingCalls() throws InterruptedException {
         CompletableFuture<?> call = fixture.calling(() -> keys.get("a"));
         Asked asked = fixture.server.next();
         fixture.client.close();

@@ -1,2 +1,2 @@
-/** Keys and transactions, against an agent that does what the test says. */
+/** Tests for keys and transactions against a scripted agent. */
 package dev.praetor.client.keys;

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** When a lock counts as lost, on a clock that is pushed. */
+/** Tests when a lock counts as lost, using a manual clock. */
 final class SessionTest {
 
     private final ClientFixture fixture = new ClientFixture();
@@ -32,7 +32,7 @@ final class SessionTest {
         return acquired.join();
     }
 
-    /** Makes a session and gives it the lock. */
+    /** Responds to the session creation and grants the lock. */
     private void grant() throws InterruptedException {
         Asked session = fixture.server.next();
         assertThat(session.method() + " " + session.target()).isEqualTo("PUT /v1/session/create");
@@ -48,7 +48,7 @@ final class SessionTest {
     }
 
     @Test
-    void lockIsHeldAsLongAsItsRenewalsSucceedAndFifteenSecondsMore() throws InterruptedException {
+    void lockExpiresFifteenSecondsAfterLastRenewal() throws InterruptedException {
         HeldLock lock = acquired();
         CountDownLatch lost = new CountDownLatch(1);
         lock.onLost(lost::countDown);
@@ -56,7 +56,7 @@ final class SessionTest {
         fixture.thread.push(Duration.ofSeconds(5));
         Asked renewal = fixture.server.next();
         assertThat(renewal.target()).isEqualTo("/v1/session/renew/s1");
-        // It takes 4 seconds to come back, which do not count as held.
+        // The response takes 4 seconds, which do not extend the session.
         fixture.thread.push(Duration.ofSeconds(4));
         renewal.answer(200, "", "[]");
         Asked silent = nextRenewal();
@@ -68,9 +68,9 @@ final class SessionTest {
         assertThat(lost.await(60, TimeUnit.SECONDS)).isTrue();
     }
 
-    /** The renewal that follows when the answer of the last one has arrived. */
+    /** Waits until the previous renewal has completed and returns the next one. */
     private Asked nextRenewal() throws InterruptedException {
-        // What is due sooner is the time limit of the last one.
+        // A timer that is due sooner is the previous renewal's timeout.
         await().until(() -> fixture.thread.isDueWithin(Duration.ofSeconds(5))
                 && !fixture.thread.isDueWithin(Duration.ofSeconds(4)));
         fixture.thread.push(Duration.ofSeconds(5));
@@ -78,7 +78,7 @@ final class SessionTest {
     }
 
     @Test
-    void lockIsLostAtOnceWhenTheClusterHasForgottenTheSession() throws InterruptedException {
+    void lockIsLostImmediatelyIfSessionIsNotFound() throws InterruptedException {
         HeldLock lock = acquired();
         CountDownLatch lost = new CountDownLatch(1);
         lock.onLost(lost::countDown);
@@ -89,7 +89,7 @@ final class SessionTest {
     }
 
     @Test
-    void leaderIsInterruptedWhenLeadershipIsInDoubtAndCalledAfterTheNextElection() throws Exception {
+    void leaderIsInterruptedOnLossAndRunsAgainWhenReelected() throws Exception {
         BlockingQueue<String> told = new LinkedBlockingQueue<>();
         AutoCloseable candidate = fixture.client.locks().lead("job", lock -> {
             told.add("leads");

@@ -1,2 +1,2 @@
-/** Locks and sessions over pushed time. */
+/** Tests for locks and sessions. */
 package dev.praetor.client.locks;

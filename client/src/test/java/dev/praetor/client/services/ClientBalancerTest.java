@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** A balancer with its watch. */
+/** Tests a balancer together with its watch. */
 final class ClientBalancerTest {
 
     private static final String ONE = entry("a", "10.0.0.1");
@@ -35,7 +35,7 @@ final class ClientBalancerTest {
         fixture.close();
     }
 
-    /** An entry of health/service whose service has no address of its own. */
+    /** Returns a health/service entry whose service has no address of its own. */
     private static String entry(String id, String node) {
         return "{\"Node\":{\"Address\":\"" + node + "\"},\"Service\":{\"ID\":\"" + id
                 + "\",\"Service\":\"orders\",\"Tags\":[\"v1\"],\"Address\":\"\",\"Port\":80,\"Meta\":null,\"Weights\":{\"Passing\":1,\"Warning\":1}},\"Checks\":[]}";
@@ -54,7 +54,7 @@ final class ClientBalancerTest {
         }
         Asked second = fixture.server.next();
         assertThat(second.target()).isEqualTo("/v1/health/service/orders?passing&index=7&wait=60s");
-        // The next request is the answer's, not a third that the picks would have cost.
+        // The next request must follow from this response. The picks must not have sent one.
         second.answer(200, 8, "[" + OTHER + "]");
         fixture.thread.push(Duration.ofSeconds(1));
         assertThat(fixture.server.next().target()).endsWith("index=8&wait=60s");
@@ -62,8 +62,8 @@ final class ClientBalancerTest {
     }
 
     @Test
-    @DisplayName("The count is 0 after success, exception, cancellation and time-out")
-    void countIsZeroAfterSuccessExceptionCancellationAndTimeOut() throws InterruptedException {
+    @DisplayName("The in-flight count returns to 0 after success, exception, cancellation and timeout")
+    void inFlightCountIsReleasedOnEveryOutcome() throws InterruptedException {
         fixture.server.next().answer(200, 7, "[" + ONE + "," + OTHER + "]");
         CompletableFuture<String> held = new CompletableFuture<>();
         Instance[] busy = new Instance[1];
@@ -88,7 +88,7 @@ final class ClientBalancerTest {
                 orders.call(instance -> new CompletableFuture<String>().orTimeout(1, TimeUnit.MILLISECONDS));
         await().until(late::isDone);
 
-        // One call in flight would make both equally busy, and the next pick could be either.
+        // A leaked in-flight count would make the instances equally busy, and either could be picked.
         for (int i = 0; i < 10; i++) {
             assertThat(orders.next()).isEqualTo(idle);
         }
@@ -97,7 +97,7 @@ final class ClientBalancerTest {
     }
 
     @Test
-    void instanceThatRefusesTheConnectionIsLeftOut() throws InterruptedException {
+    void skipsInstanceThatRefusesConnections() throws InterruptedException {
         fixture.server.next().answer(200, 7, "[" + ONE + "," + OTHER + "]");
         Instance[] refused = new Instance[1];
         CompletableFuture<String> call = orders.call(instance -> {
@@ -111,14 +111,14 @@ final class ClientBalancerTest {
     }
 
     @Test
-    void lastResortIsChosenWhileNoneIsKnown() throws InterruptedException {
+    void usesFallbackIfNoInstanceIsKnown() throws InterruptedException {
         Balancer safe = orders.orElse(Instance.at("orders.internal", 8080));
         fixture.server.next().answer(200, 7, "[]");
         assertThat(safe.next().host()).isEqualTo("orders.internal");
     }
 
     @Test
-    void noInstanceNamesTheServiceAndWhatIsRegisteredInstead() throws InterruptedException {
+    void noInstanceErrorListsRegisteredServices() throws InterruptedException {
         fixture.server.next().answer(200, 7, "[]");
         CompletableFuture<Instance> next = fixture.calling(orders::next);
         Asked asked = fixture.server.next();
@@ -131,11 +131,12 @@ final class ClientBalancerTest {
                 .withThrowableThat()
                 .withCauseInstanceOf(NoInstanceException.class)
                 .withMessageContaining(
-                        "There is no healthy instance of orders. Registered are [consul, order], healthy or not.");
+                        "There is no healthy instance of orders. Registered services: [consul, order] (healthy or"
+                                + " not).");
     }
 
     @Test
-    void silentClusterIsWaitedForNoLongerThanACall() throws InterruptedException {
+    void firstPickWaitsAtMostOneCallTimeout() throws InterruptedException {
         Asked silent = fixture.server.next();
         CompletableFuture<Instance> next = fixture.calling(orders::next);
         fixture.thread.push(Duration.ofSeconds(6));
@@ -143,7 +144,7 @@ final class ClientBalancerTest {
                 .failsWithin(Duration.ofSeconds(60))
                 .withThrowableThat()
                 .withCauseInstanceOf(NoInstanceException.class)
-                .withMessageContaining("The cluster is away. Use orElse");
+                .withMessageContaining("The cluster is unreachable. Use orElse");
         silent.awaitClosed();
         assertThatExceptionOfType(NoInstanceException.class).isThrownBy(orders::next);
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a registration asks of its agent. */
+/** Tests the requests that a registration sends to its agent. */
 final class ClientRegistrationTest {
 
     private final ClientFixture fixture = new ClientFixture();
@@ -33,7 +33,7 @@ final class ClientRegistrationTest {
     }
 
     @Test
-    void serviceWithoutACheckGetsAHeartbeatAndIsPassingAtOnce() throws InterruptedException {
+    void defaultHeartbeatCheckStartsPassing() throws InterruptedException {
         CompletableFuture<Registration> registered =
                 register(Service.named("worker").id("w1").tag("v2").meta("a", "b"));
         Asked asked = fixture.server.next();
@@ -49,7 +49,7 @@ final class ClientRegistrationTest {
     }
 
     @Test
-    void agentsCheckIsAskedAtTheServicesAddress() throws InterruptedException {
+    void httpCheckUsesServiceAddress() throws InterruptedException {
         var unused = register(Service.named("web")
                 .address("::1")
                 .port(80)
@@ -60,7 +60,7 @@ final class ClientRegistrationTest {
     }
 
     @Test
-    void serviceThatTheAgentLostIsRegisteredAgainAsPassing() throws InterruptedException {
+    void lostServiceIsReregisteredAsPassing() throws InterruptedException {
         CompletableFuture<Registration> registered =
                 register(Service.named("web").id("w1").port(80).check(Check.http("/")));
         fixture.server.next().answer(200, "", "");
@@ -73,7 +73,7 @@ final class ClientRegistrationTest {
         waiting.answer(404, "", "unknown service ID: w1");
         Asked again = fixture.server.next();
         if (again.method().equals("GET")) {
-            // The loop asks on meanwhile.
+            // The watch loop keeps polling in the meantime.
             again = fixture.server.next();
         }
         assertThat(again.method()).isEqualTo("PUT");
@@ -81,10 +81,10 @@ final class ClientRegistrationTest {
     }
 
     @Test
-    void refusedRegistrationThrowsTheAgentsWords() throws InterruptedException {
+    void rejectedRegistrationThrowsAgentMessage() throws InterruptedException {
         CompletableFuture<Registration> registered = register(Service.named("web"));
         fixture.server.next().answer(400, "", "Invalid service address");
-        // It is taken back, in case the agent has an older one of that name.
+        // The client deregisters the service in case the agent has an older one with that ID.
         Asked back = fixture.server.next();
         assertThat(back.target()).startsWith("/v1/agent/service/deregister/web-");
         back.answer(404, "", "Unknown service");
@@ -96,7 +96,7 @@ final class ClientRegistrationTest {
     }
 
     @Test
-    void heartbeatTellsWhatTheApplicationSays() throws InterruptedException {
+    void heartbeatReportsApplicationHealth() throws InterruptedException {
         boolean[] healthy = {true};
         CompletableFuture<Registration> registered = register(Service.named("worker")
                 .id("w1")
@@ -111,7 +111,7 @@ final class ClientRegistrationTest {
     }
 
     @Test
-    void movesToTheNextAgentAfterThirtySecondsAndLeavesTheOldOneWhenThatIsBack() throws InterruptedException {
+    void failsOverAfterThirtySecondsAndDeregistersFromOldAgent() throws InterruptedException {
         PushedThread thread = fixture.thread;
         try (ScriptedServer other = new ScriptedServer()) {
             PraetorClient client = new ClientBuilder()
@@ -135,7 +135,7 @@ final class ClientRegistrationTest {
             fixture.server.restart();
             Asked asked = whileTimePasses(fixture.server);
             while (asked.target().startsWith("/v1/agent/check/pass/")) {
-                // A report that was on its way.
+                // A heartbeat that was already in flight.
                 asked.answer(200, "", "");
                 asked = whileTimePasses(fixture.server);
             }
@@ -143,7 +143,7 @@ final class ClientRegistrationTest {
         }
     }
 
-    /** The next request of a server; time passes faster than usual, but leaves some for the requests themselves. */
+    /** Advances the clock until the server receives a request, slowly enough that requests do not time out. */
     private Asked whileTimePasses(ScriptedServer server) throws InterruptedException {
         await().pollInterval(Duration.ofMillis(5))
                 .atMost(Duration.ofSeconds(60))

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Who is chosen, by strategy, calls in flight and failures. */
+/** Tests instance selection by strategy, calls in flight and failures. */
 final class LoadsTest {
 
     private static final Instance A = Instance.at("a", 1);
@@ -38,14 +38,14 @@ final class LoadsTest {
     }
 
     @Test
-    @DisplayName("30,000 picks over 3 instances: 10,000 each by turns")
-    void thirtyThousandPicksAreTenThousandEachByTurns() {
+    @DisplayName("30,000 picks over 3 instances: 10,000 each with round robin")
+    void roundRobinIsExactlyEven() {
         assertThat(counts(loads(Balancing.ROUND_ROBIN), 30_000)).isEqualTo(Map.of(A, 10_000, B, 10_000, C, 10_000));
     }
 
     @Test
-    @DisplayName("30,000 picks over 3 instances: within 3 % by chance")
-    void thirtyThousandPicksAreEvenWithinThreePercentByChance() {
+    @DisplayName("30,000 picks over 3 instances: within 4% with random balancing")
+    void randomIsRoughlyEven() {
         // Four standard deviations are 330 picks.
         assertThat(counts(loads(Balancing.RANDOM), 30_000).values())
                 .hasSize(3)
@@ -53,7 +53,7 @@ final class LoadsTest {
     }
 
     @Test
-    void weightsAreSharesOfRandomPicks() {
+    void randomIsProportionalToWeights() {
         Instance heavy = new Instance("d", "d", 1, Set.of(), Map.of(), 9);
         Loads loads = loads(Balancing.RANDOM);
         int heavyPicks = 0;
@@ -64,8 +64,8 @@ final class LoadsTest {
     }
 
     @Test
-    @DisplayName("Least in flight gives an instance that hangs 2 of 100 calls at most")
-    void leastInFlightGivesAnInstanceThatHangsTwoOfAHundredCallsAtMost() {
+    @DisplayName("Least in flight gives an instance that hangs at most 2 of 100 calls")
+    void leastInFlightAvoidsHungInstance() {
         Loads loads = loads(Balancing.LEAST_IN_FLIGHT);
         List<Pick> hanging = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
@@ -80,8 +80,8 @@ final class LoadsTest {
     }
 
     @Test
-    @DisplayName("An instance that went and came back starts at 0")
-    void instanceThatWentAndCameBackStartsAtZero() {
+    @DisplayName("An instance that left and returned starts at 0")
+    void returningInstanceStartsAtZero() {
         Loads loads = loads(Balancing.LEAST_IN_FLIGHT);
         loads.choose(List.of(A)).pick();
         Instance tagged = new Instance(A.id(), A.host(), A.port(), Set.of("v2"), Map.of(), 1);
@@ -93,7 +93,7 @@ final class LoadsTest {
     }
 
     @Test
-    void whoCannotBeReachedIsLeftOutForTenSecondsUnlessAllAre() {
+    void unreachableInstanceIsSkippedUnlessAllAre() {
         Loads loads = loads(Balancing.ROUND_ROBIN);
         loads.choose(List.of(A, B)).pick().unreachable();
         assertThat(loads.choose(List.of(A, B)).instance()).isEqualTo(B);

@@ -1,2 +1,2 @@
-/** Registrations, discovery and balancing. */
+/** Tests for registration, discovery and load balancing. */
 package dev.praetor.client.services;

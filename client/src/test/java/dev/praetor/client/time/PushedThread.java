@@ -8,10 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * A client's thread whose clock stands still until a test pushes it: an hour passes in a moment, with all that was due
- * in it.
- */
+/** A {@link ClientThread} with a manual clock. Advancing the clock runs all tasks that fall due. */
 public final class PushedThread implements ClientThread, AutoCloseable {
 
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
@@ -62,7 +59,7 @@ public final class PushedThread implements ClientThread, AutoCloseable {
         return () -> waiting.remove(due);
     }
 
-    /** Lets time pass; returns when all that was due by then has run, and what it put on the thread. */
+    /** Advances the clock. Returns once all due tasks, and the tasks they submit, have run. */
     public void push(Duration time) {
         long end = now + time.toNanos();
         settle();
@@ -76,13 +73,13 @@ public final class PushedThread implements ClientThread, AutoCloseable {
         now = end;
     }
 
-    /** Whether something waits for its time, which comes that soon. Longer time limits do not count. */
+    /** Returns whether a timer is due within the given time. */
     public boolean isDueWithin(Duration time) {
         Due next = waiting.peek();
         return next != null && next.at - now <= time.toNanos();
     }
 
-    /** Waits until the thread has nothing to do. */
+    /** Waits until the thread is idle. */
     public void settle() {
         while (tasks.get() > 0 && !thread.isShutdown()) {
             Thread.onSpinWait();

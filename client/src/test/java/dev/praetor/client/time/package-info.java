@@ -1,2 +1,2 @@
-/** A clock that tests push. */
+/** A manual clock for tests. */
 package dev.praetor.client.time;

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Private keys in the forms that tools write. */
+/** Tests the supported private key formats. */
 final class PemKeyTest {
 
-    /** Where the number of an RSA key begins in the form that the JDK writes. */
+    /** The offset of the PKCS #1 key inside the JDK's PKCS #8 encoding. */
     private static final int RSA_BEGINS = 26;
 
     @TempDir
@@ -40,7 +40,7 @@ final class PemKeyTest {
     }
 
     @Test
-    void readsBothFormsOfRsaKeys() throws IOException, GeneralSecurityException {
+    void readsBothRsaKeyFormats() throws IOException, GeneralSecurityException {
         byte[] key = KeyPairGenerator.getInstance("RSA")
                 .generateKeyPair()
                 .getPrivate()
@@ -65,7 +65,7 @@ final class PemKeyTest {
     }
 
     @Test
-    void fileWithoutAKeyIsNamed() throws IOException {
+    void errorNamesFileWithoutKey() throws IOException {
         write("ENCRYPTED PRIVATE KEY", new byte[10]);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PemKey.read(file, "RSA"))

@@ -1,2 +1,2 @@
-/** Certificates and keys as PEM files. */
+/** Tests for PEM files. */
 package dev.praetor.client.tls;

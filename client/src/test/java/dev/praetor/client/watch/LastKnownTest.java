@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the file of last answers holds after weeks, which pass in a moment. */
+/** Tests the expiry of last-known data, using a manual clock. */
 final class LastKnownTest {
 
     private static final Question COLOUR = new Question("/v1/kv/colour", Question.Mark.INDEX);
@@ -54,7 +54,7 @@ final class LastKnownTest {
     }
 
     @Test
-    void answerThatNobodyAskedForInThirtyDaysIsDropped() {
+    void dropsEntryUnusedForThirtyDays() {
         followBoth();
         now = now.plus(Duration.ofDays(31));
         startApplication();
@@ -66,7 +66,7 @@ final class LastKnownTest {
     }
 
     @Test
-    void answerThatIsFollowedStaysAlthoughItNeverChanges() {
+    void keepsWatchedEntryThatNeverChanges() {
         followBoth();
         now = now.plus(Duration.ofDays(31));
         answer(SHAPE, "square");
@@ -75,7 +75,7 @@ final class LastKnownTest {
     }
 
     @Test
-    void thirtyDaysBeginWhenTheLastWatchEnds() {
+    void retentionStartsWhenLastWatchEnds() {
         followBoth();
         now = now.plus(Duration.ofDays(31));
         known.end(COLOUR);

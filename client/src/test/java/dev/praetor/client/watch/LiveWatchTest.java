@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The four ways to read a watch. */
+/** Tests the four ways to read a watch. */
 final class LiveWatchTest {
 
     private final ClientFixture fixture = new ClientFixture();
@@ -36,13 +36,13 @@ final class LiveWatchTest {
         fixture.close();
     }
 
-    /** Answers the next question with a value of the key {@code a}. */
+    /** Responds to the next query with a value for the key {@code a}. */
     private void answer(String value, long index) throws InterruptedException {
         String encoded = Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
         next().answer(200, index, "[{\"Key\":\"a\",\"Value\":\"" + encoded + "\",\"ModifyIndex\":" + index + "}]");
     }
 
-    /** What is asked next; the first two questions and one each second come without a pause. */
+    /** Returns the next query, after advancing the clock past the rate limit of one per second. */
     private Asked next() throws InterruptedException {
         fixture.thread.push(Duration.ofSeconds(1));
         return fixture.server.next();
@@ -58,7 +58,7 @@ final class LiveWatchTest {
     }
 
     @Test
-    void listenerHearsThePresentValueFirstAndAnEqualOneNever() throws InterruptedException {
+    void listenerGetsCurrentValueAndNoDuplicates() throws InterruptedException {
         Watch<Optional<String>> watch = fixture.client.keys().watch("a");
         BlockingQueue<String> heard = new LinkedBlockingQueue<>();
         answer("one", 1);
@@ -93,7 +93,7 @@ final class LiveWatchTest {
     }
 
     @Test
-    void valueThatDoesNotFitLeavesTheOldOneAndIsReported() throws InterruptedException {
+    void keepsPreviousValueAndReportsUnreadableOne() throws InterruptedException {
         Watch<Optional<Integer>> watch = fixture.client.keys().watch(Key.json("a", Integer.class));
         BlockingQueue<PraetorException> problems = new LinkedBlockingQueue<>();
         watch.onProblem(problems::add);
@@ -102,7 +102,7 @@ final class LiveWatchTest {
         answer("many", 2);
         assertThat(problems.poll(60, TimeUnit.SECONDS))
                 .isInstanceOf(UnreadableException.class)
-                .hasMessage("a: a whole number was expected, not \"many\"");
+                .hasMessage("a: expected an integer, got \"many\"");
         assertThat(watch.current()).contains(5);
         answer("6", 3);
         await().until(() -> watch.current().orElseThrow() == 6);
@@ -127,7 +127,7 @@ final class LiveWatchTest {
     }
 
     @Test
-    void publisherGivesNoMoreThanWasAskedForAndCompletes() throws InterruptedException {
+    void publisherRespectsDemandAndCompletes() throws InterruptedException {
         Watch<Optional<String>> watch = fixture.client.keys().watch("a");
         List<String> seen = new ArrayList<>();
         CompletableFuture<Flow.Subscription> subscribed = new CompletableFuture<>();
@@ -172,7 +172,7 @@ final class LiveWatchTest {
     }
 
     @Test
-    void watchesOfOneKeyShareOneLoopWhichEndsWithTheLast() throws InterruptedException {
+    void watchesOfOneKeyShareALoopUntilTheLastCloses() throws InterruptedException {
         Watch<Optional<String>> one = fixture.client.keys().watch("a");
         Watch<Optional<String>> other = fixture.client.keys().watch("a");
         answer("one", 1);

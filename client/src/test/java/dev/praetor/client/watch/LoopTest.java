@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The loop of a watch against an agent that lies, stalls, hangs up and forgets. Time is pushed. */
+/** Tests the watch loop against an agent that misbehaves, stalls, disconnects and restarts. Uses a manual clock. */
 final class LoopTest {
 
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
@@ -55,7 +55,7 @@ final class LoopTest {
         }
     };
     private final Exchanges exchanges = new Exchanges(thread, counted, new Token(tokens::next, Runnable::run));
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final Agents agents = new Agents(
             thread,
             exchanges,
@@ -80,25 +80,25 @@ final class LoopTest {
             loop.add(new Follower() {
                 @Override
                 public void answered(Answer answer) {
-                    heard.add(answer.status() + " " + answer.text());
+                    events.add(answer.status() + " " + answer.text());
                 }
 
                 @Override
                 public void warned(PraetorException problem) {
-                    heard.add("warned: " + problem.getMessage());
+                    events.add("warned: " + problem.getMessage());
                 }
 
                 @Override
                 public void ended(PraetorException reason) {
-                    heard.add("ended: " + (reason instanceof RefusedException) + " " + reason.getMessage());
+                    events.add("ended: " + (reason instanceof RefusedException) + " " + reason.getMessage());
                 }
             });
             loop.ask();
         });
     }
 
-    private String heard() throws InterruptedException {
-        return heard.poll(60, TimeUnit.SECONDS);
+    private String events() throws InterruptedException {
+        return events.poll(60, TimeUnit.SECONDS);
     }
 
     private Asked next() throws InterruptedException {
@@ -106,7 +106,7 @@ final class LoopTest {
         return server.next();
     }
 
-    /** Pushes the clock until the next request is sent, and no further: it would be given up. */
+    /** Advances the clock until the next request is sent. Advancing further would time it out. */
     private Asked nextAfterAPause() throws InterruptedException {
         while (isQuiet()) {
             thread.push(Duration.ofMillis(100));
@@ -118,37 +118,37 @@ final class LoopTest {
         return sent.get() == received;
     }
 
-    /** A first answer, and the blocking query after it. */
+    /** Completes the initial read and returns the blocking query that follows. */
     private Asked parked(long index) throws InterruptedException {
         begin();
         Asked first = next();
         assertThat(first.target()).isEqualTo("/v1/kv/a");
         first.answer(200, index, "one");
-        assertThat(heard()).isEqualTo("200 one");
+        assertThat(events()).isEqualTo("200 one");
         Asked second = nextAfterAPause();
         assertThat(second.target()).isEqualTo("/v1/kv/a?index=" + index + "&wait=60s");
         return second;
     }
 
     @Test
-    void hearsOfAChange() throws InterruptedException {
+    void reportsChange() throws InterruptedException {
         parked(7).answer(200, 9, "two");
-        assertThat(heard()).isEqualTo("200 two");
+        assertThat(events()).isEqualTo("200 two");
         assertThat(nextAfterAPause().target()).endsWith("index=9&wait=60s");
     }
 
     @Test
-    void absenceIsAnAnswer() throws InterruptedException {
+    void reportsNotFound() throws InterruptedException {
         parked(7).answer(404, 9, "");
-        assertThat(heard()).isEqualTo("404 ");
+        assertThat(events()).isEqualTo("404 ");
         assertThat(nextAfterAPause().target()).endsWith("index=9&wait=60s");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {3, 7, 9_000_000_000_000_000_000L})
-    void usesAnAnswerWhoseIndexFellStandsOrJumped(long index) throws InterruptedException {
+    void acceptsLowerEqualOrMuchHigherIndex(long index) throws InterruptedException {
         parked(7).answer(200, index, "two");
-        assertThat(heard()).isEqualTo("200 two");
+        assertThat(events()).isEqualTo("200 two");
         assertThat(nextAfterAPause().target()).endsWith("index=" + index + "&wait=60s");
     }
 
@@ -160,17 +160,17 @@ final class LoopTest {
                 "X-Consul-Index: none\r\n",
                 "X-Consul-Index: -5\r\n"
             })
-    void indexThatIsNoneCountsAsOne(String header) throws InterruptedException {
+    void invalidIndexCountsAsOne(String header) throws InterruptedException {
         parked(7).answer(404, header, "");
-        assertThat(heard()).isEqualTo("404 ");
+        assertThat(events()).isEqualTo("404 ");
         assertThat(nextAfterAPause().target()).endsWith("index=1&wait=60s");
     }
 
     @Test
-    void sameBytesWakeNobody() throws InterruptedException {
+    void identicalResponseIsNotReported() throws InterruptedException {
         parked(7).answer(200, 9, "one");
         nextAfterAPause().answer(200, 10, "two");
-        assertThat(heard()).isEqualTo("200 two");
+        assertThat(events()).isEqualTo("200 two");
     }
 
     @ParameterizedTest
@@ -180,7 +180,7 @@ final class LoopTest {
                 "HTTP/1.1 200 OK\r\nX-Cons",
                 "HTTP/1.1 200 OK\r\nX-Consul-Index: 9\r\nContent-Length: 10\r\n\r\ntwo"
             })
-    void answerThatStallsIsGivenUpAndAskedAnew(String half) throws InterruptedException {
+    void stalledResponseTimesOutAndIsRetried(String half) throws InterruptedException {
         Asked stalled = parked(7);
         stalled.send(half);
         thread.push(Duration.ofSeconds(73));
@@ -190,24 +190,24 @@ final class LoopTest {
         Asked again = nextAfterAPause();
         assertThat(again.target()).isEqualTo("/v1/kv/a");
         again.answer(200, 9, "three");
-        assertThat(heard()).isEqualTo("200 three");
+        assertThat(events()).isEqualTo("200 three");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\ntwo", "nonsense\r\n\r\n"})
-    void lineThatIsCutIsMadeAnew(String half) throws InterruptedException {
+    void reconnectsAfterBrokenConnection(String half) throws InterruptedException {
         Asked cut = parked(7);
         cut.send(half);
         cut.hangUp();
         Asked again = nextAfterAPause();
         assertThat(again.target()).isEqualTo("/v1/kv/a");
         again.answer(200, 9, "three");
-        assertThat(heard()).isEqualTo("200 three");
+        assertThat(events()).isEqualTo("200 three");
     }
 
-    /** An agent that was restarted has another state behind the same index. */
+    /** A restarted agent can have different data at the same index. */
     @Test
-    void restartWithEmptyDataIsNoticedThoughTheIndexIsTheSame() throws InterruptedException {
+    void detectsRestartWithSameIndex() throws InterruptedException {
         Asked waiting = parked(7);
         server.close();
         waiting.awaitClosed();
@@ -218,58 +218,58 @@ final class LoopTest {
         Asked again = nextAfterAPause();
         assertThat(again.target()).isEqualTo("/v1/kv/a");
         again.answer(404, 7, "");
-        assertThat(heard()).isEqualTo("404 ");
+        assertThat(events()).isEqualTo("404 ");
     }
 
     @Test
-    void clusterWithoutALeaderEmptiesNothing() throws InterruptedException {
+    void ignoresLeaderlessResponse() throws InterruptedException {
         parked(7).answer(404, "X-Consul-Index: 1\r\nX-Consul-KnownLeader: false\r\n", "");
         Asked again = nextAfterAPause();
         assertThat(again.target()).isEqualTo("/v1/kv/a");
         again.answer(200, "X-Consul-KnownLeader: false\r\nX-Consul-Query-Backend: streaming\r\n", "two");
-        assertThat(heard()).isEqualTo("200 two");
+        assertThat(events()).isEqualTo("200 two");
     }
 
     @Test
-    void busyAgentIsLeftAloneForSecondsAndNamed() throws InterruptedException {
+    void warnsAndBacksOffWhenRateLimited() throws InterruptedException {
         parked(7).answer(429, "", "Your IP is issuing too many concurrent connections");
-        assertThat(heard()).startsWith("warned: " + server.url()).contains("limits.http_max_conns_per_client");
+        assertThat(events()).startsWith("warned: " + server.url()).contains("limits.http_max_conns_per_client");
         thread.push(Duration.ofMillis(2_400));
         assertThat(isQuiet()).isTrue();
         assertThat(nextAfterAPause().target()).isEqualTo("/v1/kv/a");
     }
 
     @Test
-    void rotatedTokenIsTakenUpAfterTheFirstRefusal() throws InterruptedException {
+    void reloadsTokenAfterDenial() throws InterruptedException {
         Asked second = parked(7);
         assertThat(second.headers()).containsEntry("x-consul-token", "old");
         second.answer(403, "", "Permission denied");
         Asked third = next();
         assertThat(third.headers()).containsEntry("x-consul-token", "new");
         third.answer(200, 9, "two");
-        assertThat(heard()).isEqualTo("200 two");
+        assertThat(events()).isEqualTo("200 two");
     }
 
     @Test
-    void missingRightIsToldOnceAndAskedForAgain() throws InterruptedException {
+    void reportsDenialOnceAndKeepsRetrying() throws InterruptedException {
         parked(7).answer(403, "", "Permission denied");
         next().answer(403, "", "Permission denied");
-        assertThat(heard()).startsWith("warned: ").contains("Permission denied");
+        assertThat(events()).startsWith("warned: ").contains("Permission denied");
         nextAfterAPause().answer(403, "", "Permission denied");
         nextAfterAPause().answer(200, 9, "two");
-        assertThat(heard()).isEqualTo("200 two");
+        assertThat(events()).isEqualTo("200 two");
     }
 
     @Test
-    void wrongQuestionEndsTheLoopWithTheAgentsWords() throws InterruptedException {
+    void invalidQueryEndsLoopWithAgentMessage() throws InterruptedException {
         parked(7).answer(400, "", "Invalid filter");
-        assertThat(heard()).startsWith("ended: true").contains("Invalid filter");
+        assertThat(events()).startsWith("ended: true").contains("Invalid filter");
         thread.push(Duration.ofHours(1));
         assertThat(isQuiet()).isTrue();
     }
 
     @Test
-    void closesTheConnectionWhenNobodyWantsToKnow() throws InterruptedException {
+    void stopClosesConnection() throws InterruptedException {
         Asked open = parked(7);
         thread.execute(loop::stop);
         open.awaitClosed();

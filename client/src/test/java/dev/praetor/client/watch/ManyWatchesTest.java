@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An agent grants 200 connections to one address, and each watch has one. */
+/** Each watch uses a connection, and an agent allows 200 connections per client address. */
 final class ManyWatchesTest {
 
     private final ClientFixture fixture = new ClientFixture();
@@ -43,7 +43,7 @@ final class ManyWatchesTest {
     }
 
     @Test
-    void hundredthWatchBringsTheAdviceToWatchAPrefix() {
+    void hundredthWatchLogsWarning() {
         for (int i = 1; i < 100; i++) {
             fixture.client.keys().watch("key" + i);
         }

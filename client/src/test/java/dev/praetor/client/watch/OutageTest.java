@@ -26,21 +26,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** How often a loop asks, over hours that pass in a moment. */
+/** Tests the request rate of a watch loop over hours of simulated time. */
 final class OutageTest {
 
     private final PushedThread thread = new PushedThread();
-    private final List<Long> questions = new ArrayList<>();
-    private final List<String> answers = new ArrayList<>();
-    private boolean away;
+    private final List<Long> requestTimes = new ArrayList<>();
+    private final List<String> responses = new ArrayList<>();
+    private boolean unreachable;
     private long written;
 
-    /** Counts, and answers at once with what was written last. */
+    /** Records each request and responds immediately with the latest value. */
     private final Transport agent = new Transport() {
         @Override
         public CompletableFuture<Answer> send(Address address, Request request, String token) {
-            questions.add(thread.nanoTime());
-            if (away) {
+            requestTimes.add(thread.nanoTime());
+            if (unreachable) {
                 return CompletableFuture.failedFuture(new ConnectException());
             }
             Map<String, String> headers = Map.of("x-consul-index", Long.toString(written));
@@ -67,7 +67,7 @@ final class OutageTest {
         thread.execute(() -> loop.add(new Follower() {
             @Override
             public void answered(Answer answer) {
-                answers.add(answer.text());
+                responses.add(answer.text());
             }
 
             @Override
@@ -88,44 +88,44 @@ final class OutageTest {
     }
 
     @Test
-    @DisplayName("A counting server sees at most 8 requests in the first ten seconds of an outage and 6 a minute after")
-    void countingServerSeesAtMostEightRequestsInTheFirstTenSecondsOfAnOutageAndSixAMinuteAfter() {
-        away = true;
+    @DisplayName("A watch sends at most 8 requests in the first ten seconds of an outage, then 6 per minute")
+    void backsOffDuringOutage() {
+        unreachable = true;
         thread.execute(loop::ask);
         thread.push(Duration.ofSeconds(10));
-        assertThat(questions).hasSizeBetween(4, 8);
+        assertThat(requestTimes).hasSizeBetween(4, 8);
         for (int minute = 0; minute < 60; minute++) {
-            questions.clear();
+            requestTimes.clear();
             thread.push(Duration.ofMinutes(1));
-            assertThat(questions).hasSizeBetween(3, 6);
+            assertThat(requestTimes).hasSizeBetween(3, 6);
         }
     }
 
     @Test
-    @DisplayName("A watch outlives one hour without network")
-    void watchOutlivesOneHourWithoutNetwork() {
+    @DisplayName("A watch survives a one-hour network outage")
+    void survivesOneHourOutage() {
         written = 1;
         thread.execute(loop::ask);
         thread.push(Duration.ofSeconds(10));
-        away = true;
+        unreachable = true;
         thread.push(Duration.ofHours(1));
         assertThat(loop.silence()).isBetween(Duration.ofMinutes(59), Duration.ofMinutes(60));
-        away = false;
+        unreachable = false;
         written = 2;
         thread.push(Duration.ofSeconds(20));
-        assertThat(answers).containsExactly("1", "2");
+        assertThat(responses).containsExactly("1", "2");
         assertThat(loop.silence()).isZero();
     }
 
-    /** An agent that answers at once although nothing has changed is asked as seldom. */
+    /** The same limit applies if an agent responds immediately without a change. */
     @Test
-    void keyWrittenAThousandTimesASecondCostsOneReadASecond() {
+    void hotKeyCostsOneReadPerSecond() {
         thread.execute(loop::ask);
         for (int i = 0; i < 60_000; i += 10) {
             written = i;
             thread.push(Duration.ofMillis(10));
         }
-        assertThat(questions).hasSizeBetween(59, 63);
-        assertThat(questions.get(2) - questions.get(0)).isZero();
+        assertThat(requestTimes).hasSizeBetween(59, 63);
+        assertThat(requestTimes.get(2) - requestTimes.get(0)).isZero();
     }
 }

@@ -1,2 +1,2 @@
-/** Loops, and the watches that they feed. */
+/** Tests for watches and their loops. */
 package dev.praetor.client.watch;

@@ -12,14 +12,14 @@ import java.util.HexFormat;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Messages against Google's library for them. */
+/** Tests the protobuf encoding against Google's library. */
 final class MessageWriterTest {
 
     private static final long SEED = Long.getLong("praetor.seed", 1);
 
     private final SplittableRandom random = new SplittableRandom(SEED);
 
-    /** Any message, written by us and by the library. */
+    /** Builds the same random message with our writer and with the library. */
     private UnknownFieldSet fill(MessageWriter out, int depth) {
         UnknownFieldSet.Builder same = UnknownFieldSet.newBuilder();
         for (int count = random.nextInt(6); count > 0; count--) {
@@ -59,13 +59,13 @@ final class MessageWriterTest {
             MessageWriter out = new MessageWriter();
             UnknownFieldSet same = fill(out, 0);
             UnknownFieldSet read = UnknownFieldSet.parseFrom(out.toByteArray());
-            // As text, where the fields of messages within messages stand in the same order too.
+            // Compare as text, which also orders the fields of nested messages.
             assertThat(read).as("seed %s, round %s", SEED, round).hasToString(same.toString());
         }
     }
 
     @Test
-    void defaultsAreLeftOut() {
+    void omitsDefaultValues() {
         MessageWriter out = new MessageWriter();
         out.text(1, "")
                 .number(2, 0)
@@ -106,9 +106,9 @@ final class MessageWriterTest {
         assertThat(in.next()).isZero();
     }
 
-    /** The library takes tags that are too long; Go's and ours do not. */
+    /** The library accepts overlong tags. Go's implementation and ours do not. */
     @Test
-    void noiseIsRefusedWhereTheLibraryRefusesIt() {
+    void rejectsRandomBytesThatTheLibraryRejects() {
         for (int round = 0; round < 100_000; round++) {
             byte[] noise = new byte[random.nextInt(12)];
             random.nextBytes(noise);
@@ -124,7 +124,7 @@ final class MessageWriterTest {
         MessageReader in = new MessageReader(bytes);
         try {
             while (in.next() != 0) {
-                // Each value is passed over.
+                // Skip every value.
             }
             return true;
         } catch (BadMessageException refused) {
@@ -141,7 +141,7 @@ final class MessageWriterTest {
     }
 
     @Test
-    void aValueOfAnotherTypeIsRefused() {
+    void rejectsWrongWireType() {
         MessageReader in = new MessageReader(new byte[] {8, 1});
         assertThat(in.next()).isEqualTo(1);
         assertThatThrownBy(in::text).isInstanceOf(BadMessageException.class);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What clients of reflection learn, read by Google's library. */
+/** Tests server reflection by parsing its responses with Google's library. */
 final class ReflectionTest {
 
     private static final List<String> SERVICES = List.of("a.v1.One", "hashicorp.consul.acl.ACLService");
@@ -37,7 +37,7 @@ final class ReflectionTest {
 
     @ParameterizedTest
     @MethodSource("files")
-    void definitionsHoldTogether(ProtoFile file) throws Exception {
+    void descriptorsAreValid(ProtoFile file) throws Exception {
         FileDescriptor built = built(file.bytes());
         assertThat(built.getServices()).isNotEmpty().allSatisfy(service -> {
             assertThat(file.defines(service.getFullName())).isTrue();
@@ -49,15 +49,15 @@ final class ReflectionTest {
     }
 
     @Test
-    void aMapIsAMap() throws Exception {
+    void mapFieldIsDescribedAsMap() throws Exception {
         FileDescriptor acl = built(Definitions.ALL.getFirst().bytes());
         FieldDescriptor meta = acl.findMessageTypeByName("LoginRequest").findFieldByName("meta");
         assertThat(meta.isMapField()).isTrue();
     }
 
-    /** With the definitions of reflection itself, which came the same way. */
+    /** Uses the reflection service's own descriptors to build requests and parse responses. */
     @Test
-    void answersInTheWayThatItDescribes() throws Exception {
+    void responsesMatchTheirOwnDescriptor() throws Exception {
         Methods methods = new Methods.Builder()
                 .add(Reflection.NAMES.getFirst() + "/ServerReflectionInfo", new Reflection(SERVICES))
                 .build();

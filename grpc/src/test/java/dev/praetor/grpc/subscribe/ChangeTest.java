@@ -24,7 +24,7 @@ final class ChangeTest {
     }
 
     @Test
-    void tellsOnlyWhatChanged() {
+    void containsOnlyDifferences() {
         List<CheckServiceNode> before = List.of(instance("a", 1), instance("b", 1), instance("c", 1), instance("d", 1));
         List<CheckServiceNode> after = List.of(instance("a", 1), instance("b", 2), instance("bb", 1), instance("d", 1));
         assertThat(Change.between(before, after))
@@ -35,9 +35,9 @@ final class ChangeTest {
         assertThat(Change.between(before, before)).isEmpty();
     }
 
-    /** Whoever applies the changes to what it knew knows what there is. */
+    /** Applying the changes to the old list must yield the new list. */
     @Test
-    void changesLeadFromEachListToEveryOther() {
+    void applyingChangesYieldsTheNewList() {
         SplittableRandom random = new SplittableRandom(SEED);
         List<CheckServiceNode> before = List.of();
         for (int round = 0; round < 5000; round++) {

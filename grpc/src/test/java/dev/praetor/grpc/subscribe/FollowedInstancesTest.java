@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a client makes of events: those of a Consul 1.21.4, and ours. */
+/** Tests how a client applies events from Consul 1.21.4 and from Praetor. */
 final class FollowedInstancesTest {
 
     private static final long SEED = Long.getLong("praetor.seed", 1);
@@ -67,7 +67,7 @@ final class FollowedInstancesTest {
         return new String(out.toByteArray(), StandardCharsets.UTF_8);
     }
 
-    /** The first message of what is to be sent. */
+    /** Returns the first message of a framed stream. */
     private static byte[] first(byte[] framed) {
         int length = (framed[1] & 0xFF) << 24 | (framed[2] & 0xFF) << 16 | (framed[3] & 0xFF) << 8 | framed[4] & 0xFF;
         return Arrays.copyOfRange(framed, 5, 5 + length);
@@ -76,7 +76,7 @@ final class FollowedInstancesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"subscribe-first", "subscribe-connect", "subscribe-check-critical", "subscribe-node-address"})
-    void whatConsulTellsIsLostNowhere(String name) throws IOException {
+    void consulEventsRoundTrip(String name) throws IOException {
         for (Recording.Message message : Recording.read(name).messages()) {
             if (message.fromClient() || message.end() || !message.body().containsKey("ServiceHealth")) {
                 continue;
@@ -90,14 +90,14 @@ final class FollowedInstancesTest {
     }
 
     @Test
-    void everyFieldArrives() {
+    void everyFieldRoundTrips() {
         FollowedInstances known = new FollowedInstances();
         known.apply(first(EventForm.snapshot(7, List.of(everything()))));
         assertThat(json(known.instances().getFirst())).isEqualTo(json(everything()));
     }
 
     @Test
-    void followsChangesFromTheEndOfTheSnapshotOn() {
+    void publishesChangesAfterEndOfSnapshot() {
         CheckServiceNode instance = everything();
         FollowedInstances known = new FollowedInstances();
         assertThat(known.apply(first(EventForm.snapshot(7, List.of(instance))))).isFalse();
@@ -116,7 +116,7 @@ final class FollowedInstancesTest {
     }
 
     @Test
-    void damagedEventsAreRefusedOrReadAsOthers() {
+    void corruptEventsParseOrThrowBadMessage() {
         SplittableRandom random = new SplittableRandom(SEED);
         byte[] whole = first(EventForm.snapshot(7, List.of(everything())));
         int refused = 0;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Our messages against those of a Consul 1.21.4. */
+/** Compares our messages with recordings of Consul 1.21.4. */
 final class RecordedEventsTest {
 
     @ParameterizedTest
@@ -69,7 +69,7 @@ final class RecordedEventsTest {
         return new Change(instance(health.get("CheckServiceNode")), "Deregister".equals(health.get("Op")));
     }
 
-    /** The body has the names of our JSON, but for the indexes, which stand in an object of their own. */
+    /** The recorded body uses our JSON field names, except that the indexes are nested in their own object. */
     private static CheckServiceNode instance(Object body) {
         JsonWriter out = new JsonWriter();
         out.any(withoutRaftIndex(body));
@@ -98,7 +98,7 @@ final class RecordedEventsTest {
         return Arrays.copyOfRange(framed, 5, framed.length);
     }
 
-    /** The fields in the order of their numbers, those of messages within messages too: Consul writes some in another order. */
+    /** Returns the fields sorted by number at every level, because Consul writes some in a different order. */
     private static String fields(byte[] message) throws IOException {
         return UnknownFieldSet.parseFrom(message).toString();
     }
@@ -106,7 +106,7 @@ final class RecordedEventsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"raw-no-subject", "raw-unknown-topic", "raw-topic-service-list-named", "raw-wildcard-health"})
-    void whatCannotBeFollowedIsRefusedInConsulsWords(String name) {
+    void invalidSubscriptionIsRejectedWithConsulsMessage(String name) {
         List<Recording.Message> messages = Recording.read(name).messages();
         assertThat(messages).isNotEmpty();
         for (int place = 0; place < messages.size(); place += 2) {
@@ -120,7 +120,7 @@ final class RecordedEventsTest {
     }
 
     @Test
-    void requestsOfAllAgesAreRead() {
+    void parsesCurrentAndLegacyRequests() {
         SubscribeRequest resumed = request("raw-resume-old-index");
         assertThat(resumed)
                 .isEqualTo(new SubscribeRequest(

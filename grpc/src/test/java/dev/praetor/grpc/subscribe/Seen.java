@@ -5,9 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An event as a client understands it.
+ * A decoded event.
  *
- * @param what {@code end of snapshot}, {@code new snapshot}, or the changes: {@code +n1/web:80} for an instance that is there, {@code -n1/web} for one that is gone
+ * @param what {@code end of snapshot}, {@code new snapshot}, or the changes: {@code +n1/web:80} for a registration and
+ *     {@code -n1/web} for a deregistration
  */
 record Seen(long index, List<String> what) {
 

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A server with access control, whose client follows services. */
+/** Tests service subscriptions against a server with ACLs enabled. */
 final class SubscribeTest {
 
     private static final String ROOT = GuardedNode.ROOT;
@@ -130,7 +130,7 @@ final class SubscribeTest {
         return Seen.read(call.message()).what();
     }
 
-    /** The index of the plain read of the same. */
+    /** Returns the index of a non-streaming read of the service. */
     private long index(String service) {
         return call(
                         Methods.HEALTH_SERVICE_NODES,
@@ -143,7 +143,7 @@ final class SubscribeTest {
     }
 
     @Test
-    void everythingComesFirstAndThenEachChange() {
+    void sendsSnapshotThenChanges() {
         register("n2", "web", "web", 81);
         GrpcClient.Call call = follow("web");
         assertThat(next(call)).containsExactly("+n1/web:80");
@@ -160,7 +160,7 @@ final class SubscribeTest {
     }
 
     @Test
-    void anInstanceThatChangesItsNameLeavesOneServiceAndComesToTheOther() {
+    void renamedInstanceMovesBetweenServices() {
         GrpcClient.Call old = follow("web");
         GrpcClient.Call other = follow("web2");
         assertThat(next(old)).containsExactly("+n1/web:80");
@@ -172,7 +172,7 @@ final class SubscribeTest {
     }
 
     @Test
-    void whatChangesAtOnceComesInOneEvent() {
+    void changesOfOneWriteAreBatched() {
         register("n1", "web-b", "web", 81);
         GrpcClient.Call call = follow("web");
         next(call);
@@ -185,7 +185,7 @@ final class SubscribeTest {
     }
 
     @Test
-    void whoComesBackGetsEverythingAnew() {
+    void resumingClientGetsNewSnapshot() {
         long index = index("web");
         GrpcClient.Call call = follow("web", ROOT, index, "");
         assertThat(Seen.read(call.message())).isEqualTo(new Seen(0, List.of("new snapshot")));
@@ -208,7 +208,7 @@ final class SubscribeTest {
     }
 
     @Test
-    void whatMayNotBeReadIsLeftOutUntilItMay() {
+    void filtersByAclAndResetsWhenPermissionsChange() {
         register("n2", "web", "web", 81);
         ACLPolicy policy = policy("service \"web\" { policy = \"read\" } node \"n2\" { policy = \"read\" }");
         ACLToken token = token(policy);
@@ -237,27 +237,27 @@ final class SubscribeTest {
         assertThat(next(again)).containsExactly("end of snapshot");
 
         call(AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(token.accessorId(), "", AS_ROOT));
-        refuses(again, Status.Code.UNAUTHENTICATED, "ACL not found");
-        refuses(follow("web", token.secretId(), 0, ""), Status.Code.UNAUTHENTICATED, "ACL not found");
+        assertFails(again, Status.Code.UNAUTHENTICATED, "ACL not found");
+        assertFails(follow("web", token.secretId(), 0, ""), Status.Code.UNAUTHENTICATED, "ACL not found");
     }
 
-    private static void refuses(GrpcClient.Call call, Status.Code code, String text) {
+    private static void assertFails(GrpcClient.Call call, Status.Code code, String text) {
         Status end = call.end();
         assertThat(end.getCode()).isEqualTo(code);
         assertThat(end.getDescription()).isEqualTo(text);
     }
 
     @Test
-    void anotherDatacenterIsRefusedAtOnce() {
-        refuses(follow("web", ROOT, 0, "dc2"), Status.Code.NOT_FOUND, "No path to datacenter");
+    void rejectsUnknownDatacenter() {
+        assertFails(follow("web", ROOT, 0, "dc2"), Status.Code.NOT_FOUND, "No path to datacenter");
     }
 
     @Test
     void rejectsOverlongNames() {
         String name = "x".repeat(Subscribe.LONGEST_NAME + 1);
         String limit = " name is too long: 1025 characters, the limit is 1024";
-        refuses(follow(name), Status.Code.INVALID_ARGUMENT, "service" + limit);
-        refuses(follow("web", ROOT, 0, name), Status.Code.INVALID_ARGUMENT, "datacenter" + limit);
+        assertFails(follow(name), Status.Code.INVALID_ARGUMENT, "service" + limit);
+        assertFails(follow("web", ROOT, 0, name), Status.Code.INVALID_ARGUMENT, "datacenter" + limit);
         assertThat(next(follow(name.substring(1)))).containsExactly("end of snapshot");
     }
 
@@ -279,7 +279,7 @@ final class SubscribeTest {
     }
 
     @Test
-    void aRestoreEndsTheStream() throws IOException {
+    void snapshotRestoreEndsTheStream() throws IOException {
         SnapshotRequest save = new SnapshotRequest("", ROOT, false, 0);
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         value(node.snapshots().save(save)).archive().writeTo(archive);
@@ -290,14 +290,15 @@ final class SubscribeTest {
         assertThat(next(call)).containsExactly("end of snapshot");
         value(node.snapshots()
                 .restore(new SnapshotRequest("", ROOT, false, 1), new ByteArrayInputStream(archive.toByteArray())));
-        refuses(call, Status.Code.ABORTED, "subscription closed by server, client must reset state and resubscribe");
+        assertFails(
+                call, Status.Code.ABORTED, "subscription closed by server, client must reset state and resubscribe");
         GrpcClient.Call again = follow("web");
         assertThat(next(again)).containsExactly("+n1/web:80");
         assertThat(next(again)).containsExactly("end of snapshot");
     }
 
     @Test
-    void nothingIsFollowedForClientsThatAreGone() {
+    void cancellationReleasesTheWatch() {
         GrpcClient.Call call = follow("web");
         GrpcClient.Call other = follow("web");
         next(call);
@@ -310,12 +311,12 @@ final class SubscribeTest {
     }
 
     @Test
-    void leadershipIsNotHandedToNobody() {
+    void transferLeaderRejectsUnknownServer() {
         Metadata metadata = new Metadata();
         String method = "hashicorp.consul.internal.operator.OperatorService/TransferLeader";
         assertThat(client.call(method, new byte[0]).end().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
         metadata.put(Metadata.Key.of("x-consul-token", Metadata.ASCII_STRING_MARSHALLER), ROOT);
-        refuses(
+        assertFails(
                 client.call(method, new byte[] {10, 4, 'n', 'o', 'p', 'e'}, metadata, 1),
                 Status.Code.UNKNOWN,
                 "Could not find address for server id nope");

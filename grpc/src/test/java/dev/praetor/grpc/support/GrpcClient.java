@@ -25,7 +25,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A gRPC client that others wrote, on one connection that begins with the type byte of gRPC. Messages are bytes. */
+/** A grpc-java client on one connection that starts with the gRPC type byte. Messages are raw bytes. */
 public final class GrpcClient implements AutoCloseable {
 
     private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -46,11 +46,11 @@ public final class GrpcClient implements AutoCloseable {
         return made;
     }
 
-    /** Puts the type byte before everything that the client writes. */
+    /** Writes the type byte before the client's first write. */
     private static final class TypeByte extends ChannelOutboundHandlerAdapter {
 
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // a failure shows in what follows
+        @SuppressWarnings("FutureReturnValueIgnored") // A failure surfaces in the writes that follow.
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
             context.write(Unpooled.wrappedBuffer(new byte[] {8}));
             context.write(message, promise);
@@ -75,15 +75,15 @@ public final class GrpcClient implements AutoCloseable {
         }
     }
 
-    /** Makes a call; the client reads messages as they come. */
+    /** Starts a call and reads all response messages. */
     public Call call(String method, byte[] request) {
         return call(method, request, new Metadata(), Integer.MAX_VALUE);
     }
 
     /**
-     * Makes a call.
+     * Starts a call.
      *
-     * @param messages how many messages the client reads
+     * @param messages the number of response messages to request
      */
     public Call call(String method, byte[] request, Metadata metadata, int messages) {
         AsBytes asBytes = new AsBytes();
@@ -91,38 +91,38 @@ public final class GrpcClient implements AutoCloseable {
                 .setType(MethodType.SERVER_STREAMING)
                 .setFullMethodName(method)
                 .build();
-        ClientCall<byte[], byte[]> under = channel.newCall(descriptor, CallOptions.DEFAULT);
-        Call call = new Call(under);
-        under.start(call, metadata);
-        under.request(messages);
-        under.sendMessage(request);
-        under.halfClose();
+        ClientCall<byte[], byte[]> delegate = channel.newCall(descriptor, CallOptions.DEFAULT);
+        Call call = new Call(delegate);
+        delegate.start(call, metadata);
+        delegate.request(messages);
+        delegate.sendMessage(request);
+        delegate.halfClose();
         return call;
     }
 
-    /** Begins a call with any number of messages. */
+    /** Starts a bidirectional streaming call. */
     public Call talk(String method) {
         AsBytes asBytes = new AsBytes();
-        ClientCall<byte[], byte[]> under = channel.newCall(
+        ClientCall<byte[], byte[]> delegate = channel.newCall(
                 MethodDescriptor.newBuilder(asBytes, asBytes)
                         .setType(MethodType.BIDI_STREAMING)
                         .setFullMethodName(method)
                         .build(),
                 CallOptions.DEFAULT);
-        Call call = new Call(under);
-        under.start(call, new Metadata());
-        under.request(Integer.MAX_VALUE);
+        Call call = new Call(delegate);
+        delegate.start(call, new Metadata());
+        delegate.request(Integer.MAX_VALUE);
         return call;
     }
 
-    /** A call under way. */
+    /** A call in progress. */
     public static final class Call extends ClientCall.Listener<byte[]> {
 
-        private final ClientCall<byte[], byte[]> under;
+        private final ClientCall<byte[], byte[]> delegate;
         private final BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
 
-        Call(ClientCall<byte[], byte[]> under) {
-            this.under = under;
+        Call(ClientCall<byte[], byte[]> delegate) {
+            this.delegate = delegate;
         }
 
         @Override
@@ -135,25 +135,25 @@ public final class GrpcClient implements AutoCloseable {
             seen.add(status);
         }
 
-        /** The next message. */
+        /** Waits for the next message. */
         public byte[] message() {
             Object next = next();
             if (next instanceof byte[] message) {
                 return message;
             }
-            throw new AssertionError("instead of a message: " + next);
+            throw new AssertionError("expected a message, got " + next);
         }
 
-        /** The end of the call, which has no more messages. */
+        /** Waits for the final status. Fails if a message arrives first. */
         public Status end() {
             Object next = next();
             if (next instanceof Status status) {
                 return status;
             }
-            throw new AssertionError("a message instead of the end");
+            throw new AssertionError("expected the final status, got a message");
         }
 
-        /** What came next; {@code null} when nothing is there by now. */
+        /** Returns the next message or status, or {@code null} if none has arrived. */
         public @Nullable Object poll() {
             return seen.poll();
         }
@@ -162,7 +162,7 @@ public final class GrpcClient implements AutoCloseable {
             try {
                 Object next = seen.poll(30, TimeUnit.SECONDS);
                 if (next == null) {
-                    throw new AssertionError("nothing came");
+                    throw new AssertionError("timed out waiting for the server");
                 }
                 return next;
             } catch (InterruptedException cause) {
@@ -171,16 +171,16 @@ public final class GrpcClient implements AutoCloseable {
         }
 
         public void say(byte[] message) {
-            under.sendMessage(message);
+            delegate.sendMessage(message);
         }
 
-        /** Says that there are no more messages. */
+        /** Half-closes the call. */
         public void finish() {
-            under.halfClose();
+            delegate.halfClose();
         }
 
         public void cancel() {
-            under.cancel("the test has seen enough", null);
+            delegate.cancel("the test has seen enough", null);
         }
     }
 

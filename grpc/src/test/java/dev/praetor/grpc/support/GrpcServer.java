@@ -14,7 +14,7 @@ import dev.praetor.rpc.port.ServerPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/** A server port on 127.0.0.1 that serves gRPC. */
+/** A loopback server port that serves gRPC. */
 public final class GrpcServer implements AutoCloseable {
 
     private final Loops loops = Loops.create(2);

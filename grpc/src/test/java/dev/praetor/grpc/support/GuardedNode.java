@@ -12,13 +12,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A server that is alone, with access control that denies by default. */
+/** A single server with ACLs enabled and a default policy of deny. */
 public final class GuardedNode {
 
-    /** The secret of the token with all rights. */
+    /** The secret of the management token. */
     public static final String ROOT = "11111111-1111-1111-1111-111111111111";
 
-    /** Its node ID. */
+    /** The node ID. */
     public static final String ID = "11111111-2222-3333-4444-555555555555";
 
     private GuardedNode() {}

@@ -11,24 +11,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Calls of a client agent to a server, both Consul 1.21.4 (src/test/resources/grpc). */
+/** Recorded calls from a client agent to a server, both Consul 1.21.4 (src/test/resources/grpc). */
 public record Recording(List<Message> messages) {
 
     /**
-     * One message, or the headers that end a call.
+     * A message, or the trailers that end a call.
      *
-     * @param bytes empty for headers
-     * @param body the message in Consul's names; for headers their values
+     * @param bytes empty for trailers
+     * @param body the decoded message with Consul's field names, or the trailer values
      */
     public record Message(long stream, boolean fromClient, boolean end, byte[] bytes, Map<?, ?> body) {
 
-        /** A number of the body, 0 when it is left out. */
+        /** Returns a numeric field of the body, or 0 if it is absent. */
         public long number(String name) {
             return Recording.number(body, name);
         }
     }
 
-    /** Reads a recording by its name. */
+    /** Loads a recording by name. */
     public static Recording read(String name) {
         try (InputStream in = Objects.requireNonNull(Recording.class.getResourceAsStream("/grpc/" + name + ".json"))) {
             Map<?, ?> document = (Map<?, ?>) Objects.requireNonNull(JsonTree.parse(in.readAllBytes()));
@@ -52,7 +52,7 @@ public record Recording(List<Message> messages) {
         }
     }
 
-    /** A number in a part of a recording, 0 when it is left out. */
+    /** Returns a numeric field, or 0 if it is absent. */
     public static long number(Map<?, ?> from, String name) {
         return from.get(name) instanceof JsonNumber number ? Long.parseLong(number.text()) : 0;
     }

@@ -1,25 +1,25 @@
 package dev.praetor.testing.host;
 
-/** Runs the servers of one test. Any thread; one request at a time. */
+/** Runs the servers of a test. Thread-safe; requests are handled one at a time. */
 public interface Host extends AutoCloseable {
 
-    /** The first version of Java that servers run on. */
+    /** The minimum Java version for the servers. */
     int JAVA = 25;
 
     /**
-     * Has something done.
+     * Executes a request.
      *
-     * @param words a request and what belongs to it
-     * @return the answer
-     * @throws IllegalArgumentException with the reason, when it cannot be done
+     * @param words the request name and its arguments
+     * @return the response
+     * @throws IllegalArgumentException if the request fails
      */
     String ask(String... words);
 
-    /** Ends the servers. Idempotent. */
+    /** Stops the servers. Idempotent. */
     @Override
     void close();
 
-    /** One in this JVM if that is new enough, else one in a process of its own. */
+    /** Returns an in-process host if this JVM is recent enough, and a subprocess host otherwise. */
     static Host open() {
         return Runtime.version().feature() >= JAVA ? new SameJvm() : new OwnProcess(JavaHome.find());
     }

@@ -12,15 +12,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds a Java that servers run on, for tests that run on an older one. */
+/** Finds a JDK that can run the servers when the tests run on an older one. */
 final class JavaHome {
 
     private static final String VARIABLE = "PRAETOR_JAVA_HOME";
 
     private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"?(\\d{1,4})\\b.*");
 
-    /** Folders whose entries are installed versions of Java; the last word is what leads from an entry to its home. */
-    private static final List<String[]> FOLDERS = List.of(
+    /** Directories that contain JDK installations, each paired with the path from an installation to its home. */
+    private static final List<String[]> DIRECTORIES = List.of(
             new String[] {"/usr/lib/jvm", ""},
             new String[] {"/Library/Java/JavaVirtualMachines", "Contents/Home"},
             new String[] {System.getProperty("user.home") + "/.sdkman/candidates/java", ""},
@@ -34,21 +34,22 @@ final class JavaHome {
     }
 
     /**
-     * The first that is new enough: the one that is named for it, those of other variables, then those that are installed.
+     * Returns the first suitable JDK from PRAETOR_JAVA_HOME, the JAVA_HOME variables, or the installed JDKs, in that
+     * order.
      *
-     * @throws IllegalStateException when there is none, with what to do
+     * @throws IllegalStateException if there is none
      */
     static Path find(Map<String, String> environment, List<Path> installed) {
         String named = environment.get(VARIABLE);
         if (named != null) {
             if (!isNewEnough(Path.of(named))) {
                 throw new IllegalStateException(
-                        VARIABLE + " names " + named + ", which is no Java " + Host.JAVA + " or newer");
+                        VARIABLE + " is set to " + named + ", which is not Java " + Host.JAVA + " or newer");
             }
             return Path.of(named);
         }
         List<Path> all = new ArrayList<>();
-        // CI systems name each version that they have: JAVA_HOME_25_X64.
+        // CI systems set a variable for each installed version, such as JAVA_HOME_25_X64.
         new TreeMap<>(environment).forEach((name, value) -> {
             if (name.startsWith("JAVA_HOME") && !value.isBlank()) {
                 all.add(Path.of(value));
@@ -58,29 +59,29 @@ final class JavaHome {
         return all.stream()
                 .filter(JavaHome::isNewEnough)
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("Praetor's test server needs a Java " + Host.JAVA
-                        + " or newer, which may stand beside the Java "
+                .orElseThrow(() -> new IllegalStateException("Praetor's test server requires Java " + Host.JAVA
+                        + " or newer. It can be installed alongside the Java "
                         + Runtime.version().feature()
-                        + " of the tests. None was found: install one, or name its folder in "
+                        + " that runs the tests. None was found: install one, or set its directory in "
                         + VARIABLE + "."));
     }
 
     private static List<Path> candidates() {
         List<Path> found = new ArrayList<>();
-        for (String[] folder : FOLDERS) {
-            Path parent = Path.of(folder[0]);
+        for (String[] directory : DIRECTORIES) {
+            Path parent = Path.of(directory[0]);
             if (Files.isDirectory(parent)) {
                 try (Stream<Path> entries = Files.list(parent)) {
-                    entries.sorted().map(entry -> entry.resolve(folder[1])).forEach(found::add);
+                    entries.sorted().map(entry -> entry.resolve(directory[1])).forEach(found::add);
                 } catch (IOException unreadable) {
-                    // Others may be readable.
+                    // Try the other directories.
                 }
             }
         }
         return found;
     }
 
-    /** As the file {@code release} says, which every JDK has. */
+    /** Reads the version from the {@code release} file, which every JDK has. */
     private static boolean isNewEnough(Path home) {
         try (Stream<String> lines = Files.lines(home.resolve("release"))) {
             return lines.map(VERSION::matcher)

@@ -13,14 +13,17 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** Servers in a process of a newer Java, which ends with this one. Requests and answers are lines, words in URL encoding. */
+/**
+ * Runs the servers in a subprocess on a newer JDK. The subprocess exits with this process. Each request and response is
+ * one line of URL-encoded words.
+ */
 final class OwnProcess implements Host {
 
     private static final String MAIN = "dev.praetor.embedded.Main";
 
     private final Process process;
     private final BufferedWriter requests;
-    private final BufferedReader answers;
+    private final BufferedReader responses;
 
     OwnProcess(Path javaHome) {
         try {
@@ -35,10 +38,10 @@ final class OwnProcess implements Host {
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
         } catch (IOException cause) {
-            throw new UncheckedIOException("the server's process cannot be started", cause);
+            throw new UncheckedIOException("cannot start the server process", cause);
         }
         requests = new BufferedWriter(new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8));
-        answers = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+        responses = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     }
 
     @Override
@@ -49,18 +52,18 @@ final class OwnProcess implements Host {
                     .collect(Collectors.joining(" ")));
             requests.newLine();
             requests.flush();
-            String answer = answers.readLine();
-            if (answer == null) {
-                throw new IllegalStateException("the server's process has ended");
+            String response = responses.readLine();
+            if (response == null) {
+                throw new IllegalStateException("the server process has exited");
             }
-            int space = answer.indexOf(' ');
-            String text = URLDecoder.decode(answer.substring(space + 1), StandardCharsets.UTF_8);
-            if (answer.startsWith("failed")) {
+            int space = response.indexOf(' ');
+            String text = URLDecoder.decode(response.substring(space + 1), StandardCharsets.UTF_8);
+            if (response.startsWith("failed")) {
                 throw new IllegalArgumentException(text);
             }
             return text;
         } catch (IOException cause) {
-            throw new UncheckedIOException("the server's process does not answer", cause);
+            throw new UncheckedIOException("the server process is not responding", cause);
         }
     }
 

@@ -6,29 +6,30 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Servers in this JVM. Their classes are loaded apart, so that the application may have another Netty, another logging library or other versions of whatever they need.
+ * Runs the servers in this JVM, in a separate class loader, so that the application can use different versions of
+ * Netty, the logging library or any other dependency.
  */
 final class SameJvm implements Host {
 
     private static final String REQUESTS = "dev.praetor.embedded.Requests";
 
-    /** Has Netty do without native code, of which this JVM would warn. */
+    /** Disables Netty's native code, which would trigger a JVM warning. */
     static final String NO_NATIVE_CODE = "io.netty.transport.noNative";
 
-    /** One for all tests of the JVM, since loading the classes takes longest. */
+    /** Shared by all tests in the JVM, because class loading dominates startup time. */
     private static final class Loaded {
 
         static final ClassLoader LOADER = load();
 
         private static ClassLoader load() {
-            // The application's own Netty may read the same property, so it is set only while ours does.
+            // The application's own Netty may read the same property, so set it only while ours initializes.
             String before = System.setProperty(NO_NATIVE_CODE, "true");
             try {
                 ClassLoader loader = new ServerClasses(ServerJar.file());
                 Class.forName("io.netty.channel.epoll.Epoll", true, loader);
                 return loader;
             } catch (IOException | ClassNotFoundException broken) {
-                throw new IllegalStateException("the classes of the server cannot be loaded", broken);
+                throw new IllegalStateException("cannot load the server classes", broken);
             } finally {
                 if (before == null) {
                     System.clearProperty(NO_NATIVE_CODE);
@@ -43,7 +44,7 @@ final class SameJvm implements Host {
     private boolean closed;
 
     SameJvm() {
-        requests = inside(SameJvm::requests);
+        requests = withServerClassLoader(SameJvm::requests);
     }
 
     @SuppressWarnings("unchecked")
@@ -54,12 +55,12 @@ final class SameJvm implements Host {
                     .getConstructor()
                     .newInstance();
         } catch (ReflectiveOperationException broken) {
-            throw new IllegalStateException("the classes of the server cannot be loaded", broken);
+            throw new IllegalStateException("cannot load the server classes", broken);
         }
     }
 
-    /** Libraries look for their parts where the thread says, and threads inherit it. */
-    private static <T> T inside(Supplier<T> work) {
+    /** Libraries discover their components through the context class loader, which new threads inherit. */
+    private static <T> T withServerClassLoader(Supplier<T> work) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(Loaded.LOADER);
@@ -72,7 +73,7 @@ final class SameJvm implements Host {
 
     @Override
     public synchronized String ask(String... words) {
-        return inside(() -> requests.apply(List.of(words)));
+        return withServerClassLoader(() -> requests.apply(List.of(words)));
     }
 
     @Override

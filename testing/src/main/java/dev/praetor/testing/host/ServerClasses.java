@@ -9,8 +9,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The classes of the server, apart from those of the application. They come from one jar that nobody signed or sealed; without looking for that, two thousand classes are
- * there a tenth of a second sooner.
+ * Loads the server's classes in isolation from the application's. The jar is neither signed nor sealed, and skipping
+ * those checks saves a tenth of a second over two thousand classes.
  */
 final class ServerClasses extends URLClassLoader {
 
@@ -20,7 +20,7 @@ final class ServerClasses extends URLClassLoader {
 
     private final ZipFile jar;
 
-    /** Opens the jar, which stays open as long as the JVM runs. */
+    /** Opens the jar, which stays open until the JVM exits. */
     ServerClasses(Path file) throws IOException {
         super("praetor", new URL[] {file.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
         jar = new ZipFile(file.toFile());

@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** The jar that servers run from. It is a file inside of this library's own jar, and lies in the temporary folder for as long as this JVM runs. */
+/**
+ * The jar that the servers run from. It is embedded in this library's jar and is extracted to the temporary directory
+ * until the JVM exits.
+ */
 final class ServerJar {
 
     private static final String RESOURCE = "/META-INF/praetor/server.jar";
@@ -23,14 +26,14 @@ final class ServerJar {
     private static Path unpack() {
         try (InputStream bytes = ServerJar.class.getResourceAsStream(RESOURCE)) {
             if (bytes == null) {
-                throw new IOException(RESOURCE + " is missing in praetor-testing");
+                throw new IOException(RESOURCE + " is missing from praetor-testing");
             }
             Path file = Files.createTempFile("praetor-testing-", ".jar");
             file.toFile().deleteOnExit();
             Files.copy(bytes, file, StandardCopyOption.REPLACE_EXISTING);
             return file;
         } catch (IOException cause) {
-            throw new UncheckedIOException("the server cannot be unpacked into the temporary folder", cause);
+            throw new UncheckedIOException("cannot extract the server to the temporary directory", cause);
         }
     }
 }

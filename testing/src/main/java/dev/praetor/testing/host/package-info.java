@@ -1,4 +1,4 @@
-/** Where the servers of a test run: in this JVM, beside the classes of the application, or in one of a newer Java. */
+/** Hosts for the test servers: in this JVM alongside the application, or in a subprocess on a newer JDK. */
 @NullMarked
 package dev.praetor.testing.host;
 
