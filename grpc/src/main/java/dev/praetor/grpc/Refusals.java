@@ -6,27 +6,27 @@ import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.RpcException;
 
 /**
- * Why something was refused, as a status. Consul sends most refusals as UNKNOWN, upon which its agents try again for seconds; with a code that says what is wrong
- * they tell their users at once (wire-grpc.md section 3.3).
+ * Maps RPC errors to gRPC statuses. Consul reports most errors as UNKNOWN, which its agents retry for several seconds.
+ * A specific code makes them report the error immediately (wire-grpc.md section 3.3).
  */
 public final class Refusals {
 
-    private static final String CALLING = "rpc error making call: ";
+    private static final String FORWARDED_PREFIX = "rpc error making call: ";
 
     private Refusals() {}
 
-    /** The status of a failure; the text of one that is the server's own business stays in its log. */
+    /** Returns the status for a failure. The message of an internal error is not sent to the client. */
     public static Status of(Throwable cause) {
         if (!(cause instanceof RpcException)) {
             return new Status(Code.INTERNAL, "grpc: panic serving request");
         }
-        String text = bare(String.valueOf(cause.getMessage()));
+        String text = stripPrefix(String.valueOf(cause.getMessage()));
         return new Status(code(text), text);
     }
 
-    /** Without what is put before the text of another server, which gRPC clients do not see. */
-    private static String bare(String text) {
-        return text.startsWith(CALLING) ? bare(text.substring(CALLING.length())) : text;
+    /** Strips the prefix added to errors from other servers, which gRPC clients do not expect. */
+    private static String stripPrefix(String text) {
+        return text.startsWith(FORWARDED_PREFIX) ? stripPrefix(text.substring(FORWARDED_PREFIX.length())) : text;
     }
 
     private static Code code(String text) {

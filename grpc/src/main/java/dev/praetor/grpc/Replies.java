@@ -1,11 +1,11 @@
 package dev.praetor.grpc;
 
-/** Gets what a server answers to a call of ours, on the connection's event loop. */
+/** Receives the responses to an outgoing call, on the connection's event loop. */
 public interface Replies {
 
-    /** One message; the array is the listener's own. */
+    /** Called for each message. The listener owns the array. */
     void message(byte[] message);
 
-    /** The call is over, in whatever way. Called once, as the last. */
+    /** Called exactly once, after all messages, when the call ends for any reason. */
     void ended(Status status);
 }

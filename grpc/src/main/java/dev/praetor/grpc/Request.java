@@ -4,20 +4,22 @@ import dev.praetor.rpc.CallOrigin;
 import java.util.Map;
 
 /**
- * What a client sent.
+ * An incoming request.
  *
- * @param message one Protocol Buffers message; the method's own from now on
- * @param metadata its headers, names in small letters
- * @param origin the other end of its connection
+ * @param message the protobuf message, now owned by the handler
+ * @param metadata the headers, with lowercase names
+ * @param origin the remote end of the connection
  */
 public record Request(byte[] message, Map<String, String> metadata, CallOrigin origin) {
 
-    /** The access control token beside the message, where methods look for it that have none in the message; empty for none. */
+    /**
+     * Returns the ACL token from the metadata, or an empty string. Used by methods whose message has no token field.
+     */
     public String token() {
         return metadata.getOrDefault("x-consul-token", "");
     }
 
-    /** Never shows the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "Request[" + message.length + " bytes, " + origin.from() + "]";

@@ -5,10 +5,10 @@ import dev.praetor.grpc.subscribe.Subscribe;
 import dev.praetor.server.ServerNode;
 import java.util.function.BiFunction;
 
-/** What a server answers on its server port (wire-grpc.md section 2). */
+/** The gRPC methods served on the server RPC port (wire-grpc.md section 2). */
 public final class ServerMethods {
 
-    /** Follows services; named so where calls are counted too. */
+    /** The streaming subscription method. The name is also used for rate limiting. */
     public static final String SUBSCRIBE = "subscribe.StateChangeSubscription/Subscribe";
 
     private static final String PEERING = "hashicorp.consul.internal.peering.PeeringService";
@@ -16,10 +16,11 @@ public final class ServerMethods {
     private ServerMethods() {}
 
     /**
-     * The methods.
+     * Returns the methods.
      *
-     * @param streaming whether client agents may follow services; without it those that want to, as they do unless told otherwise, find none
-     * @param limited adds the limits that hold for a method of this name
+     * @param streaming whether to serve subscriptions; without them, client agents that use streaming (the default)
+     *     find no service instances
+     * @param limited wraps a method with the limits for its name
      */
     public static Methods of(ServerNode node, boolean streaming, BiFunction<String, Method, Method> limited) {
         Methods.Builder methods = new Methods.Builder();
@@ -27,7 +28,7 @@ public final class ServerMethods {
             methods.add(SUBSCRIBE, limited.apply(SUBSCRIBE, new Subscribe(node.admission(), node.watches())));
         }
         return PublicMethods.addToEach(methods, node.router(), limited)
-                // A client agent with a sidecar asks for the trust bundles of peers, and takes this as "none".
+                // A client agent with a sidecar requests the peers' trust bundles and treats this error as "none".
                 .refuse(PEERING, new Status(Code.FAILED_PRECONDITION, "peering must be enabled to use this endpoint"))
                 .build();
     }

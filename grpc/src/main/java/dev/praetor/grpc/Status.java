@@ -1,16 +1,15 @@
 package dev.praetor.grpc;
 
 /**
- * How a call ended.
+ * The final status of a call.
  *
- * @param text why, for whoever called; empty when it ended well
+ * @param text the error message for the caller; empty on success
  */
 public record Status(Code code, String text) {
 
-    /** It ended well. */
     public static final Status OK = new Status(Code.OK, "");
 
-    /** The codes that are in use, with their numbers. What a client agent does upon each is in wire-grpc.md section 3.3. */
+    /** The status codes in use. wire-grpc.md section 3.3 describes how a client agent reacts to each. */
     public enum Code {
         OK(0),
         UNKNOWN(2),
@@ -32,7 +31,7 @@ public record Status(Code code, String text) {
             this.number = number;
         }
 
-        /** Its number on the wire. */
+        /** Returns the numeric value on the wire. */
         public int number() {
             return number;
         }

@@ -1,4 +1,7 @@
-/** gRPC on the server port and on ports of its own (wire-grpc.md): what the methods see of a call. How calls travel is the business of {@code http2}. */
+/**
+ * gRPC on the server RPC port and the dedicated gRPC ports (wire-grpc.md). This package defines the handler API;
+ * {@code http2} implements the transport.
+ */
 @NullMarked
 package dev.praetor.grpc;
 

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The services of the gRPC ports with access control; texts of a Consul 1.21.4 (wire-grpc.md section 7). */
+/**
+ * Tests the services on the gRPC ports with ACLs enabled, against the messages of Consul 1.21.4 (wire-grpc.md section
+ * 7).
+ */
 final class PublicMethodsTest {
 
     private static final WriteRequest AS_ROOT = new WriteRequest(GuardedNode.ROOT);
@@ -61,7 +64,7 @@ final class PublicMethodsTest {
         return client.call(method, request.toByteArray(), metadata, Integer.MAX_VALUE);
     }
 
-    private void refuses(String method, MessageWriter request, String code, String text) {
+    private void assertFails(String method, MessageWriter request, String code, String text) {
         io.grpc.Status end = call(method, "", request).end();
         assertThat(end.getCode()).hasToString(code);
         assertThat(end.getDescription()).isEqualTo(text);
@@ -96,7 +99,7 @@ final class PublicMethodsTest {
     }
 
     @Test
-    void anyTokenFollowsTheServersUntilItIsDeleted() {
+    void watchServersRunsUntilTokenIsDeleted() {
         await().until(() -> !node.servers().servers().isEmpty());
         ACLToken token = newToken();
         GrpcClient.Call call = call(PublicMethods.WATCH_SERVERS, token.secretId(), new MessageWriter());
@@ -110,8 +113,8 @@ final class PublicMethodsTest {
     }
 
     @Test
-    void nobodyFollowsTheServersWithoutAToken() {
-        refuses(
+    void watchServersRequiresToken() {
+        assertFails(
                 PublicMethods.WATCH_SERVERS,
                 new MessageWriter(),
                 "UNAUTHENTICATED",
@@ -119,14 +122,14 @@ final class PublicMethodsTest {
     }
 
     @Test
-    void loginsAndLogoutsAreRefusedInConsulsWords() {
-        refuses(
+    void loginAndLogoutErrorsMatchConsul() {
+        assertFails(
                 PublicMethods.LOGIN,
                 new MessageWriter().text(1, "none").textMap(3, java.util.Map.of("pod", "a")),
                 "INVALID_ARGUMENT",
                 "auth method \"none\" not found");
-        refuses(PublicMethods.LOGOUT, new MessageWriter(), "INVALID_ARGUMENT", "token is required");
-        refuses(
+        assertFails(PublicMethods.LOGOUT, new MessageWriter(), "INVALID_ARGUMENT", "token is required");
+        assertFails(
                 PublicMethods.LOGOUT,
                 new MessageWriter().text(1, GuardedNode.ROOT),
                 "PERMISSION_DENIED",
@@ -137,17 +140,17 @@ final class PublicMethodsTest {
     }
 
     @Test
-    void tellsThatItServes() {
+    void healthServiceReportsServing() {
         assertThat(call("grpc.health.v1.Health/Check", "", new MessageWriter()).message())
                 .containsExactly(8, 1);
-        refuses("grpc.health.v1.Health/Check", new MessageWriter().text(1, "a.B"), "NOT_FOUND", "unknown service");
+        assertFails("grpc.health.v1.Health/Check", new MessageWriter().text(1, "a.B"), "NOT_FOUND", "unknown service");
         GrpcClient.Call watch = call("grpc.health.v1.Health/Watch", "", new MessageWriter().text(1, "a.B"));
         assertThat(watch.message()).containsExactly(8, 3);
     }
 
     @Test
-    void whatBelongsToTheMeshSaysThatItIsMissing() {
-        refuses(
+    void meshServicesAreUnimplemented() {
+        assertFails(
                 "hashicorp.consul.dataplane.DataplaneService/GetSupportedDataplaneFeatures",
                 new MessageWriter(),
                 "UNIMPLEMENTED",

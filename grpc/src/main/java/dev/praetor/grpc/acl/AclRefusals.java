@@ -4,7 +4,7 @@ import dev.praetor.grpc.Refusals;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 
-/** Why no token was given or taken back. */
+/** Maps login and logout errors to gRPC statuses. */
 final class AclRefusals {
 
     private AclRefusals() {}

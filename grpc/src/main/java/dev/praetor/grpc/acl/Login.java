@@ -19,7 +19,7 @@ import dev.praetor.server.route.Router;
 import java.util.HashMap;
 import java.util.Map;
 
-/** {@code Login}: gives a token for a credential that an auth method knows. */
+/** {@code Login}: exchanges an auth method credential for an ACL token. */
 public record Login(Router router) implements Method {
 
     private static final String UNKNOWN_METHOD = "ACL not found: auth method ";
@@ -30,7 +30,7 @@ public record Login(Router router) implements Method {
         router.call(AclMethods.LOGIN, wanted, new Caller(request.origin().from()))
                 .whenDone(outcome -> {
                     switch (outcome) {
-                        case Outcome.Failure<Answer<ACLToken>>(Throwable cause) -> responder.end(refusal(cause));
+                        case Outcome.Failure<Answer<ACLToken>>(Throwable cause) -> responder.end(toStatus(cause));
                         case Outcome.Success<Answer<ACLToken>>(Answer<ACLToken> answer) ->
                             responder.answer(new MessageWriter()
                                     .framed(answer.value(), (out, token) -> out.message(1, token, Login::token))
@@ -65,8 +65,8 @@ public record Login(Router router) implements Method {
         out.text(1, token.accessorId()).text(2, token.secretId());
     }
 
-    /** What no other rule knows is a credential that the auth method does not accept. */
-    private static Status refusal(Throwable cause) {
+    /** Any otherwise unclassified error means that the auth method rejected the credential. */
+    private static Status toStatus(Throwable cause) {
         Status known = AclRefusals.of(cause);
         String text = known.text();
         if (text.startsWith(UNKNOWN_METHOD)) {

@@ -15,7 +15,7 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Router;
 
-/** {@code Logout}: takes back a token that a login gave. One that is gone already is no error. */
+/** {@code Logout}: deletes a token that a login created. Succeeds if the token no longer exists. */
 public record Logout(Router router) implements Method {
 
     private static final byte[] DONE =

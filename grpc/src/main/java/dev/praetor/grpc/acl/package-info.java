@@ -1,4 +1,4 @@
-/** Tokens for programs that show credentials of another system (wire-grpc.md section 7.4). */
+/** ACL login and logout with auth methods (wire-grpc.md section 7.4). */
 @NullMarked
 package dev.praetor.grpc.acl;
 

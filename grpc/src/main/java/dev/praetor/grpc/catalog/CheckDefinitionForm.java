@@ -4,7 +4,7 @@ import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.model.catalog.HealthCheckDefinition;
 import java.time.Duration;
 
-/** How checks are run. */
+/** Encodes health check definitions. */
 final class CheckDefinitionForm {
 
     private CheckDefinitionForm() {}
@@ -41,7 +41,7 @@ final class CheckDefinitionForm {
                 .text(26, definition.sessionName());
     }
 
-    /** {@code google.protobuf.Duration}, whose two parts have the same sign. */
+    /** Writes a {@code google.protobuf.Duration}, whose seconds and nanos must have the same sign. */
     private static void duration(MessageWriter out, Duration duration) {
         boolean borrowed = duration.isNegative() && duration.getNano() > 0;
         out.number(1, borrowed ? duration.getSeconds() + 1 : duration.getSeconds())

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads checks and how they are run. */
+/** Decodes health checks and their definitions. */
 final class CheckReader {
 
     private CheckReader() {}
@@ -108,7 +108,7 @@ final class CheckReader {
         try {
             return Duration.ofSeconds(parts[0], parts[1]);
         } catch (ArithmeticException tooLong) {
-            throw in.refused("a duration out of range");
+            throw in.refused("duration out of range");
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Maps with values of any type, as {@code google.protobuf.Struct}. Every number becomes a floating-point one there. */
+/** Encodes free-form maps as {@code google.protobuf.Struct}, where every number is a double. */
 final class FreeValueForm {
 
     private static final int FIELDS = 1;
@@ -31,7 +31,7 @@ final class FreeValueForm {
                         entry.text(1, String.valueOf(name)).message(2, new Value(value), FreeValueForm::value)));
     }
 
-    /** Wraps what may be null, as the message around it is there all the same. */
+    /** Wraps a nullable value, because its enclosing message is written even for null. */
     private record Value(@Nullable Object content) {}
 
     private static void value(MessageWriter out, Value value) {

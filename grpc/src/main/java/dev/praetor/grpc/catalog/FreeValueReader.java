@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads maps with values of any type, as {@link FreeValueForm} writes them. Numbers without a fraction become integers again. */
+/** Decodes the maps that {@link FreeValueForm} writes. Whole numbers are converted back to integers. */
 final class FreeValueReader {
 
-    /** From here on a floating-point number does not tell each integer. */
+    /** Above this, a double cannot represent every integer. */
     private static final double LARGEST_EXACT = 1L << 53;
 
-    /** Values within values; deeper ones are refused. */
-    private static final int DEEPEST = 100;
+    /** The maximum nesting depth. */
+    private static final int MAX_DEPTH = 100;
 
     private FreeValueReader() {}
 
@@ -37,14 +37,14 @@ final class FreeValueReader {
             }
             values.put(key, value);
         }
-        @SuppressWarnings("NullAway") // maps of free values hold nulls, as JSON does
+        @SuppressWarnings("NullAway") // Like JSON objects, these maps can hold nulls.
         Map<String, Object> free = values;
         return free;
     }
 
     private static @Nullable Object value(MessageReader in, int depth) {
-        if (depth > DEEPEST) {
-            throw in.refused("values nest too deeply");
+        if (depth > MAX_DEPTH) {
+            throw in.refused("values are nested too deeply");
         }
         return switch (in.next()) {
             case 2 -> number(in.decimal());

@@ -12,21 +12,21 @@ import dev.praetor.model.catalog.Weights;
 import dev.praetor.model.request.RaftIndex;
 
 /**
- * Service instances with their nodes and checks. As Consul does, it writes messages that it always has, such as the one about the mesh, though they be empty:
- * clients take them for granted.
+ * Encodes service instances with their nodes and checks. Like Consul, it writes some nested messages, such as the mesh
+ * settings, even when they are empty, because clients assume they are present.
  */
 public final class InstanceForm {
 
     private InstanceForm() {}
 
-    /** {@code CheckServiceNode}. */
+    /** Writes a {@code CheckServiceNode}. */
     public static void instance(MessageWriter out, CheckServiceNode instance) {
         out.message(1, instance.node(), InstanceForm::node)
                 .message(2, instance.service(), InstanceForm::service)
                 .messages(3, instance.checks(), InstanceForm::check);
     }
 
-    /** {@code CheckServiceNode} of an instance that is gone: of its node only the name. */
+    /** Writes the {@code CheckServiceNode} of a deregistered instance. Its node has only a name. */
     public static void goneInstance(MessageWriter out, CheckServiceNode instance) {
         out.message(
                         1,

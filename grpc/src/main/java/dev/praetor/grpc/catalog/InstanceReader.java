@@ -19,12 +19,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads service instances with their nodes and checks, as {@link InstanceForm} writes them. The form does not tell an empty map from none. */
+/**
+ * Decodes the service instances that {@link InstanceForm} writes. The encoding does not distinguish an empty map from a
+ * missing one.
+ */
 public final class InstanceReader {
 
     private InstanceReader() {}
 
-    /** {@code CheckServiceNode}. */
+    /** Reads a {@code CheckServiceNode}. */
     public static CheckServiceNode instance(MessageReader in) {
         Node node = null;
         NodeService service = null;

@@ -9,7 +9,7 @@ import dev.praetor.model.catalog.ExposePath;
 import dev.praetor.model.catalog.MeshGatewayConfig;
 import dev.praetor.model.catalog.Upstream;
 
-/** What instances say about the mesh proxy that they are. */
+/** Encodes the mesh proxy configuration of an instance. */
 final class ProxyForm {
 
     private ProxyForm() {}

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Reads what instances say about the mesh proxy that they are, as {@link ProxyForm} writes it. */
+/** Decodes the mesh proxy configuration that {@link ProxyForm} writes. */
 final class ProxyReader {
 
     private ProxyReader() {}

@@ -1,4 +1,4 @@
-/** The Protocol Buffers forms of service instances with their nodes and checks (wire-grpc.md section 5.3). */
+/** The protobuf encoding of service instances with their nodes and checks (wire-grpc.md section 5.3). */
 @NullMarked
 package dev.praetor.grpc.catalog;
 

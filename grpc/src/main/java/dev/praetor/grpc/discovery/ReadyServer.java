@@ -3,12 +3,12 @@ package dev.praetor.grpc.discovery;
 import dev.praetor.grpc.proto.MessageWriter;
 
 /**
- * A server that clients may use.
+ * A server that is ready for clients.
  *
- * @param id its node ID
- * @param address without a port
- * @param wanAddress the one for clients in other networks
- * @param version its release
+ * @param id the node ID
+ * @param address the LAN address, without a port
+ * @param wanAddress the address for clients in other networks
+ * @param version the server's version
  */
 record ReadyServer(String id, String address, String wanAddress, String version) {
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The servers that clients may use, told to all who follow them whenever the list changes. Any thread; guarded by this object's lock. */
+/** Tracks the ready servers and notifies listeners when the list changes. Thread-safe; guarded by {@code this}. */
 public final class ReadyServers {
 
     private final ServerNode node;
@@ -19,15 +19,15 @@ public final class ReadyServers {
         this.node = node;
     }
 
-    /** The servers as a server sees them; looks at them from now on. */
+    /** Starts tracking the servers that the given server knows. */
     public static ReadyServers of(ServerNode node) {
         ReadyServers made = new ReadyServers(node);
-        node.onServers(made::look);
-        made.look(node.servers());
+        node.onServers(made::update);
+        made.update(node.servers());
         return made;
     }
 
-    private synchronized void look(Overview overview) {
+    private synchronized void update(Overview overview) {
         List<ReadyServer> ready = overview.servers().values().stream()
                 .filter(Overview.Server::isReady)
                 .map(server -> ready(server.known()))
@@ -44,13 +44,13 @@ public final class ReadyServers {
                 server.id(), address, node.addresses(server.name()).getOrDefault("wan", address), server.version());
     }
 
-    /** The address before the port, IPv6 without brackets. */
+    /** Returns the host of an address, without brackets for IPv6. */
     private static String host(String address) {
         String host = address.substring(0, Math.max(0, address.lastIndexOf(':')));
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** Tells the list as it is, unless nothing is known yet, and then each change. */
+    /** Adds a listener, which receives the current list (unless it is empty) and every change. */
     synchronized void add(Consumer<List<ReadyServer>> follower) {
         followers.add(follower);
         if (!servers.isEmpty()) {

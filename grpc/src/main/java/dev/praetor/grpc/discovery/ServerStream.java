@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One client that follows the servers. It may go on when the rights of its token change, until the token ends. Owned by the connection's event loop. */
+/**
+ * One client's stream of server lists. It survives changes to the token's permissions and ends when the token is
+ * deleted or expires. Confined to the connection's event loop.
+ */
 final class ServerStream implements HeldRights.End {
 
     private static final Status NO_TOKEN = new Status(
@@ -74,7 +77,7 @@ final class ServerStream implements HeldRights.End {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // where access control is off there is one object for everybody
+    @SuppressWarnings("ReferenceEquality") // With ACLs disabled, all callers share one instance.
     private static boolean isAnonymous(Rights rights) {
         return rights != Rights.UNLIMITED && !rights.isNamed();
     }

@@ -7,9 +7,10 @@ import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.server.route.Admission;
 
 /**
- * {@code WatchServers}: the servers that a client may use, all of them at first and at each change. Any token will do but the anonymous one.
+ * {@code WatchServers}: streams the full list of ready servers, initially and on every change. Accepts any token except
+ * the anonymous one.
  *
- * @param admission tells when the token ends
+ * @param admission reports when the token becomes invalid
  */
 public record WatchServers(ReadyServers servers, Admission admission) implements Method {
 

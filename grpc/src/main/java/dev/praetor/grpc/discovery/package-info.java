@@ -1,4 +1,4 @@
-/** Which servers there are (wire-grpc.md section 7.2). */
+/** Server discovery (wire-grpc.md section 7.2). */
 @NullMarked
 package dev.praetor.grpc.discovery;
 

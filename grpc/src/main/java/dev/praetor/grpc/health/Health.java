@@ -10,10 +10,10 @@ import dev.praetor.grpc.proto.MessageWriter;
 import java.util.Set;
 
 /**
- * {@code Check} and {@code Watch}: whoever answers serves.
+ * {@code Check} and {@code Watch}. A port that responds always reports SERVING.
  *
- * @param services that may be asked about by name; without a name the whole port is meant
- * @param watching whether the client wants to hear of changes, of which there are none before the port closes
+ * @param services the service names that can be queried; an empty name means the whole port
+ * @param watching whether this is {@code Watch}; the status never changes while the port is open
  */
 public record Health(Set<String> services, boolean watching) implements Method {
 

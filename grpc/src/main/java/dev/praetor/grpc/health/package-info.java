@@ -1,4 +1,4 @@
-/** The health service that load balancers and orchestrators ask, {@code grpc.health.v1.Health}. */
+/** The standard health service, {@code grpc.health.v1.Health}, for load balancers and orchestrators. */
 @NullMarked
 package dev.praetor.grpc.health;
 

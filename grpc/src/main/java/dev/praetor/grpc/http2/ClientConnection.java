@@ -24,44 +24,44 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to a server that speaks gRPC, with any number of calls that send one message each. Calls may be made on any thread; all else is owned by the connection's
- * event loop.
+ * A gRPC client connection that multiplexes unary and server-streaming calls. Calls can be started from any thread; all
+ * state is confined to the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a write that fails ends the connection, and with it the calls
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection and its calls.
 public final class ClientConnection extends Http2EventAdapter {
 
-    /** How often a server is asked whether it is there while calls are open, and how long it has to say so (wire-grpc.md section 3.2). */
-    private static final Duration ASK = Duration.ofSeconds(30);
+    /** The keepalive ping interval while calls are open, and the ping timeout (wire-grpc.md section 3.2). */
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(30);
 
-    private static final Duration REPLY = Duration.ofSeconds(10);
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The largest message that is taken, in bytes. */
-    private static final int LARGEST = 8 << 20;
+    /** The maximum message size in bytes. */
+    private static final int MAX_MESSAGE_BYTES = 8 << 20;
 
-    /** Bytes that the incomplete messages of all calls may take. */
-    private static final long MOST_BUFFERED =
-            Math.max(2L * LARGEST, Runtime.getRuntime().maxMemory() / 16);
+    /** The maximum bytes buffered for incomplete messages, across all calls. */
+    private static final long MAX_BUFFERED_BYTES =
+            Math.max(2L * MAX_MESSAGE_BYTES, Runtime.getRuntime().maxMemory() / 16);
 
     private static final AsciiString POST = AsciiString.cached("POST");
     private static final AsciiString HTTP = AsciiString.cached("http");
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
     private static final AsciiString TRAILERS = AsciiString.cached("trailers");
 
-    private static final Status LOST = new Status(Code.UNAVAILABLE, "the connection to the server is lost");
+    private static final Status LOST = new Status(Code.UNAVAILABLE, "the connection to the server was lost");
 
     private final Http2ConnectionHandler handler;
     private final ChannelHandlerContext context;
     private final String authority;
     private final Http2Connection.PropertyKey calls;
-    private long heardAt = System.nanoTime();
+    private long lastReadAt = System.nanoTime();
     private boolean retired;
     private long buffered;
 
-    /** One call: its listener, and what has come of the next message. */
+    /** A call's listener and its partially received message. */
     private static final class Call {
 
         private final Replies replies;
-        private final RequestBody body = RequestBody.ofAnswer(LARGEST);
+        private final RequestBody body = RequestBody.ofAnswer(MAX_MESSAGE_BYTES);
         private boolean ended;
         private int buffered;
 
@@ -77,10 +77,10 @@ public final class ClientConnection extends Http2EventAdapter {
         }
     }
 
-    /** A call that may be given up. */
+    /** A handle for cancelling a call. */
     public interface Open {
 
-        /** Gives it up; its listener hears nothing any more. Idempotent. */
+        /** Cancels the call. Its listener is not notified again. Idempotent. */
         void cancel();
     }
 
@@ -92,9 +92,9 @@ public final class ClientConnection extends Http2EventAdapter {
     }
 
     /**
-     * Speaks gRPC on a connection from its first byte on. Only on its event loop.
+     * Starts gRPC on a new connection. Must be called on its event loop.
      *
-     * @param authority how the server is called
+     * @param authority the value of the {@code :authority} header
      */
     public static ClientConnection over(Channel channel, String authority) {
         Http2ConnectionHandler handler = new Http2ConnectionHandlerBuilder()
@@ -107,12 +107,12 @@ public final class ClientConnection extends Http2EventAdapter {
         ClientConnection made = new ClientConnection(handler, channel.pipeline().context(handler), authority);
         handler.decoder().frameListener(made);
         handler.connection().addListener(made);
-        made.watch();
+        made.scheduleKeepalive();
         return made;
     }
 
     /**
-     * Makes a call.
+     * Starts a call.
      *
      * @param method {@code package.Service/Method}
      * @param request framed as by {@link dev.praetor.grpc.proto.MessageWriter#framed}
@@ -148,7 +148,7 @@ public final class ClientConnection extends Http2EventAdapter {
                 .authority(authority)
                 .add("content-type", GRPC)
                 .add("te", TRAILERS);
-        heardAt = quiet() ? System.nanoTime() : heardAt;
+        lastReadAt = isIdle() ? System.nanoTime() : lastReadAt;
         handler.encoder()
                 .writeHeaders(context, id, headers, 0, false, context.newPromise())
                 .addListener(done -> {
@@ -164,7 +164,7 @@ public final class ClientConnection extends Http2EventAdapter {
         handler.flush(context);
     }
 
-    /** Makes no new calls: the connection closes as soon as it has none. Any thread. */
+    /** Closes the connection once it has no calls. The caller must not start new ones. Thread-safe. */
     public void retire() {
         onLoop(() -> {
             retired = true;
@@ -173,38 +173,38 @@ public final class ClientConnection extends Http2EventAdapter {
     }
 
     private void closeIfIdle() {
-        if (retired && quiet()) {
+        if (retired && isIdle()) {
             context.close();
         }
     }
 
-    private boolean quiet() {
+    private boolean isIdle() {
         return handler.connection().numActiveStreams() == 0;
     }
 
-    private void watch() {
-        context.executor().schedule(this::look, ASK.toNanos(), TimeUnit.NANOSECONDS);
+    private void scheduleKeepalive() {
+        context.executor().schedule(this::keepalive, PING_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private void look() {
+    private void keepalive() {
         if (!context.channel().isActive()) {
             return;
         }
-        if (!quiet()) {
-            long asked = System.nanoTime();
-            handler.encoder().writePing(context, false, asked, context.newPromise());
+        if (!isIdle()) {
+            long pingSentAt = System.nanoTime();
+            handler.encoder().writePing(context, false, pingSentAt, context.newPromise());
             handler.flush(context);
             context.executor()
                     .schedule(
                             () -> {
-                                if (heardAt - asked < 0) {
+                                if (lastReadAt - pingSentAt < 0) {
                                     context.close();
                                 }
                             },
-                            REPLY.toNanos(),
+                            PING_TIMEOUT.toNanos(),
                             TimeUnit.NANOSECONDS);
         }
-        watch();
+        scheduleKeepalive();
     }
 
     private void onLoop(Runnable task) {
@@ -236,7 +236,7 @@ public final class ClientConnection extends Http2EventAdapter {
 
     @Override
     public void onHeadersRead(ChannelHandlerContext from, int id, Http2Headers headers, int padding, boolean last) {
-        heardAt = System.nanoTime();
+        lastReadAt = System.nanoTime();
         Call call = callOf(id);
         if (last && call != null) {
             call.end(Heads.status(headers));
@@ -245,7 +245,7 @@ public final class ClientConnection extends Http2EventAdapter {
 
     @Override
     public int onDataRead(ChannelHandlerContext from, int id, ByteBuf data, int padding, boolean last) {
-        heardAt = System.nanoTime();
+        lastReadAt = System.nanoTime();
         int taken = data.readableBytes() + padding;
         Call call = callOf(id);
         if (call != null && !call.ended) {
@@ -265,10 +265,10 @@ public final class ClientConnection extends Http2EventAdapter {
         int now = call.ended || call.body.isEmpty() ? 0 : call.body.capacity();
         buffered += now - call.buffered;
         call.buffered = now;
-        return now > 0 && buffered > MOST_BUFFERED
+        return now > 0 && buffered > MAX_BUFFERED_BYTES
                 ? new Status(
                         Code.RESOURCE_EXHAUSTED,
-                        "gRPC memory limit exceeded: incomplete responses may hold " + MOST_BUFFERED + " bytes")
+                        "gRPC memory limit exceeded: incomplete responses may hold " + MAX_BUFFERED_BYTES + " bytes")
                 : null;
     }
 
@@ -289,7 +289,7 @@ public final class ClientConnection extends Http2EventAdapter {
 
     @Override
     public void onPingAckRead(ChannelHandlerContext from, long data) {
-        heardAt = System.nanoTime();
+        lastReadAt = System.nanoTime();
     }
 
     @Override

@@ -25,16 +25,16 @@ final class ConnectionMemory {
     private long reserved;
     private boolean closed;
 
-    /** Takes over a connection that {@link PortBudget#connect} has counted with {@link #IDLE} bytes. */
+    /** Takes over a connection that {@link PortBudget#connect} has already charged {@link #IDLE} bytes. */
     ConnectionMemory(PortBudget budget, String address) {
         this.budget = budget;
         this.address = address;
     }
 
     /**
-     * Changes the size of something that the connection holds. Shrinking always succeeds.
+     * Changes the memory charged for an item. Shrinking always succeeds.
      *
-     * @param request whether it is a request rather than a response
+     * @param request whether the item is a request rather than a response
      */
     @Nullable
     Status resize(long from, long to, boolean request) {
@@ -62,7 +62,7 @@ final class ConnectionMemory {
         reserved = roundUp(used);
     }
 
-    /** Counts a response that is queued in some parts. Each part has to be released. */
+    /** Charges a response that is queued as several parts. Each part must be released. */
     @Nullable
     Status retain(byte[] response, int parts) {
         long overhead = (long) parts * QUEUED_PART;
@@ -94,7 +94,7 @@ final class ConnectionMemory {
         }
     }
 
-    /** Releases the connection itself. Its calls release what they hold as they finish. */
+    /** Releases the connection's own memory. Its calls release theirs as they finish. */
     void close() {
         closed = true;
         trim();

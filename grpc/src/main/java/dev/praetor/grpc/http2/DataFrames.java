@@ -12,19 +12,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the data frames of a connection, those that are small and follow each other as one buffer: a change that hundreds of streams tell is then a single write.
- * Netty's own way takes two buffers and four promises a frame. Owned by the connection's event loop.
+ * Writes a connection's DATA frames, coalescing consecutive small frames into one buffer, so that a change sent on
+ * hundreds of streams is a single write. Netty's encoder uses two buffers and four promises per frame. Confined to the
+ * connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a write that fails ends the connection
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 final class DataFrames extends ChannelOutboundHandlerAdapter {
 
-    /** Most bytes of one buffer. */
-    private static final int ROOM = 32 * 1024;
+    /** The maximum size of a coalesced buffer, in bytes. */
+    private static final int MAX_BUFFER_BYTES = 32 * 1024;
 
-    /** Longer data is not copied. */
-    private static final int SMALL = 4 * 1024;
+    /** Larger payloads are not copied. */
+    private static final int MAX_COPIED_BYTES = 4 * 1024;
 
-    /** Of the length, the type, the flags and the stream: RFC 9113, section 4.1. */
+    /** The size of a frame header: length, type, flags and stream ID (RFC 9113, section 4.1). */
     private static final int HEADER = 9;
 
     private static final int TYPE_AND_FLAGS = 0;
@@ -39,42 +40,42 @@ final class DataFrames extends ChannelOutboundHandlerAdapter {
     }
 
     /**
-     * Writes a frame that is not the last one of its stream.
+     * Writes a frame without END_STREAM.
      *
-     * @param length at most what the client takes as one frame
-     * @param listener is told when the connection has taken the frame or cannot take it any more; {@code null} for nobody
+     * @param length at most the client's maximum frame size
+     * @param listener notified when the write succeeds or fails; may be {@code null}
      */
     void write(int stream, byte[] data, int start, int length, @Nullable ChannelFutureListener listener) {
         ChannelHandlerContext out = context;
         if (out == null) {
             throw new IllegalStateException("not in a pipeline");
         }
-        int copied = length > SMALL ? 0 : length;
-        ByteBuf room = joined;
-        if (room != null && room.maxWritableBytes() < HEADER + copied) {
-            pass(out);
-            room = null;
+        int copied = length > MAX_COPIED_BYTES ? 0 : length;
+        ByteBuf buffer = joined;
+        if (buffer != null && buffer.maxWritableBytes() < HEADER + copied) {
+            writeJoined(out);
+            buffer = null;
         }
-        if (room == null) {
-            room = out.alloc().directBuffer(HEADER + copied, ROOM);
-            joined = room;
+        if (buffer == null) {
+            buffer = out.alloc().directBuffer(HEADER + copied, MAX_BUFFER_BYTES);
+            joined = buffer;
         }
-        room.writeMedium(length).writeShort(TYPE_AND_FLAGS).writeInt(stream);
+        buffer.writeMedium(length).writeShort(TYPE_AND_FLAGS).writeInt(stream);
         if (copied == length) {
-            room.writeBytes(data, start, length);
+            buffer.writeBytes(data, start, length);
             if (listener != null) {
                 listeners.add(listener);
             }
             return;
         }
-        pass(out);
+        writeJoined(out);
         ChannelFuture written = out.write(Unpooled.wrappedBuffer(data, start, length));
         if (listener != null) {
             written.addListener(listener);
         }
     }
 
-    private void pass(ChannelHandlerContext out) {
+    private void writeJoined(ChannelHandlerContext out) {
         ByteBuf full = joined;
         if (full == null) {
             return;
@@ -82,10 +83,10 @@ final class DataFrames extends ChannelOutboundHandlerAdapter {
         joined = null;
         ChannelFuture written = out.write(full);
         if (!listeners.isEmpty()) {
-            List<ChannelFutureListener> told = listeners;
+            List<ChannelFutureListener> pending = listeners;
             listeners = new ArrayList<>();
             written.addListener((ChannelFuture done) -> {
-                for (ChannelFutureListener listener : told) {
+                for (ChannelFutureListener listener : pending) {
                     listener.operationComplete(done);
                 }
             });
@@ -94,24 +95,24 @@ final class DataFrames extends ChannelOutboundHandlerAdapter {
 
     @Override
     public void write(ChannelHandlerContext out, Object message, ChannelPromise promise) {
-        pass(out);
+        writeJoined(out);
         out.write(message, promise);
     }
 
     @Override
     public void flush(ChannelHandlerContext out) {
-        pass(out);
+        writeJoined(out);
         out.flush();
     }
 
     @Override
     public void close(ChannelHandlerContext out, ChannelPromise promise) {
-        pass(out);
+        writeJoined(out);
         out.close(promise);
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext out) {
-        pass(out);
+        writeJoined(out);
     }
 }

@@ -24,22 +24,22 @@ public record GrpcLimits(
             0,
             Runtime.getRuntime().maxMemory() / 4);
 
-    /** Returns these limits with other timeouts for established connections. */
+    /** Returns a copy with different timeouts for established connections. */
     public GrpcLimits withTimeouts(Duration newPatience, Duration newSilence, Duration newReply) {
         return new GrpcLimits(newPatience, newSilence, newReply, preface, connectionsPerClient, memory);
     }
 
-    /** Returns these limits with another deadline for the preface. */
+    /** Returns a copy with a different preface deadline. */
     public GrpcLimits withPreface(Duration deadline) {
         return new GrpcLimits(patience, silence, reply, deadline, connectionsPerClient, memory);
     }
 
-    /** Returns these limits with another number of connections for each address. */
+    /** Returns a copy with a different per-address connection limit. */
     public GrpcLimits withConnectionsPerClient(int connections) {
         return new GrpcLimits(patience, silence, reply, preface, connections, memory);
     }
 
-    /** Returns these limits with another memory limit in bytes. */
+    /** Returns a copy with a different memory limit, in bytes. */
     public GrpcLimits withMemory(long bytes) {
         return new GrpcLimits(patience, silence, reply, preface, connectionsPerClient, bytes);
     }

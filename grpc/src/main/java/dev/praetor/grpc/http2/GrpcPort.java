@@ -10,8 +10,8 @@ import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import java.nio.charset.StandardCharsets;
 
-/** Serves connections whose clients speak gRPC. Any event loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
+/** Serves gRPC on the connections of a port. Can be used from any event loop. */
+@SuppressWarnings("FutureReturnValueIgnored") // There is no need to wait for a close.
 public final class GrpcPort implements ChannelTakeover {
 
     private static final int SETTINGS = 4;

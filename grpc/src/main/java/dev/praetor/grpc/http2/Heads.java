@@ -9,7 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** The headers of answers. */
+/** Builds and parses response headers and trailers. */
 final class Heads {
 
     private static final AsciiString OK = AsciiString.cached("200");
@@ -19,21 +19,21 @@ final class Heads {
     private static final AsciiString MESSAGE = AsciiString.cached("grpc-message");
 
     /** Status messages may quote the request, and most clients accept only 8 KiB of headers. */
-    private static final int LONGEST_MESSAGE = 4096;
+    private static final int MAX_MESSAGE_LENGTH = 4096;
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private Heads() {}
 
-    /** Those before the first message. */
+    /** Returns the headers that precede the first message. */
     static Http2Headers head() {
         return new DefaultHttp2Headers(false).status(OK).add(CONTENT_TYPE, GRPC);
     }
 
     /**
-     * Those with the status.
+     * Returns the trailers that carry the status.
      *
-     * @param first whether no message came before them, so that they are the only ones
+     * @param first whether no message was sent, which makes this a trailers-only response
      */
     static Http2Headers end(Status status, boolean first) {
         Http2Headers headers = first ? head() : new DefaultHttp2Headers(false);
@@ -41,12 +41,12 @@ final class Heads {
         return status.text().isEmpty() ? headers : headers.add(MESSAGE, AsciiString.of(escaped(status.text())));
     }
 
-    /** Returns the only headers of the response to a request that is not valid gRPC. */
+    /** Returns the trailers-only response to a request that is not valid gRPC. */
     static Http2Headers rejection(int httpStatus, Status status) {
         return end(status, true).status(Integer.toString(httpStatus));
     }
 
-    /** The status in the last headers of an answer; one that is missing or unknown counts as {@code UNKNOWN}. */
+    /** Parses the status in the trailers. A missing or unrecognized code becomes {@code UNKNOWN}. */
     static Status status(Http2Headers last) {
         String number = String.valueOf(last.get(STATUS));
         CharSequence text = last.get(MESSAGE);
@@ -72,12 +72,12 @@ final class Heads {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /** What is not printable ASCII, and the percent sign, as {@code %XX}. */
+    /** Percent-encodes the percent sign and every byte that is not printable ASCII. */
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
             boolean continuesCharacter = (each & 0xC0) == 0x80;
-            if (escaped.length() >= LONGEST_MESSAGE && !continuesCharacter) {
+            if (escaped.length() >= MAX_MESSAGE_LENGTH && !continuesCharacter) {
                 return escaped + "...";
             }
             if (each >= ' ' && each <= '~' && each != '%') {

@@ -13,10 +13,10 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One call on a connection. Its state is owned by the connection's event loop. */
+/** The server side of a call. Its state is confined to the connection's event loop. */
 final class IncomingCall implements Responder {
 
-    /** So many parts of answers may wait for a client that sends one message after the other. */
+    /** The maximum number of response parts queued for a streaming client. */
     static final int MOST_UNSENT = 64;
 
     /** The estimated size in bytes of a call with an empty request, including the state of a subscription. */
@@ -41,14 +41,17 @@ final class IncomingCall implements Responder {
     private long headerBytes;
     private long charged;
 
-    /** Whether the method has the request and has not reacted yet. The request then counts as memory even if the client cancels the call. */
+    /**
+     * Whether the handler has the request but has not reacted yet. The request then stays charged even if the client
+     * cancels the call.
+     */
     private boolean working;
 
     private boolean begun;
     private boolean ended;
     private boolean over;
 
-    /** Since when the call waits for its client, while it does. */
+    /** When the call started waiting for its client. Valid only while it is waiting. */
     private long waitingSince = System.nanoTime();
 
     private boolean waiting = true;
@@ -58,13 +61,13 @@ final class IncomingCall implements Responder {
         this.stream = stream;
     }
 
-    /** The request that is coming in; {@code null} once it was taken, or when nobody wants it. */
+    /** Returns the request being received, or {@code null} once it is complete or the call has ended. */
     @Nullable
     RequestBody request() {
         return request;
     }
 
-    /** Reserves memory for the call and its headers. Returns the reason if there is none. */
+    /** Reserves memory for the call and its headers. Returns the error if the limit is exceeded. */
     @Nullable
     Status open(long headers) {
         headerBytes = headers;
@@ -87,12 +90,15 @@ final class IncomingCall implements Responder {
         return !ended;
     }
 
-    /** Counts the buffer of an incomplete request; ends the call if there is no memory for it. */
+    /** Charges the buffer of an incomplete request. Ends the call if the memory limit is exceeded. */
     void buffered(int bytes) {
         chargeRequest(bytes);
     }
 
-    /** Prepares to pass a complete message to the method. Ends the call and returns false if there is no memory for it. */
+    /**
+     * Prepares to pass a complete message to the handler. Ends the call and returns false if the memory limit is
+     * exceeded.
+     */
     boolean dispatch(int messageBytes) {
         working = chargeRequest((long) messageBytes * DECODED);
         return working;
@@ -117,7 +123,9 @@ final class IncomingCall implements Responder {
         }
     }
 
-    /** @param timeoutNanos {@link Long#MAX_VALUE} for none */
+    /**
+     * @param timeoutNanos {@link Long#MAX_VALUE} for no timeout
+     */
     void receive(RequestBody incoming, long timeoutNanos) {
         request = incoming;
         if (timeoutNanos != Long.MAX_VALUE) {
@@ -125,7 +133,7 @@ final class IncomingCall implements Responder {
         }
     }
 
-    /** Who gets each message of the client; {@code null} where it sends one. */
+    /** Returns the receiver of a streaming client's messages, or {@code null} for a single-request method. */
     @Nullable
     Consumer<byte[]> listener() {
         return listener;
@@ -135,30 +143,33 @@ final class IncomingCall implements Responder {
         listener = each;
     }
 
-    /** One of several messages was taken: the client may take its time until the next one. */
+    /** Records a complete streamed message. There is no deadline for the next one. */
     void heard() {
         waiting = !unsent.isEmpty();
     }
 
-    /** The client has begun a message and not finished it. */
+    /** Records that the client has started a message but not finished it. */
     void awaitRest() {
         if (!waiting) {
             await();
         }
     }
 
-    /** Whether the client asks on without taking the answers. */
+    /** Returns whether the client keeps sending requests without reading the responses. */
     boolean isOverrun() {
         return unsent.size() > MOST_UNSENT;
     }
 
-    /** The request is complete. */
+    /** Records that the request is complete. */
     void received() {
         request = null;
         waiting = !unsent.isEmpty();
     }
 
-    /** Whether the call has been waiting for its client since before a time: for the rest of the request, for room, or for the client's own end. */
+    /**
+     * Returns whether the call has been waiting for its client since before the given time: for the rest of the
+     * request, for flow control window, or for the client to close the stream.
+     */
     boolean hasWaitedSince(long nanoTime) {
         return waiting && waitingSince - nanoTime < 0;
     }
@@ -254,7 +265,7 @@ final class IncomingCall implements Responder {
         }
     }
 
-    /** Ends the call with the given last headers. */
+    /** Ends the call with the given trailers. */
     void abort(Http2Headers trailers) {
         ended = true;
         request = null;
@@ -273,7 +284,7 @@ final class IncomingCall implements Responder {
         });
     }
 
-    /** The stream is closed on both sides, or the connection is. */
+    /** Called when the stream is closed on both sides, or the connection is closed. */
     void close() {
         over = true;
         ended = true;

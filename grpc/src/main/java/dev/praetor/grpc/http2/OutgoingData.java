@@ -5,21 +5,21 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import org.jspecify.annotations.Nullable;
 
-/** Data of a stream that is written as far as the client has room for it. Owned by the connection's event loop. */
+/** Stream data that is written as the flow control window allows. Confined to the connection's event loop. */
 final class OutgoingData implements Http2RemoteFlowController.FlowControlled {
 
     private final DataFrames frames;
     private final int stream;
     private final byte[] data;
     private final int end;
-    private final int longestFrame;
+    private final int maxFrameSize;
     private final ChannelFutureListener listener;
     private int start;
 
     /**
-     * Waits until the flow controller has it written.
+     * Creates data to queue in the flow controller.
      *
-     * @param listener is told when the connection has taken all of it or cannot take it any more; not when the stream ends before
+     * @param listener notified when the last write succeeds or fails, but not if the stream ends first
      */
     OutgoingData(
             DataFrames frames,
@@ -27,14 +27,14 @@ final class OutgoingData implements Http2RemoteFlowController.FlowControlled {
             byte[] data,
             int start,
             int end,
-            int longestFrame,
+            int maxFrameSize,
             ChannelFutureListener listener) {
         this.frames = frames;
         this.stream = stream;
         this.data = data;
         this.start = start;
         this.end = end;
-        this.longestFrame = longestFrame;
+        this.maxFrameSize = maxFrameSize;
         this.listener = listener;
     }
 
@@ -47,7 +47,7 @@ final class OutgoingData implements Http2RemoteFlowController.FlowControlled {
     public void write(ChannelHandlerContext context, int allowed) {
         int stop = Math.min(end, start + allowed);
         while (start < stop) {
-            int length = Math.min(longestFrame, stop - start);
+            int length = Math.min(maxFrameSize, stop - start);
             frames.write(stream, data, start, length, start + length == end ? listener : null);
             start += length;
         }
@@ -60,11 +60,11 @@ final class OutgoingData implements Http2RemoteFlowController.FlowControlled {
 
     @Override
     public void writeComplete() {
-        // The listener hears it from the connection.
+        // The write's future notifies the listener.
     }
 
     @Override
     public void error(@Nullable ChannelHandlerContext context, Throwable cause) {
-        // The stream has ended, and its call is told so.
+        // The stream has ended, and its call is notified separately.
     }
 }

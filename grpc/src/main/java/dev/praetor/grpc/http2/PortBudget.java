@@ -32,7 +32,7 @@ final class PortBudget {
     private long used;
     private long quietUntil = System.nanoTime();
 
-    /** What one address holds. */
+    /** The usage of one client address. */
     private static final class Client {
 
         private int connections;
@@ -44,13 +44,13 @@ final class PortBudget {
         this.limit = limits.memory();
     }
 
-    /** Returns the name that a connection is counted under. All clients of Unix sockets share one. */
+    /** Returns the key under which a connection is counted. All Unix socket clients share one key. */
     static String clientOf(InetSocketAddress remote) {
         InetAddress address = remote.getAddress();
         return address == null ? "Unix sockets" : GoAddress.text(address);
     }
 
-    /** Counts a new connection that holds some bytes from the start. */
+    /** Counts a new connection and its initial memory. */
     synchronized @Nullable Status connect(String address, long bytes) {
         Client known = clients.get(address);
         if (known != null && connectionsPerClient > 0 && known.connections >= connectionsPerClient) {

@@ -7,16 +7,18 @@ import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A request that is coming in: its headers, and what is there of its message. Owned by the connection's event loop. */
+/**
+ * A request being received: its headers and the bytes of its message so far. Confined to the connection's event loop.
+ */
 final class RequestBody {
 
-    /** The largest message in bytes. Requests to this port carry names and tokens. */
+    /** The maximum message size in bytes. Requests on this port contain only names and tokens. */
     static final int LARGEST = 32 * 1024;
 
-    /** Room in bytes that is kept from one message to the next. */
-    private static final int KEPT = 4096;
+    /** The largest buffer, in bytes, that is reused for the next message. */
+    private static final int MAX_RETAINED_BYTES = 4096;
 
-    /** A byte that tells of compression, and the length in four bytes. */
+    /** The message prefix: a compression flag and a four-byte length. */
     private static final int HEAD = 5;
 
     private final String path;
@@ -35,7 +37,7 @@ final class RequestBody {
         this.largest = largest;
     }
 
-    /** The messages of an answer, which come in the same form. */
+    /** Returns a buffer for response messages, which use the same framing. */
     static RequestBody ofAnswer(int largest) {
         return new RequestBody("", Map.of(), largest);
     }
@@ -48,7 +50,7 @@ final class RequestBody {
         return metadata;
     }
 
-    /** Adds what came; answers why the request is refused, or {@code null}. */
+    /** Appends received data. Returns the error if the request is rejected, or {@code null}. */
     @Nullable
     Status add(ByteBuf data) {
         int more = data.readableBytes();
@@ -71,7 +73,7 @@ final class RequestBody {
         return length() > largest ? tooLarge(length()) : null;
     }
 
-    /** How many bytes are missing until the head, or the message behind it, is whole. */
+    /** Returns the number of bytes needed to complete the prefix, or the message once the prefix is complete. */
     int missing() {
         return size < HEAD ? HEAD - size : (int) length() + HEAD - size;
     }
@@ -81,15 +83,15 @@ final class RequestBody {
         return bytes.length;
     }
 
-    /** Whether nothing came yet of a message. */
+    /** Returns whether no bytes of the current message have arrived. */
     boolean isEmpty() {
         return size == 0;
     }
 
-    /** Begins the next message. */
+    /** Prepares for the next message. */
     void clear() {
         size = 0;
-        if (bytes.length > KEPT) {
+        if (bytes.length > MAX_RETAINED_BYTES) {
             bytes = new byte[256];
         }
     }
@@ -107,7 +109,7 @@ final class RequestBody {
         return length;
     }
 
-    /** The message; {@code null} when what came is not just one. */
+    /** Returns the message, or {@code null} unless the buffer holds exactly one complete message. */
     byte @Nullable [] message() {
         return size >= HEAD && length() == size - HEAD ? Arrays.copyOfRange(bytes, HEAD, size) : null;
     }

@@ -23,7 +23,7 @@ record RequestHeaders(String path, Map<String, String> metadata) {
     /** The estimated size in bytes of a map entry and its two strings, without their characters. */
     private static final int ENTRY = 128;
 
-    /** The reason why a request is not served, and the HTTP status of the response. */
+    /** The reason for rejecting a request, and the HTTP status of the response. */
     record Rejection(int httpStatus, Status status) {}
 
     static RequestHeaders of(Http2Headers headers) {

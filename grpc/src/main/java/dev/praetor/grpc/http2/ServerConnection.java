@@ -31,15 +31,15 @@ import org.slf4j.LoggerFactory;
  * One client connection and its calls. Flow control windows are granted again as soon as data arrives, because requests that are sent in turn would otherwise
  * block each other (RFC 9113, section 5.2.2). {@link ConnectionMemory} bounds the memory instead. Owned by the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a write that fails ends the connection, and with it the calls
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection and its calls.
 final class ServerConnection extends Http2EventAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.grpc-api.internal");
 
-    /** A long message is written in parts of so many bytes, so that it shows whether its client takes something of it. */
+    /** Long messages are written in parts of this many bytes, so that a slow client's progress is visible. */
     private static final int PART = 64 * 1024;
 
-    /** Rejections that may wait for a client that does not read. They are not counted as memory. */
+    /** The maximum number of rejections queued for a client that is not reading. They are not charged as memory. */
     private static final int UNSENT_REJECTIONS = 64;
 
     private final Http2ConnectionHandler handler;
@@ -50,12 +50,12 @@ final class ServerConnection extends Http2EventAdapter {
     private final ConnectionMemory memory;
     private final CallOrigin origin;
     private final Http2Connection.PropertyKey calls;
-    private boolean flushAwaited;
-    private long heardAt = System.nanoTime();
-    private boolean asked;
+    private boolean flushScheduled;
+    private long lastReadAt = System.nanoTime();
+    private boolean pingSent;
     private int unsentRejections;
     private @Nullable Future<?> prefaceDeadline;
-    private @Nullable Future<?> nextLook;
+    private @Nullable Future<?> nextTimeoutCheck;
 
     ServerConnection(
             Http2ConnectionHandler handler,
@@ -78,10 +78,10 @@ final class ServerConnection extends Http2EventAdapter {
     /** Starts the timers. They are canceled on close, so they do not keep a closed connection in memory. */
     void start() {
         prefaceDeadline = schedule(context::close, limits.preface().toNanos());
-        watch();
+        scheduleTimeoutCheck();
         context.channel().closeFuture().addListener(_ -> {
             cancel(prefaceDeadline);
-            cancel(nextLook);
+            cancel(nextTimeoutCheck);
         });
     }
 
@@ -96,26 +96,26 @@ final class ServerConnection extends Http2EventAdapter {
     }
 
     /** Schedules the next check for stalled calls and for a silent client. */
-    private void watch() {
+    private void scheduleTimeoutCheck() {
         long pause = Math.min(
                         limits.patience().toNanos(),
                         Math.min(limits.silence().toNanos(), limits.reply().toNanos()))
                 / 3;
-        nextLook = schedule(this::look, pause);
+        nextTimeoutCheck = schedule(this::checkTimeouts, pause);
     }
 
-    private void look() {
+    private void checkTimeouts() {
         if (!context.channel().isActive()) {
             return;
         }
         long now = System.nanoTime();
-        long silence = now - heardAt;
+        long silence = now - lastReadAt;
         if (silence > limits.silence().plus(limits.reply()).toNanos()) {
             context.close();
             return;
         }
-        if (silence > limits.silence().toNanos() && !asked) {
-            asked = true;
+        if (silence > limits.silence().toNanos() && !pingSent) {
+            pingSent = true;
             handler.encoder().writePing(context, false, now, context.newPromise());
             flush();
         }
@@ -131,12 +131,12 @@ final class ServerConnection extends Http2EventAdapter {
             context.close();
             return;
         }
-        watch();
+        scheduleTimeoutCheck();
     }
 
     private void heard() {
-        heardAt = System.nanoTime();
-        asked = false;
+        lastReadAt = System.nanoTime();
+        pingSent = false;
     }
 
     @Override
@@ -193,7 +193,9 @@ final class ServerConnection extends Http2EventAdapter {
         }
     }
 
-    /** Ends a call that there is no memory for. Its stream is closed right away, whatever the client does next. */
+    /**
+     * Rejects a call that exceeds the memory limit. Its stream is closed immediately, whatever the client does next.
+     */
     private void reject(Http2Stream stream, Status status, boolean last) throws Http2Exception {
         if (unsentRejections >= UNSENT_REJECTIONS) {
             throw Http2Exception.connectionError(Http2Error.ENHANCE_YOUR_CALM, "%s", status.text());
@@ -218,7 +220,7 @@ final class ServerConnection extends Http2EventAdapter {
             return consumed;
         }
         Consumer<byte[]> listener = call.listener();
-        Status refusal = listener == null ? request.add(data) : converse(call, request, data, listener);
+        Status refusal = listener == null ? request.add(data) : deliverMessages(call, request, data, listener);
         if (refusal != null) {
             call.abort(refusal);
         } else if (last) {
@@ -229,8 +231,8 @@ final class ServerConnection extends Http2EventAdapter {
         return consumed;
     }
 
-    /** Hands over the messages that are whole; answers why the call ends, or {@code null}. */
-    private static @Nullable Status converse(
+    /** Delivers the complete messages of a streaming client. Returns the error that ends the call, or {@code null}. */
+    private static @Nullable Status deliverMessages(
             IncomingCall call, RequestBody request, ByteBuf data, Consumer<byte[]> listener) {
         while (data.isReadable() && call.request() != null) {
             Status refusal = request.add(data.readSlice(Math.min(data.readableBytes(), request.missing())));
@@ -276,7 +278,7 @@ final class ServerConnection extends Http2EventAdapter {
         }
         byte[] message = request.message();
         if (message == null) {
-            call.abort(new Status(Code.INTERNAL, "grpc: the request is not one whole message"));
+            call.abort(new Status(Code.INTERNAL, "grpc: the request must contain exactly one complete message"));
             return;
         }
         if (!call.dispatch(message.length)) {
@@ -287,7 +289,7 @@ final class ServerConnection extends Http2EventAdapter {
         } catch (BadMessageException cause) {
             call.end(unreadable(cause));
         } catch (RuntimeException failure) {
-            LOG.error("cannot answer {}", request.path(), failure);
+            LOG.error("failed to handle {}", request.path(), failure);
             call.end(new Status(Code.INTERNAL, "grpc: panic serving request"));
         }
     }
@@ -334,7 +336,7 @@ final class ServerConnection extends Http2EventAdapter {
         return context.executor();
     }
 
-    /** Runs a task on the event loop: at once when this is it. */
+    /** Runs a task on the event loop, inline if this is the event loop thread. */
     void onLoop(Runnable task) {
         EventExecutor loop = context.executor();
         if (loop.inEventLoop()) {
@@ -344,31 +346,31 @@ final class ServerConnection extends Http2EventAdapter {
         }
     }
 
-    /** Writes the headers that come before the first message. */
+    /** Writes the headers that precede the first message. */
     void writeHead(Http2Stream stream) {
         handler.encoder().writeHeaders(context, stream.id(), Heads.head(), 0, false, context.newPromise());
     }
 
-    /** How many parts messages are written in. */
+    /** Returns the number of parts in which the messages are written. */
     static int parts(byte[] messages) {
         return (messages.length + PART - 1) / PART;
     }
 
-    /** Writes messages; the listener is told of each part, when the connection has taken it or cannot take it any more. */
+    /** Writes messages. The listener is notified once per part, when its write succeeds or fails. */
     void write(Http2Stream stream, byte[] messages, ChannelFutureListener listener) {
-        int longestFrame = handler.encoder().configuration().frameSizePolicy().maxFrameSize();
+        int maxFrameSize = handler.encoder().configuration().frameSizePolicy().maxFrameSize();
         for (int start = 0; start < messages.length; start += PART) {
             int end = Math.min(start + PART, messages.length);
             handler.encoder()
                     .flowController()
                     .addFlowControlled(
                             stream,
-                            new OutgoingData(frames, stream.id(), messages, start, end, longestFrame, listener));
+                            new OutgoingData(frames, stream.id(), messages, start, end, maxFrameSize, listener));
         }
         flush();
     }
 
-    /** Writes the status behind everything that was sent. */
+    /** Writes the trailers after all queued messages. */
     void writeEnd(Http2Stream stream, Http2Headers trailers) {
         handler.encoder().writeHeaders(context, stream.id(), trailers, 0, true, context.newPromise());
         flush();
@@ -379,12 +381,12 @@ final class ServerConnection extends Http2EventAdapter {
         flush();
     }
 
-    /** Sends what was written in this round of the event loop, once. */
+    /** Schedules a single flush for everything written in this event loop iteration. */
     private void flush() {
-        if (!flushAwaited) {
-            flushAwaited = true;
+        if (!flushScheduled) {
+            flushScheduled = true;
             context.executor().execute(() -> {
-                flushAwaited = false;
+                flushScheduled = false;
                 handler.flush(context);
             });
         }

@@ -15,12 +15,12 @@ import io.netty.handler.codec.http2.UniformStreamByteDistributor;
 final class ServerHandlerBuilder
         extends AbstractHttp2ConnectionHandlerBuilder<Http2ConnectionHandler, ServerHandlerBuilder> {
 
-    /** Calls under way on a connection; a client agent has one for each service that somebody watches through it. */
+    /** The maximum concurrent streams per connection. A client agent opens one for each watched service. */
     private static final int CALLS = 16_384;
 
     private static final int RESET_WINDOW_SECONDS = 30;
 
-    /** Acknowledgements and resets that may wait for a client that does not read. */
+    /** The maximum acknowledgements and resets queued for a client that is not reading. */
     private static final int QUEUED_CONTROL_FRAMES = 256;
 
     private ServerHandlerBuilder() {}
@@ -28,7 +28,7 @@ final class ServerHandlerBuilder
     /** Returns the handler for a new connection. */
     static Http2ConnectionHandler newHandler() {
         Http2Connection calls = new DefaultHttp2Connection(true);
-        // Calls have no priorities: each takes its turn, which costs less than Netty's own rule.
+        // Streams have no priorities. Uniform distribution is cheaper than Netty's weighted default.
         calls.remote()
                 .flowController(new DefaultHttp2RemoteFlowController(calls, new UniformStreamByteDistributor(calls)));
         return new ServerHandlerBuilder()
@@ -38,11 +38,11 @@ final class ServerHandlerBuilder
                         .maxConcurrentStreams(CALLS)
                         .maxHeaderListSize(RequestHeaders.LARGEST))
                 .encoderEnforceMaxQueuedControlFrames(QUEUED_CONTROL_FRAMES)
-                // A client agent may give up all its calls at once.
+                // A client agent may cancel all of its calls at once.
                 .decoderEnforceMaxRstFramesPerWindow(CALLS, RESET_WINDOW_SECONDS)
                 // Netty responds to the message of each rejected call with a reset.
                 .encoderEnforceMaxRstFramesPerWindow(CALLS, RESET_WINDOW_SECONDS)
-                // A server that is stopped does not wait for streams that never end.
+                // A stopping server must not wait for streams that never end.
                 .gracefulShutdownTimeoutMillis(0)
                 .build();
     }

@@ -7,7 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
  * Counts the frames that wait for the socket as memory, and closes the connection of a client that keeps sending without reading. Flow control limits only messages, so headers and
  * acknowledgements would otherwise pile up in the socket's queue. Owned by the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
+@SuppressWarnings("FutureReturnValueIgnored") // There is no need to wait for a close.
 final class WriteBacklog extends ChannelInboundHandlerAdapter {
 
     /** Messages alone can queue this many bytes, so a shorter queue never closes the connection. */

@@ -1,4 +1,4 @@
-/** Carries gRPC calls over HTTP/2 (wire-grpc.md section 3). */
+/** The HTTP/2 transport for gRPC (wire-grpc.md section 3). */
 @NullMarked
 package dev.praetor.grpc.http2;
 

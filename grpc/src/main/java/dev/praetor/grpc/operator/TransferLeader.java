@@ -14,7 +14,7 @@ import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.Router;
 
-/** {@code TransferLeader}: has another server lead (wire-grpc.md section 6). */
+/** {@code TransferLeader}: transfers Raft leadership to another server (wire-grpc.md section 6). */
 public record TransferLeader(Router router) implements Method {
 
     @Override

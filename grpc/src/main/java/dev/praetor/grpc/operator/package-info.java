@@ -1,4 +1,4 @@
-/** What operators do over gRPC. */
+/** The gRPC operator service. */
 @NullMarked
 package dev.praetor.grpc.operator;
 

@@ -1,6 +1,6 @@
 package dev.praetor.grpc.proto;
 
-/** Bytes that are no Protocol Buffers message, or not the one that was expected. */
+/** Thrown when bytes are not valid protobuf or not the expected message. */
 public final class BadMessageException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

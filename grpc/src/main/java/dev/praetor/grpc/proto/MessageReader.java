@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 
 /**
- * Reads the fields of one Protocol Buffers message, one after the other. Whoever reads calls {@link #next} and then one of the methods that take the field's value;
- * a field whose value nobody takes is skipped.
+ * Reads the fields of a protobuf message in order. Call {@link #next}, then one of the value methods. A field whose
+ * value is not read is skipped.
  *
- * <p>Protocol Buffers treats a known field with an unexpected wire type as an unknown field. The methods that take the field's previous value follow that rule; the
- * others throw {@link BadMessageException}. Owned by one thread.
+ * <p>Protobuf treats a known field with an unexpected wire type as an unknown field. The methods that take the field's
+ * previous value follow that rule; the others throw {@link BadMessageException}. Not thread-safe.
  */
 public final class MessageReader {
 
@@ -21,11 +21,11 @@ public final class MessageReader {
     private static final int END_GROUP = 4;
     private static final int FIXED32 = 5;
 
-    private static final int DEEPEST_GROUP = 100;
+    private static final int MAX_GROUP_DEPTH = 100;
 
     private final byte[] bytes;
     private final int end;
-    private int place;
+    private int position;
     private int field;
     private int type;
     private boolean pending;
@@ -36,22 +36,22 @@ public final class MessageReader {
 
     private MessageReader(byte[] bytes, int start, int end) {
         this.bytes = bytes;
-        this.place = start;
+        this.position = start;
         this.end = end;
     }
 
     /**
-     * Goes to the next field.
+     * Advances to the next field.
      *
-     * @return its number; 0 at the end of the message
-     * @throws BadMessageException when there is no field where one should be
+     * @return the field number, or 0 at the end of the message
+     * @throws BadMessageException if the message is malformed
      */
     public int next() {
         if (pending) {
             pending = false;
             skip(0);
         }
-        if (place == end) {
+        if (position == end) {
             return 0;
         }
         readTag();
@@ -71,29 +71,29 @@ public final class MessageReader {
 
     /** Returns the number of bytes that have not been read. */
     public int remaining() {
-        return end - place;
+        return end - position;
     }
 
-    /** Goes through all fields; those whose value is not taken are passed over. */
+    /** Calls {@code each} with every field number. Values that it does not read are skipped. */
     public void fields(IntConsumer each) {
         while (next() != 0) {
             each.accept(field);
         }
     }
 
-    /** The value of a field that is a floating-point number. */
+    /** Reads a double field. */
     public double decimal() {
         take(FIXED64);
-        int start = place;
-        pass(Long.BYTES);
+        int start = position;
+        skipBytes(Long.BYTES);
         long bits = 0;
-        for (int at = place - 1; at >= start; at--) {
+        for (int at = position - 1; at >= start; at--) {
             bits = bits << Byte.SIZE | bytes[at] & 0xFF;
         }
         return Double.longBitsToDouble(bits);
     }
 
-    /** The value of a field that is an integer or an enum constant. */
+    /** Reads an integer or enum field. */
     public long number() {
         take(VARINT);
         return varint();
@@ -131,26 +131,26 @@ public final class MessageReader {
     public String text() {
         take(LENGTH);
         int length = length();
-        place += length;
-        return new String(bytes, place - length, length, StandardCharsets.UTF_8);
+        position += length;
+        return new String(bytes, position - length, length, StandardCharsets.UTF_8);
     }
 
     public byte[] bytes() {
         take(LENGTH);
         int length = length();
-        place += length;
-        return Arrays.copyOfRange(bytes, place - length, place);
+        position += length;
+        return Arrays.copyOfRange(bytes, position - length, position);
     }
 
-    /** A message within this one. */
+    /** Returns a reader for a nested message. */
     public MessageReader message() {
         take(LENGTH);
         int length = length();
-        place += length;
-        return new MessageReader(bytes, place - length, place);
+        position += length;
+        return new MessageReader(bytes, position - length, position);
     }
 
-    /** Reads this message as the entry of a map from texts to texts, and puts it there. */
+    /** Reads this message as an entry of a {@code map<string, string>} and adds it to the map. */
     public void entryInto(Map<String, String> map) {
         String key = "";
         String value = "";
@@ -164,14 +164,14 @@ public final class MessageReader {
         map.put(key, value);
     }
 
-    /** The refusal of a message for a reason that only its reader knows. */
+    /** Returns an exception for a message that is well-formed but invalid. */
     public BadMessageException refused(String reason) {
         return new BadMessageException(reason);
     }
 
     private void take(int wanted) {
         if (type != wanted) {
-            throw new BadMessageException("wire type " + type + " where " + wanted + " belongs");
+            throw new BadMessageException("unexpected wire type " + type + ", expected " + wanted);
         }
         pending = false;
     }
@@ -179,18 +179,18 @@ public final class MessageReader {
     private void skip(int depth) {
         switch (type) {
             case VARINT -> varint();
-            case FIXED64 -> pass(Long.BYTES);
-            case LENGTH -> pass(length());
-            case FIXED32 -> pass(Integer.BYTES);
+            case FIXED64 -> skipBytes(Long.BYTES);
+            case LENGTH -> skipBytes(length());
+            case FIXED32 -> skipBytes(Integer.BYTES);
             case START_GROUP -> skipGroup(depth + 1);
             case END_GROUP -> throw new BadMessageException("unexpected end of group " + field);
-            default -> throw new BadMessageException("wire type " + type + " is not in use");
+            default -> throw new BadMessageException("invalid wire type " + type);
         }
     }
 
     private void skipGroup(int depth) {
-        if (depth > DEEPEST_GROUP) {
-            throw new BadMessageException("groups are nested more than " + DEEPEST_GROUP + " levels deep");
+        if (depth > MAX_GROUP_DEPTH) {
+            throw new BadMessageException("groups are nested more than " + MAX_GROUP_DEPTH + " levels deep");
         }
         int group = field;
         for (readTag(); type != END_GROUP || field != group; readTag()) {
@@ -198,16 +198,16 @@ public final class MessageReader {
         }
     }
 
-    private void pass(int count) {
-        if (end - place < count) {
+    private void skipBytes(int count) {
+        if (end - position < count) {
             throw new BadMessageException("unexpected EOF");
         }
-        place += count;
+        position += count;
     }
 
     private int length() {
         long length = varint();
-        if (length < 0 || length > end - place) {
+        if (length < 0 || length > end - position) {
             throw new BadMessageException("unexpected EOF");
         }
         return (int) length;
@@ -216,10 +216,10 @@ public final class MessageReader {
     private long varint() {
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            if (place == end) {
+            if (position == end) {
                 throw new BadMessageException("unexpected EOF");
             }
-            byte next = bytes[place++];
+            byte next = bytes[position++];
             value |= (long) (next & 0x7F) << shift;
             if (next >= 0) {
                 return value;

@@ -9,8 +9,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes Protocol Buffers messages (version 3 of the language): a field at its default value is left out, a message within a message is written whenever it is
- * there. Owned by one thread.
+ * Writes proto3 messages. Scalar fields with default values are omitted, and nested messages are written whenever they
+ * are present. Not thread-safe.
  */
 public final class MessageWriter {
 
@@ -18,13 +18,13 @@ public final class MessageWriter {
     private static final int FIXED64 = 1;
     private static final int LENGTH = 2;
 
-    /** Before each message of a gRPC call: whether it is compressed, and its length in four bytes. */
+    /** The size of the gRPC message prefix: a compression flag and a four-byte length. */
     private static final int FRAME_HEAD = 5;
 
     private byte[] bytes = new byte[512];
     private int size;
 
-    /** A whole message as it goes over a connection. */
+    /** Adds the gRPC prefix to an encoded message. */
     public static byte[] frame(byte[] message) {
         return ByteBuffer.allocate(FRAME_HEAD + message.length)
                 .put((byte) 0)
@@ -33,20 +33,20 @@ public final class MessageWriter {
                 .array();
     }
 
-    /** What was written. */
+    /** Returns a copy of the bytes written. */
     public byte[] toByteArray() {
         return Arrays.copyOf(bytes, size);
     }
 
-    /** Bytes written by now. */
+    /** Returns the number of bytes written. */
     public int size() {
         return size;
     }
 
-    /** Writes a whole message of a gRPC call, with the head that it travels with. */
+    /** Writes a top-level message with its gRPC prefix. */
     public <T> MessageWriter framed(T value, BiConsumer<MessageWriter, T> fields) {
         int head = size;
-        room(FRAME_HEAD);
+        ensureCapacity(FRAME_HEAD);
         size += FRAME_HEAD;
         fields.accept(this, value);
         int length = size - head - FRAME_HEAD;
@@ -58,17 +58,17 @@ public final class MessageWriter {
         return this;
     }
 
-    /** A text. */
+    /** Writes a string field. */
     public MessageWriter text(int field, String value) {
         return value.isEmpty() ? this : oneOf(field, value);
     }
 
-    /** Bytes that are no text. */
+    /** Writes a bytes field. */
     public MessageWriter content(int field, byte[] value) {
         return value.length == 0 ? this : bytes(field, value);
     }
 
-    /** A list of texts; empty ones count. */
+    /** Writes a repeated string field, including empty elements. */
     public MessageWriter texts(int field, @Nullable List<String> values) {
         if (values != null) {
             values.forEach(value -> oneOf(field, value));
@@ -76,7 +76,7 @@ public final class MessageWriter {
         return this;
     }
 
-    /** An integer of any type but the zigzag and the fixed ones, or the number of an enum constant. */
+    /** Writes an enum or a plain varint field (not zigzag or fixed-width). */
     public MessageWriter number(int field, long value) {
         return value == 0 ? this : oneOf(field, value);
     }
@@ -85,22 +85,24 @@ public final class MessageWriter {
         return number(field, value ? 1 : 0);
     }
 
-    /** An integer or a flag that one of several fields may hold: written at its default value too, as that tells which field it is. */
+    /**
+     * Writes an integer or boolean member of a oneof. The default value is written too, since it selects the member.
+     */
     public MessageWriter oneOf(int field, long value) {
         tag(field, VARINT);
         varint(value);
         return this;
     }
 
-    /** The same for a text. */
+    /** Writes a string member of a oneof. */
     public MessageWriter oneOf(int field, String value) {
         return bytes(field, value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The same for a floating-point number. */
+    /** Writes a double member of a oneof. */
     public MessageWriter oneOf(int field, double value) {
         tag(field, FIXED64);
-        room(Long.BYTES);
+        ensureCapacity(Long.BYTES);
         long bits = Double.doubleToRawLongBits(value);
         for (int place = 0; place < Long.BYTES; place++) {
             bytes[size++] = (byte) bits;
@@ -109,7 +111,7 @@ public final class MessageWriter {
         return this;
     }
 
-    /** A message, unless there is none. */
+    /** Writes a nested message unless the value is null. */
     public <T> MessageWriter message(int field, @Nullable T value, BiConsumer<MessageWriter, T> fields) {
         if (value == null) {
             return this;
@@ -119,7 +121,7 @@ public final class MessageWriter {
         fields.accept(this, value);
         int length = size - start;
         int lengthSize = sizeOf(length);
-        room(lengthSize);
+        ensureCapacity(lengthSize);
         System.arraycopy(bytes, start, bytes, start + lengthSize, length);
         size = start;
         varint(length);
@@ -127,14 +129,14 @@ public final class MessageWriter {
         return this;
     }
 
-    /** A message without fields. */
+    /** Writes an empty nested message. */
     public MessageWriter empty(int field) {
         tag(field, LENGTH);
         varint(0);
         return this;
     }
 
-    /** A list of messages. */
+    /** Writes a repeated message field. */
     public <T> MessageWriter messages(int field, @Nullable List<T> values, BiConsumer<MessageWriter, T> fields) {
         if (values != null) {
             values.forEach(value -> message(field, value, fields));
@@ -142,15 +144,15 @@ public final class MessageWriter {
         return this;
     }
 
-    /** A map from texts to texts. */
+    /** Writes a {@code map<string, string>} field. */
     public MessageWriter textMap(int field, @Nullable Map<String, String> values) {
         return map(field, values, (out, value) -> out.text(2, value));
     }
 
     /**
-     * A map from texts to anything.
+     * Writes a map field with string keys.
      *
-     * @param value writes a value as field 2
+     * @param value writes an entry's value as field 2
      */
     public <T extends @Nullable Object> MessageWriter map(
             int field, @Nullable Map<String, T> values, BiConsumer<MessageWriter, T> value) {
@@ -166,7 +168,7 @@ public final class MessageWriter {
     private MessageWriter bytes(int field, byte[] value) {
         tag(field, LENGTH);
         varint(value.length);
-        room(value.length);
+        ensureCapacity(value.length);
         System.arraycopy(value, 0, bytes, size, value.length);
         size += value.length;
         return this;
@@ -177,7 +179,7 @@ public final class MessageWriter {
     }
 
     private void varint(long value) {
-        room(10);
+        ensureCapacity(10);
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
             bytes[size++] = (byte) (rest & 0x7F | 0x80);
@@ -194,7 +196,7 @@ public final class MessageWriter {
         return needed;
     }
 
-    private void room(int more) {
+    private void ensureCapacity(int more) {
         if (bytes.length - size < more) {
             bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
         }

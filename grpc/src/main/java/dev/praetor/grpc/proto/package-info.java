@@ -1,4 +1,4 @@
-/** Writes and reads Protocol Buffers messages. Which fields a message has is known to whoever calls. */
+/** A schemaless protobuf reader and writer. Callers supply the field numbers. */
 @NullMarked
 package dev.praetor.grpc.proto;
 

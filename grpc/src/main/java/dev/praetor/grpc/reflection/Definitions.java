@@ -8,7 +8,7 @@ import dev.praetor.grpc.reflection.ProtoFile.Rpc;
 import dev.praetor.grpc.reflection.ProtoFile.Service;
 import java.util.List;
 
-/** The definitions of the services at the gRPC ports (wire-grpc.md sections 6 and 7). */
+/** The descriptors of the services on the gRPC ports (wire-grpc.md sections 6 and 7). */
 final class Definitions {
 
     private static final ProtoFile ACL = new ProtoFile(
@@ -78,7 +78,6 @@ final class Definitions {
                             new Rpc("Check", "HealthCheckRequest", false, "HealthCheckResponse", false),
                             new Rpc("Watch", "HealthCheckRequest", false, "HealthCheckResponse", true)))));
 
-    /** All of them. */
     static final List<ProtoFile> ALL =
             List.of(ACL, SERVERS, DNS, OPERATOR, HEALTH, reflection("v1"), reflection("v1alpha"));
 
@@ -128,7 +127,7 @@ final class Definitions {
         return new Field(name, number, Kind.TEXT, "", false);
     }
 
-    /** A method with one request and one response, which are named after it. */
+    /** Returns a unary method whose request and response types are named after it. */
     private static Rpc simple(String name) {
         return new Rpc(name, name + "Request", false, name + "Response", false);
     }

@@ -4,15 +4,15 @@ import dev.praetor.grpc.proto.MessageWriter;
 import java.util.List;
 
 /**
- * What a file of Protocol Buffers definitions says, as clients of reflection get it ({@code google.protobuf.FileDescriptorProto}). Immutable.
+ * A {@code .proto} file as served by reflection ({@code google.protobuf.FileDescriptorProto}). Immutable.
  *
- * @param name its path, which only has to be its own
- * @param packageName of all names in it
+ * @param name the file's path, which only needs to be unique
+ * @param packageName the package of all its definitions
  */
 record ProtoFile(
         String name, String packageName, List<Message> messages, List<Choice> choices, List<Service> services) {
 
-    /** The types of fields that are in use, by their numbers. */
+    /** The field types in use, with their descriptor numbers. */
     enum Kind {
         NUMBER(5),
         FLAG(8),
@@ -31,29 +31,30 @@ record ProtoFile(
     /**
      * A field of a message.
      *
-     * @param of the name of its message or choice; empty for other types
+     * @param of the name of its message or enum type; empty for scalars
      */
     record Field(String name, int number, Kind kind, String of, boolean repeated) {}
 
     /**
-     * A message.
+     * A message type.
      *
-     * @param map the name of the field that maps texts to texts, empty for none: such a map is a list of messages of a type within this one
+     * @param map the name of its {@code map<string, string>} field, or empty if it has none; such a field is described
+     *     as a repeated nested entry type
      */
     record Message(String name, String map, List<Field> fields) {}
 
-    /** An enumeration, whose values count from 0. */
+    /** An enum whose values are numbered from 0. */
     record Choice(String name, List<String> values) {}
 
     record Service(String name, List<Rpc> methods) {}
 
-    /** A method; of a stream there may be any number of messages. */
+    /** A method, whose request and response can each be a stream. */
     record Rpc(String name, String request, boolean streamIn, String response, boolean streamOut) {}
 
-    private static final int ONE = 1;
-    private static final int SEVERAL = 3;
+    private static final int LABEL_OPTIONAL = 1;
+    private static final int LABEL_REPEATED = 3;
 
-    /** The file in the form of Protocol Buffers. */
+    /** Returns the encoded file descriptor. */
     byte[] bytes() {
         return new MessageWriter()
                 .text(1, name)
@@ -90,7 +91,7 @@ record ProtoFile(
         }
     }
 
-    /** The name of the type of a map's entries, as the compiler makes it. */
+    /** Returns the name that protoc gives to a map's entry type. */
     static String entryOf(String map) {
         return Character.toUpperCase(map.charAt(0)) + map.substring(1) + "Entry";
     }
@@ -98,7 +99,7 @@ record ProtoFile(
     private void field(MessageWriter out, Field field) {
         out.text(1, field.name())
                 .number(3, field.number())
-                .number(4, field.repeated() ? SEVERAL : ONE)
+                .number(4, field.repeated() ? LABEL_REPEATED : LABEL_OPTIONAL)
                 .number(5, field.kind().number)
                 .text(6, field.of().isEmpty() ? "" : full(field.of()));
     }
@@ -111,12 +112,12 @@ record ProtoFile(
                 .flag(6, method.streamOut());
     }
 
-    /** A name with its package, as one that needs no search. */
+    /** Returns the fully qualified name of a type. */
     private String full(String type) {
         return "." + packageName + "." + type;
     }
 
-    /** Whether it defines a service, a method of one, a message or a choice. */
+    /** Returns whether the symbol is a service, method, message or enum in this file. */
     boolean defines(String symbol) {
         if (!symbol.startsWith(packageName + ".")) {
             return false;

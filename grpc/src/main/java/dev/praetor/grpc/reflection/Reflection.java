@@ -10,13 +10,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * {@code ServerReflectionInfo}: answers each question with the services or with the file that was asked for.
+ * {@code ServerReflectionInfo}: responds to each request with the service list or the requested file.
  *
- * @param services of the port, by their full names
+ * @param services the full names of the port's services
  */
 public record Reflection(List<String> services) implements Dialogue {
 
-    /** The service with its versions, which have the same messages. */
+    /** The names of both versions of the service, which use the same messages. */
     public static final List<String> NAMES =
             List.of("grpc.reflection.v1.ServerReflection", "grpc.reflection.v1alpha.ServerReflection");
 
@@ -31,12 +31,12 @@ public record Reflection(List<String> services) implements Dialogue {
 
     @Override
     public Consumer<byte[]> begin(Responder responder) {
-        return question -> responder.send(
-                new MessageWriter().framed(question, this::answer).toByteArray());
+        return request -> responder.send(
+                new MessageWriter().framed(request, this::respond).toByteArray());
     }
 
     /** The request's kinds form a oneof: the last one applies, and a request gets exactly one response. */
-    private void answer(MessageWriter out, byte[] request) {
+    private void respond(MessageWriter out, byte[] request) {
         MessageReader in = new MessageReader(request);
         String host = "";
         int kind = 0;
@@ -50,10 +50,10 @@ public record Reflection(List<String> services) implements Dialogue {
             }
         }
         out.text(HOST, host).content(2, request);
-        answer(out, kind, argument);
+        respond(out, kind, argument);
     }
 
-    private void answer(MessageWriter out, int kind, String argument) {
+    private void respond(MessageWriter out, int kind, String argument) {
         switch (kind) {
             case FILE_BY_NAME -> file(out, argument, file -> file.name().equals(argument));
             case FILE_BY_SYMBOL -> file(out, argument, file -> file.defines(argument));
@@ -62,21 +62,25 @@ public record Reflection(List<String> services) implements Dialogue {
                         SERVICES,
                         services,
                         (list, names) -> list.messages(1, names, (service, name) -> service.text(1, name)));
-            default -> refuse(out, Code.UNIMPLEMENTED, "only services, files and what they define are known");
+            default ->
+                writeError(
+                        out,
+                        Code.UNIMPLEMENTED,
+                        "only list_services, file_by_filename and file_containing_symbol are supported");
         }
     }
 
-    private static void file(MessageWriter out, String wanted, Predicate<ProtoFile> fits) {
+    private static void file(MessageWriter out, String wanted, Predicate<ProtoFile> matches) {
         for (ProtoFile file : Definitions.ALL) {
-            if (fits.test(file)) {
-                out.message(FILE, file, (answer, found) -> answer.content(1, found.bytes()));
+            if (matches.test(file)) {
+                out.message(FILE, file, (respond, found) -> respond.content(1, found.bytes()));
                 return;
             }
         }
-        refuse(out, Code.NOT_FOUND, "no definition of " + wanted);
+        writeError(out, Code.NOT_FOUND, "no definition of " + wanted);
     }
 
-    private static void refuse(MessageWriter out, Code code, String text) {
+    private static void writeError(MessageWriter out, Code code, String text) {
         out.message(ERROR, text, (error, why) -> error.number(1, code.number()).text(2, why));
     }
 }

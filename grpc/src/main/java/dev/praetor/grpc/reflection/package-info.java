@@ -1,4 +1,4 @@
-/** Tells clients which services there are and what their messages look like, so that tools can call them without files of definitions. */
+/** Server reflection, which lets tools list and call services without {@code .proto} files. */
 @NullMarked
 package dev.praetor.grpc.reflection;
 

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What became of one instance.
+ * A change to one instance.
  *
- * @param instance as it is now; as it was last when it is gone
+ * @param instance the current state, or the last state if the instance was removed
  */
 record Change(CheckServiceNode instance, boolean gone) {
 
-    /** What clients know an instance by. */
+    /** The identity of an instance for clients. */
     private record Key(String node, String serviceId) {
 
         static Key of(CheckServiceNode instance) {
@@ -23,11 +23,11 @@ record Change(CheckServiceNode instance, boolean gone) {
         }
     }
 
-    /** What leads from one list of instances to another, those that are gone first. Both lists are in the same order. */
+    /** Returns the differences between two lists, removals first. Both lists must be in the same order. */
     static List<Change> between(List<CheckServiceNode> before, List<CheckServiceNode> after) {
         int start = 0;
         int shorter = Math.min(before.size(), after.size());
-        // Rows that did not change are the same objects, so this passes quickly over all but a few.
+        // Unchanged rows are the same objects, so skipping the common prefix and suffix is fast.
         while (start < shorter && before.get(start).equals(after.get(start))) {
             start++;
         }
@@ -39,15 +39,15 @@ record Change(CheckServiceNode instance, boolean gone) {
         for (CheckServiceNode instance : before.subList(start, before.size() - end)) {
             known.put(Key.of(instance), instance);
         }
-        List<Change> there = new ArrayList<>();
+        List<Change> upserts = new ArrayList<>();
         for (CheckServiceNode instance : after.subList(start, after.size() - end)) {
             if (!instance.equals(known.remove(Key.of(instance)))) {
-                there.add(new Change(instance, false));
+                upserts.add(new Change(instance, false));
             }
         }
         List<Change> changes = new ArrayList<>();
         known.values().forEach(instance -> changes.add(new Change(instance, true)));
-        changes.addAll(there);
+        changes.addAll(upserts);
         return changes;
     }
 }

@@ -6,7 +6,7 @@ import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.wire.Unsigned;
 import java.util.List;
 
-/** Events as they are sent: framed messages. */
+/** Encodes subscription events as framed messages. */
 final class EventForm {
 
     static final int INDEX = 1;
@@ -17,14 +17,14 @@ final class EventForm {
 
     private EventForm() {}
 
-    /** Tells a client that what it knows is void. */
+    /** Returns the event that tells a client to discard its state. */
     static byte[] newSnapshotToFollow() {
         return new MessageWriter()
                 .framed(true, (event, value) -> event.flag(NEW_SNAPSHOT_TO_FOLLOW, value))
                 .toByteArray();
     }
 
-    /** All instances, each in an event of its own, and the end of the snapshot. */
+    /** Returns one event per instance, followed by the end-of-snapshot event. */
     static byte[] snapshot(@Unsigned long index, List<CheckServiceNode> instances) {
         MessageWriter out = new MessageWriter();
         for (CheckServiceNode instance : instances) {
@@ -34,7 +34,7 @@ final class EventForm {
                 .toByteArray();
     }
 
-    /** What changed at an index: one event, which holds a list when there are several changes. */
+    /** Returns the changes at an index as one event, which is a batch if there are several. */
     static byte[] changes(@Unsigned long index, List<Change> changes) {
         MessageWriter out = new MessageWriter();
         if (changes.size() == 1) {

@@ -20,18 +20,22 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instances of a service as one set of rights sees them, for all who follow them: each change is found and encoded once. It begins with the first subscriber and
- * ends with the last one, or when the whole state is replaced. Any thread; this object's lock guards the subscribers and is not held while others' code runs.
+ * The instances of a service as seen with one set of permissions, shared by all subscribers so that each change is
+ * computed and encoded once. A feed starts with its first subscriber and ends with its last, or when the whole state is
+ * replaced. Thread-safe; {@code this} guards the subscribers and is not held during callbacks.
  */
 final class Feed implements Follower<List<CheckServiceNode>> {
 
     private static final Status RESET =
             new Status(Code.ABORTED, "subscription closed by server, client must reset state and resubscribe");
 
-    /** Client agents take no message above 8 MiB. Whoever is to hear of more changes at once gets a snapshot, which is many messages. */
-    private static final int LARGEST_BATCH = 4 << 20;
+    /**
+     * Client agents reject messages above 8 MiB. For a larger batch, subscribers are reset and get a snapshot, which is
+     * split into many messages.
+     */
+    private static final int MAX_BATCH_BYTES = 4 << 20;
 
-    /** The form of the snapshot among the encoded ones of a result. */
+    /** The snapshot's key in a result's cache of encodings. */
     private static final String SNAPSHOT = "subscribe.Event";
 
     private final Watches watches;
@@ -42,7 +46,7 @@ final class Feed implements Follower<List<CheckServiceNode>> {
     private boolean ended;
     private volatile @Nullable Newest newest;
 
-    /** A result, and the step that led to it. */
+    /** The latest result and the step that led to it. */
     private record Newest(Answer<Indexed<List<CheckServiceNode>>> answer, Step step) {
 
         byte[] snapshot() {
@@ -51,7 +55,9 @@ final class Feed implements Follower<List<CheckServiceNode>> {
         }
     }
 
-    /** @param onEnd is told when it takes no subscribers any more */
+    /**
+     * @param onEnd called when the feed stops accepting subscribers
+     */
     Feed(Watches watches, Subject subject, Consumer<Feed> onEnd) {
         this.watches = watches;
         this.subject = subject;
@@ -62,7 +68,7 @@ final class Feed implements Follower<List<CheckServiceNode>> {
         return subject;
     }
 
-    /** Takes a subscriber; {@code false} when this has ended. */
+    /** Adds a subscriber. Returns {@code false} if the feed has ended. */
     boolean add(Subscriber subscriber) {
         boolean first;
         synchronized (this) {
@@ -75,7 +81,7 @@ final class Feed implements Follower<List<CheckServiceNode>> {
         if (first) {
             follow();
         } else if (newest != null) {
-            // A snapshot that is not encoded yet may be long, and this may be an event loop.
+            // Encoding the snapshot can be slow, and this may be an event loop thread.
             watches.turn().whenDone(turn -> begin(subscriber, turn));
         }
         return true;
@@ -149,7 +155,7 @@ final class Feed implements Follower<List<CheckServiceNode>> {
             return;
         }
         byte[] events = EventForm.changes(result.value().index(), changes);
-        if (events.length > LARGEST_BATCH) {
+        if (events.length > MAX_BATCH_BYTES) {
             newest = new Newest(result, new Step());
             endAll(RESET);
             return;
@@ -158,7 +164,7 @@ final class Feed implements Follower<List<CheckServiceNode>> {
         deliver();
     }
 
-    /** One task for each event loop. */
+    /** Submits one task per event loop. */
     private void deliver() {
         subscribers().stream()
                 .collect(Collectors.groupingBy(Subscriber::loop))

@@ -10,10 +10,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The other end of a stream: the instances of a service as the events of a server tell them (wire-grpc.md section 5.1). Owned by one thread at a time. */
+/**
+ * The client side of a subscription: a service's instances, materialized from the server's events (wire-grpc.md section
+ * 5.1). Not thread-safe.
+ */
 public final class FollowedInstances {
 
-    /** What an instance is known by; in the order of answers. */
+    /** The identity of an instance, ordered as in query results. */
     private record Key(String node, String serviceId) {
 
         private static final Comparator<Key> ORDER =
@@ -28,7 +31,10 @@ public final class FollowedInstances {
     private @Unsigned long index;
     private boolean complete;
 
-    /** The request for the instances of a service, or of what leads to it in the mesh; framed. Names it in the old way too, for servers before 1.13. */
+    /**
+     * Returns the framed request for a service's instances or its mesh-capable instances. Also sets the legacy key
+     * field for servers before 1.13.
+     */
     public static byte[] request(String service, boolean connect, String token, String datacenter) {
         return new MessageWriter()
                 .framed(
@@ -42,10 +48,10 @@ public final class FollowedInstances {
     }
 
     /**
-     * Takes the next event.
+     * Applies the next event.
      *
-     * @return whether all instances are known after it
-     * @throws BadMessageException when it is none
+     * @return whether the snapshot is complete
+     * @throws BadMessageException if the event is malformed
      */
     public boolean apply(byte[] event) {
         apply(new MessageReader(event), false);
@@ -64,7 +70,7 @@ public final class FollowedInstances {
                 }
                 case EventForm.BATCH -> {
                     if (withinBatch) {
-                        throw event.refused("a list of events within another");
+                        throw event.refused("nested event batch");
                     }
                     MessageReader batch = event.message();
                     batch.fields(_ -> apply(batch.message(), true));
@@ -87,7 +93,7 @@ public final class FollowedInstances {
             }
         }
         if (instance == null || instance.node() == null || instance.service() == null) {
-            throw new BadMessageException("a change without an instance");
+            throw new BadMessageException("service health event without an instance");
         }
         Key key = new Key(instance.node().node(), instance.service().id());
         Entry previous = gone ? instances.remove(key) : instances.put(key, new Entry(instance, size));
@@ -99,12 +105,12 @@ public final class FollowedInstances {
         return encodedSize;
     }
 
-    /** The index of what is known. */
+    /** Returns the index of the current state. */
     public @Unsigned long index() {
         return index;
     }
 
-    /** What is known now, by node and ID. */
+    /** Returns the current instances, sorted by node and service ID. */
     public List<CheckServiceNode> instances() {
         return instances.values().stream().map(Entry::instance).toList();
     }

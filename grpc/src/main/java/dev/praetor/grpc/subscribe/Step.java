@@ -3,14 +3,15 @@ package dev.praetor.grpc.subscribe;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of a result, encoded for all who follow it, and the way to the next one. Whoever holds a step can go on from there; steps that nobody holds are gone.
+ * A node in a linked list of encoded changes, shared by all subscribers. Each subscriber holds its last step, and steps
+ * that no subscriber can reach are garbage collected.
  */
 final class Step {
 
     private final byte[] events;
     private volatile @Nullable Step next;
 
-    /** The first one, to which nothing led. */
+    /** Creates an initial step with no events. */
     Step() {
         this.events = new byte[0];
     }
@@ -19,19 +20,19 @@ final class Step {
         this.events = events;
     }
 
-    /** Adds the one after this. */
+    /** Appends and returns the next step. */
     Step then(byte[] following) {
         Step added = new Step(following);
         next = added;
         return added;
     }
 
-    /** The framed events that lead here. */
+    /** Returns the framed events of this step. */
     byte[] events() {
         return events;
     }
 
-    /** The next one; {@code null} while this is the newest. */
+    /** Returns the next step, or {@code null} if this is the latest. */
     @Nullable
     Step next() {
         return next;

@@ -8,9 +8,9 @@ import dev.praetor.state.catalog.ListCheckServiceNodes;
 import java.util.List;
 
 /**
- * What a client follows. Equal for all who see the same.
+ * The target of a subscription. Subscribers that see the same data have equal subjects.
  *
- * @param sight what the client's rights let through
+ * @param sight the ACL filter for the client's permissions
  */
 record Subject(ListCheckServiceNodes query, ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> sight) {
 
@@ -20,7 +20,7 @@ record Subject(ListCheckServiceNodes query, ViewRule<List<CheckServiceNode>, Lis
                 request.peerName().isEmpty() ? Visible.HEALTHY_INSTANCES.sightOf(rights.authorizer()) : new OfPeers());
     }
 
-    /** The instances that peers export to this cluster: there are no peers yet. */
+    /** The view of instances imported from peers. It is empty because peering is not implemented. */
     record OfPeers() implements ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> {
 
         @Override

@@ -14,12 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code Subscribe}: what a client follows, all of it at first and then each change (wire-grpc.md section 5.1). A client that comes back always gets everything anew:
- * that its index is ours does not prove that it knows the same, as after a server without a data directory was started again. Any thread.
+ * {@code Subscribe}: streams a snapshot followed by each change (wire-grpc.md section 5.1). A resuming client always
+ * gets a new snapshot, because a matching index does not prove matching data, for example after a server restarts
+ * without a data directory. Thread-safe.
  */
 public final class Subscribe implements Method {
 
-    /** The longest name of a service, datacenter or peer in a request, in characters. */
+    /** The maximum length of a service, datacenter or peer name in a request, in characters. */
     public static final int LONGEST_NAME = 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.grpc-api.subscription");
@@ -28,16 +29,16 @@ public final class Subscribe implements Method {
     private final Watches watches;
     private final ConcurrentHashMap<Subject, Feed> feeds = new ConcurrentHashMap<>();
 
-    /** Makes it; the watches tell of changes. */
     public Subscribe(Admission admission, Watches watches) {
         this.admission = admission;
         this.watches = watches;
     }
 
     /**
-     * Returns the datacenter that has to serve a request. It is empty for this server's, which also rejects requests with overlong names.
+     * Returns the datacenter that must serve a request. An empty string means this server's, which also rejects
+     * requests with overlong names.
      *
-     * @throws dev.praetor.grpc.proto.BadMessageException when it is no request
+     * @throws dev.praetor.grpc.proto.BadMessageException if the request is malformed
      */
     public static String datacenterOf(byte[] message) {
         SubscribeRequest request = SubscribeRequest.read(message);

@@ -8,15 +8,15 @@ import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client wants to follow.
+ * A subscription request.
  *
- * @param topic the number of its kind
- * @param key the name of the one thing to follow; empty when all of the topic are wanted
- * @param token the access control token; empty for none
- * @param index of the last event that the client knows; 0 when it knows nothing
- * @param datacenter empty for that of the server
- * @param everything whether all things of the topic are wanted
- * @param peerName the peer whose services are wanted; empty for those of this cluster
+ * @param topic the topic number
+ * @param key the subject's name; empty for a wildcard subscription
+ * @param token the ACL token; empty for none
+ * @param index the index of the client's last event, or 0 for a new subscription
+ * @param datacenter empty for the server's own
+ * @param everything whether this is a wildcard subscription
+ * @param peerName the peer whose services to stream; empty for this cluster's
  */
 record SubscribeRequest(
         long topic,
@@ -28,9 +28,9 @@ record SubscribeRequest(
         String peerName) {
 
     /**
-     * Reads it. The newest clients name the subject in a message of its own, older ones in fields beside the others.
+     * Decodes a request. Current clients send the subject as a nested message, and older ones as top-level fields.
      *
-     * @throws BadMessageException when it is none
+     * @throws BadMessageException if the request is malformed
      */
     static SubscribeRequest read(byte[] message) {
         MessageReader in = new MessageReader(message);
@@ -87,7 +87,7 @@ record SubscribeRequest(
                 kind + " name is too long: " + name.length() + " characters, the limit is " + Subscribe.LONGEST_NAME);
     }
 
-    /** Never shows the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "SubscribeRequest[topic=" + topic + ", key=" + key + ", index=" + Long.toUnsignedString(index) + "]";

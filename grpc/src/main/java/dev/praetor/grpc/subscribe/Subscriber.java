@@ -9,14 +9,17 @@ import dev.praetor.server.route.RpcException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** One client that follows something. What was sent to it is known on the event loop of its connection; the other methods may be called on any thread. */
+/**
+ * One subscribed client. Its delivery state is confined to its connection's event loop; the other methods are
+ * thread-safe.
+ */
 final class Subscriber implements HeldRights.End {
 
-    private static final Status OTHER_RIGHTS =
+    private static final Status ACL_CHANGED =
             new Status(Code.ABORTED, "subscription closed by server, ACL change occurred");
 
-    /** A client that takes nothing may be behind by so many bytes before it is given up. */
-    private static final long MOST_BEHIND = 8L << 20;
+    /** How many bytes a client that is not reading may fall behind before its stream is reset. */
+    private static final long MAX_LAG_BYTES = 8L << 20;
 
     private final Responder responder;
     private final boolean resuming;
@@ -25,7 +28,9 @@ final class Subscriber implements HeldRights.End {
     /** Bytes of changes that were queued since the connection last caught up. */
     private long behind;
 
-    /** @param resuming whether the client knows something from an earlier stream, which a snapshot makes void */
+    /**
+     * @param resuming whether the client has state from an earlier stream, which it must discard
+     */
     Subscriber(Responder responder, boolean resuming) {
         this.responder = responder;
         this.resuming = resuming;
@@ -35,7 +40,7 @@ final class Subscriber implements HeldRights.End {
         return responder.loop();
     }
 
-    /** Sends everything at first, unless that was done; then what comes after the step that it belongs to. */
+    /** Sends the snapshot, unless it was already sent, and then the changes after {@code step}. */
     void begin(byte[] snapshot, Step step) {
         loop().execute(() -> {
             if (sent == null) {
@@ -61,7 +66,7 @@ final class Subscriber implements HeldRights.End {
         for (Step next = last.next(); next != null; next = next.next()) {
             sent = next;
             behind = responder.isDrained() ? 0 : behind + next.events().length;
-            if (behind > MOST_BEHIND) {
+            if (behind > MAX_LAG_BYTES) {
                 responder.reset();
             }
             responder.send(next.events());
@@ -74,6 +79,6 @@ final class Subscriber implements HeldRights.End {
 
     @Override
     public void ended(@Nullable RpcException refusal) {
-        responder.end(refusal == null ? OTHER_RIGHTS : Refusals.of(refusal));
+        responder.end(refusal == null ? ACL_CHANGED : Refusals.of(refusal));
     }
 }

@@ -5,13 +5,13 @@ import dev.praetor.grpc.Status.Code;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of things that can be followed, by their numbers. Client agents ask for the instances of services only. */
+/** The subscription topics and their numbers. Client agents subscribe only to service instances. */
 final class Topics {
 
     /** The instances of a service. */
     static final int HEALTH = 1;
 
-    /** The instances in the mesh that lead to a service. */
+    /** The mesh-capable instances of a service. */
     static final int CONNECT_HEALTH = 2;
 
     private static final int SERVICE_LIST = 7;
@@ -39,12 +39,14 @@ final class Topics {
 
     private Topics() {}
 
-    /** The name of a topic; its number when it has none. */
+    /** Returns a topic's name, or its number if it is unknown. */
     static String name(long topic) {
         return topic >= 0 && topic < NAMES.size() ? NAMES.get((int) topic) : Long.toString(topic);
     }
 
-    /** Why a request cannot be followed, in Consul's words (wire-grpc.md section 5.2); {@code null} when it can. */
+    /**
+     * Returns Consul's error for an unsupported request (wire-grpc.md section 5.2), or {@code null} if it is supported.
+     */
     static @Nullable Status refusal(SubscribeRequest request) {
         if (request.key().isEmpty() && !request.everything()) {
             return new Status(Code.INVALID_ARGUMENT, "either WildcardSubject or NamedSubject.Key is required");

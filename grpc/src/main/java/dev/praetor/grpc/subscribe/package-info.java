@@ -1,4 +1,4 @@
-/** Streams of changes to client agents, who answer their users from what they follow (wire-grpc.md section 5). */
+/** Streams catalog changes to client agents, which serve queries from the streamed state (wire-grpc.md section 5). */
 @NullMarked
 package dev.praetor.grpc.subscribe;
 

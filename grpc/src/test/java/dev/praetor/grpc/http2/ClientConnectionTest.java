@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Our client of gRPC; real servers answer it in the tests of streams between agents. */
+/** Tests our gRPC client. The agent streaming tests cover it against real servers. */
 final class ClientConnectionTest {
 
     private final Loops loops = Loops.create(1);
@@ -35,8 +35,8 @@ final class ClientConnectionTest {
     private GrpcServer server;
     private ClientConnection connection;
 
-    /** What came of a call: messages, then the status. */
-    private static final class Heard implements Replies {
+    /** Collects a call's messages and then its status. */
+    private static final class Recorder implements Replies {
 
         private final BlockingQueue<Object> all = new LinkedBlockingQueue<>();
 
@@ -97,37 +97,37 @@ final class ClientConnectionTest {
     }
 
     @Test
-    void hearsMessagesOfAnySizeAndWhyItEnded() throws InterruptedException {
-        Heard heard = new Heard();
-        connection.call("test.Service/Sizes", framed(new byte[5]), heard);
-        assertThat((byte[]) heard.next()).hasSizeGreaterThan(3_000_000);
-        assertThat((byte[]) heard.next()).hasSize(9);
-        assertThat(heard.next()).isEqualTo(new Status(Code.NOT_FOUND, "100 % weg, ä\n"));
-        Heard unknown = new Heard();
+    void receivesLargeMessagesAndStatus() throws InterruptedException {
+        Recorder recorder = new Recorder();
+        connection.call("test.Service/Sizes", framed(new byte[5]), recorder);
+        assertThat((byte[]) recorder.next()).hasSizeGreaterThan(3_000_000);
+        assertThat((byte[]) recorder.next()).hasSize(9);
+        assertThat(recorder.next()).isEqualTo(new Status(Code.NOT_FOUND, "100 % weg, ä\n"));
+        Recorder unknown = new Recorder();
         connection.call("test.Service/Nope", framed(new byte[0]), unknown);
         assertThat(unknown.next())
                 .isEqualTo(new Status(Code.UNIMPLEMENTED, "unknown method Nope for service test.Service"));
     }
 
     @Test
-    void aCallThatIsGivenUpEndsAtTheServerToo() {
-        Heard heard = new Heard();
-        ClientConnection.Open call = connection.call("test.Service/Hold", framed(new byte[0]), heard);
+    void cancellationReachesServer() {
+        Recorder recorder = new Recorder();
+        ClientConnection.Open call = connection.call("test.Service/Hold", framed(new byte[0]), recorder);
         await().untilAtomic(held, org.hamcrest.Matchers.is(1));
         call.cancel();
         await().untilAtomic(held, org.hamcrest.Matchers.is(0));
-        assertThat(heard.all).isEmpty();
+        assertThat(recorder.all).isEmpty();
     }
 
     @Test
     void callsEndWithTheirConnection() throws InterruptedException {
-        Heard heard = new Heard();
-        connection.call("test.Service/Hold", framed(new byte[0]), heard);
+        Recorder recorder = new Recorder();
+        connection.call("test.Service/Hold", framed(new byte[0]), recorder);
         await().untilAtomic(held, org.hamcrest.Matchers.is(1));
         connection.retire();
         server.close();
-        assertThat(((Status) heard.next()).code()).isEqualTo(Code.UNAVAILABLE);
-        Heard late = new Heard();
+        assertThat(((Status) recorder.next()).code()).isEqualTo(Code.UNAVAILABLE);
+        Recorder late = new Recorder();
         connection.call("test.Service/Hold", framed(new byte[0]), late);
         assertThat(((Status) late.next()).code()).isEqualTo(Code.UNAVAILABLE);
     }

@@ -16,12 +16,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("FutureReturnValueIgnored") // what was sent is looked at
+@SuppressWarnings("FutureReturnValueIgnored") // The tests inspect the written bytes instead.
 class DataFramesTest {
 
     private final DataFrames frames = new DataFrames();
     private final EmbeddedChannel channel = new EmbeddedChannel(frames);
-    private final List<ChannelFuture> told = new ArrayList<>();
+    private final List<ChannelFuture> completed = new ArrayList<>();
 
     @AfterEach
     void close() {
@@ -29,7 +29,7 @@ class DataFramesTest {
     }
 
     private void write(int stream, byte[] data) {
-        frames.write(stream, data, 0, data.length, told::add);
+        frames.write(stream, data, 0, data.length, completed::add);
     }
 
     private List<byte[]> sent() {
@@ -44,27 +44,27 @@ class DataFramesTest {
     }
 
     @Test
-    void smallFramesLeaveTogetherAtTheFlush() {
+    void coalescesSmallFramesUntilFlush() {
         write(3, new byte[] {1, 2});
         write(5, new byte[] {7});
         assertThat(sent()).isEmpty();
-        assertThat(told).isEmpty();
+        assertThat(completed).isEmpty();
         channel.flush();
         assertThat(sent().stream().map(HexFormat.of()::formatHex))
                 .containsExactly(
                         "000002" + "00" + "00" + "00000003" + "0102" + "000001" + "00" + "00" + "00000005" + "07");
-        assertThat(told).hasSize(2).allMatch(ChannelFuture::isSuccess);
+        assertThat(completed).hasSize(2).allMatch(ChannelFuture::isSuccess);
     }
 
     @Test
-    void aPartOfTheBytesCanBeWritten() {
+    void writesSliceOfArray() {
         frames.write(1, new byte[] {1, 2, 3, 4}, 1, 2, null);
         channel.flush();
         assertThat(HexFormat.of().formatHex(sent().getFirst())).isEqualTo("0000020000000000010203");
     }
 
     @Test
-    void otherFramesKeepTheirPlace() {
+    void preservesOrderWithOtherFrames() {
         write(1, new byte[] {1});
         channel.write(Unpooled.copiedBuffer("headers", StandardCharsets.US_ASCII));
         write(1, new byte[] {2});
@@ -77,7 +77,7 @@ class DataFramesTest {
     }
 
     @Test
-    void nothingIsLostOfLongFramesAndOfMany() {
+    void writesAllBytesOfMixedSizeFrames() {
         ByteArrayOutputStream expected = new ByteArrayOutputStream();
         for (int length :
                 new int[] {16_384, 3_000, 3_000, 4_096, 4_097, 3_000, 3_000, 3_000, 3_000, 3_000, 3_000, 3_000}) {
@@ -91,13 +91,16 @@ class DataFramesTest {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         sent().forEach(all::writeBytes);
         assertThat(all.toByteArray()).isEqualTo(expected.toByteArray());
-        assertThat(told).hasSize(12).allMatch(ChannelFuture::isSuccess);
+        assertThat(completed).hasSize(12).allMatch(ChannelFuture::isSuccess);
     }
 
     @Test
-    void aFrameThatCannotBeSentFailsWithTheConnection() {
+    void pendingFrameFailsOnClose() {
         write(1, new byte[] {1});
         channel.close();
-        assertThat(told).singleElement().extracting(ChannelFuture::cause).isInstanceOf(ClosedChannelException.class);
+        assertThat(completed)
+                .singleElement()
+                .extracting(ChannelFuture::cause)
+                .isInstanceOf(ClosedChannelException.class);
     }
 }

@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What one client can make a port hold. */
+/** Tests the limits on the resources that one client can use. */
 final class GrpcLimitsTest {
 
     private static final int MEMORY = 1 << 20;

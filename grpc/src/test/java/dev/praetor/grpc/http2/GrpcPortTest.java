@@ -27,14 +27,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Our side of gRPC, called by grpc-java. */
+/** Tests our gRPC server with the grpc-java client. */
 final class GrpcPortTest {
 
     private static final byte[] HELLO = "hello".getBytes(StandardCharsets.UTF_8);
 
     private static final Duration LONG = Duration.ofSeconds(60);
 
-    /** The type of the frame. */
+    /** The HTTP/2 frame type. */
     private static final byte PING = 6;
 
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -84,7 +84,7 @@ final class GrpcPortTest {
         };
     }
 
-    /** A frame whose message is any bytes. */
+    /** Adds the gRPC prefix to arbitrary bytes. */
     private static byte[] framed(byte[] message) {
         byte[] framed = new byte[5 + message.length];
         framed[1] = (byte) (message.length >>> 24);
@@ -101,7 +101,7 @@ final class GrpcPortTest {
     }
 
     @Test
-    void answersWithMessagesAndStatus() throws IOException {
+    void sendsMessagesAndStatus() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT);
         for (int size : new int[] {0, 5, RequestBody.LARGEST}) {
             GrpcClient.Call call = client.call("test.Service/Echo", new byte[size]);
@@ -111,7 +111,7 @@ final class GrpcPortTest {
     }
 
     @Test
-    void statusKeepsItsTextAndTheTokenComesBesideTheMessage() throws IOException {
+    void passesTokenMetadataAndStatusMessage() throws IOException {
         Metadata metadata = new Metadata();
         metadata.put(Metadata.Key.of("x-consul-token", Metadata.ASCII_STRING_MARSHALLER), "secret");
         io.grpc.Status end = client(GrpcLimits.DEFAULT)
@@ -122,24 +122,24 @@ final class GrpcPortTest {
     }
 
     @Test
-    void whatIsNotServedIsRefusedInConsulsWords() throws IOException {
+    void unservedMethodErrorsMatchConsul() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT);
-        refuses(client, "test.Service/Nope", "UNIMPLEMENTED", "unknown method Nope for service test.Service");
-        refuses(client, "a.v1.Other/Nope", "UNIMPLEMENTED", "unknown service a.v1.Other");
-        refuses(client, "test.Off/Anything", "FAILED_PRECONDITION", "switched off");
-        refuses(client, "test.Service/Fail", "INTERNAL", "grpc: panic serving request");
+        assertFails(client, "test.Service/Nope", "UNIMPLEMENTED", "unknown method Nope for service test.Service");
+        assertFails(client, "a.v1.Other/Nope", "UNIMPLEMENTED", "unknown service a.v1.Other");
+        assertFails(client, "test.Off/Anything", "FAILED_PRECONDITION", "switched off");
+        assertFails(client, "test.Service/Fail", "INTERNAL", "grpc: panic serving request");
     }
 
-    private static void refuses(GrpcClient client, String method, String code, String text) {
+    private static void assertFails(GrpcClient client, String method, String code, String text) {
         io.grpc.Status end = client.call(method, HELLO).end();
         assertThat(end.getCode()).hasToString(code);
         assertThat(end.getDescription()).isEqualTo(text);
     }
 
     @Test
-    void tooLargeRequestsAreRefusedBeforeTheyHaveCome() throws IOException {
+    void rejectsOversizedRequestEarly() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT);
-        refuses(
+        assertFails(
                 client,
                 "test.Service/Echo",
                 new byte[10_000_000],
@@ -147,14 +147,14 @@ final class GrpcPortTest {
         assertThat(client.call("test.Service/Echo", HELLO).message()).isEqualTo(HELLO);
     }
 
-    private static void refuses(GrpcClient client, String method, byte[] request, String text) {
+    private static void assertFails(GrpcClient client, String method, byte[] request, String text) {
         io.grpc.Status end = client.call(method, request).end();
         assertThat(end.getCode()).isEqualTo(io.grpc.Status.Code.RESOURCE_EXHAUSTED);
         assertThat(end.getDescription()).isEqualTo(text);
     }
 
     @Test
-    void aCallThatItsClientGivesUpIsClosed() throws IOException {
+    void clientCancellationClosesCall() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT);
         GrpcClient.Call call = client.call("test.Service/Hold", HELLO);
         Responder responder = held();
@@ -171,7 +171,7 @@ final class GrpcPortTest {
     }
 
     @Test
-    void aClientMaySayOneThingAfterTheOther() throws IOException {
+    void supportsBidirectionalStreaming() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT.withTimeouts(Duration.ofMillis(100), LONG, LONG));
         GrpcClient.Call call = client.talk("test.Service/Talk");
         for (int size : new int[] {0, 5, 20_000, RequestBody.LARGEST, 2}) {
@@ -180,7 +180,7 @@ final class GrpcPortTest {
             assertThat(call.message()).hasSize(size);
             assertThat(call.message()).isEqualTo(HELLO);
         }
-        // Another call loses its client's patience meanwhile; between messages nothing is owed.
+        // Another call times out meanwhile. An idle stream between messages must not.
         client.call("test.Service/Hold", HELLO, new Metadata(), 1);
         Responder slow = held();
         for (int count = 0; count < 30; count++) {
@@ -194,7 +194,7 @@ final class GrpcPortTest {
     }
 
     @Test
-    void whatAClientSaysMustBeReadableAndShort() throws IOException {
+    void rejectsMalformedOrOversizedStreamedMessage() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT);
         GrpcClient.Call unreadable = client.talk("test.Service/Talk");
         unreadable.say(new byte[1]);
@@ -205,7 +205,7 @@ final class GrpcPortTest {
     }
 
     @Test
-    void thousandsOfCallsMayBeGivenUpAtOnce() throws IOException {
+    void toleratesThousandsOfCancellations() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT);
         List<GrpcClient.Call> all = new ArrayList<>();
         for (int count = 0; count < 3000; count++) {
@@ -218,7 +218,7 @@ final class GrpcPortTest {
     }
 
     @Test
-    void aClientThatTakesNothingLosesItsCallAndNoOther() throws IOException {
+    void resetsOnlyTheStalledCall() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT.withTimeouts(Duration.ofMillis(300), LONG, LONG));
         GrpcClient.Call call = client.call("test.Service/Hold", HELLO, new Metadata(), 1);
         Responder responder = held();
@@ -231,7 +231,7 @@ final class GrpcPortTest {
     }
 
     @Test
-    void aSilentClientIsAskedWhetherItIsThere() throws IOException {
+    void pingsIdleClient() throws IOException {
         GrpcServer server = new GrpcServer(
                 new Methods.Builder().build(),
                 GrpcLimits.DEFAULT.withTimeouts(LONG, Duration.ofMillis(200), Duration.ofMillis(200)));
@@ -244,12 +244,12 @@ final class GrpcPortTest {
                     .write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.US_ASCII));
             DataInputStream in = new DataInputStream(socket.getInputStream());
             for (int count = 0; count < 3; count++) {
-                byte[] question = nextPing(in);
+                byte[] ping = nextPing(in);
                 socket.getOutputStream().write(new byte[] {0, 0, 8, PING, 1, 0, 0, 0, 0});
-                socket.getOutputStream().write(question);
+                socket.getOutputStream().write(ping);
             }
             nextPing(in);
-            // Not answered.
+            // The last ping is not acknowledged.
             assertThatThrownBy(() -> nextPing(in)).isInstanceOf(EOFException.class);
         }
     }

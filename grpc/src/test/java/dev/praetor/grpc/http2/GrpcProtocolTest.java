@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules of "gRPC over HTTP2". */
+/** Tests conformance to "gRPC over HTTP2". */
 final class GrpcProtocolTest {
 
     private static final String ECHO = "test.Service/Echo";
@@ -111,7 +111,7 @@ final class GrpcProtocolTest {
     }
 
     @Test
-    void aConnectionResetClosesTheChannelAndGoesNoFurther() {
+    void connectionResetClosesChannelWithoutPropagating() {
         EmbeddedChannel channel = new EmbeddedChannel(new CloseOnError());
         channel.pipeline().fireExceptionCaught(new SocketException("Connection reset"));
         channel.checkException();
