@@ -44,13 +44,19 @@
     <module>packages</module>
     <module>bench</module>
     <module>interop</module>
-    <!-- Applications to copy, so their poms do not have this one as their parent. -->
-    <module>examples/spring-cloud</module>
-    <module>examples/micronaut</module>
-    <module>examples/quarkus</module>
   </modules>
 
   <profiles>
+    <profile>
+      <!-- The example applications, and the end-to-end tests that are tagged slow. -->
+      <id>slow</id>
+      <modules>
+        <!-- Users copy these applications, so their poms do not have this one as their parent. -->
+        <module>examples/spring-cloud</module>
+        <module>examples/micronaut</module>
+        <module>examples/quarkus</module>
+      </modules>
+    </profile>
     <profile>
       <!-- A Spring Cloud Consul application for SpringCloudTest; some 40 MB of libraries that only it needs. -->
       <id>spring</id>

@@ -10,6 +10,8 @@
   <artifactId>praetor-interop</artifactId>
   <properties>
     <test.chosen>false</test.chosen>
+    <!-- The JUnit tag to leave out. Every profile below includes slow tests, since its own are slow. -->
+    <test.excluded>slow</test.excluded>
   </properties>
   <dependencies>
     <dependency>
@@ -86,6 +88,12 @@
   </dependencies>
   <profiles>
     <profile>
+      <id>slow</id>
+      <properties>
+        <test.excluded/>
+      </properties>
+    </profile>
+    <profile>
       <!-- -Dit.test=NAME chooses for each execution of the tests; the last one is enough. -->
       <id>chosen-tests</id>
       <activation>
@@ -95,10 +103,14 @@
       </activation>
       <properties>
         <test.chosen>true</test.chosen>
+        <test.excluded/>
       </properties>
     </profile>
     <profile>
       <id>spring</id>
+      <properties>
+        <test.excluded/>
+      </properties>
       <dependencies>
         <dependency>
           <!-- Packaged before these tests run, which start it as a program of its own. -->
@@ -113,6 +125,9 @@
     <profile>
       <!-- Consul's own tests of its Go API client, some minutes. -->
       <id>go-api-suite</id>
+      <properties>
+        <test.excluded/>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -130,6 +145,9 @@
     <profile>
       <!-- The recorded answers of a real Consul once more, with all requests inside the program carried as its RPC messages, some minutes. -->
       <id>recorded</id>
+      <properties>
+        <test.excluded/>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -147,6 +165,9 @@
     <profile>
       <!-- The web page in a real browser, some minutes. -->
       <id>browser</id>
+      <properties>
+        <test.excluded/>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -164,6 +185,9 @@
     <profile>
       <!-- The packages on fresh Debian systems, some minutes; needs root and debootstrap. -->
       <id>packages</id>
+      <properties>
+        <test.excluded/>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -181,6 +205,9 @@
     <profile>
       <!-- Servers under faults, at most twenty minutes; -Dpraetor.fault.time=MINUTES and -Dpraetor.seed=N for longer runs. -->
       <id>fault</id>
+      <properties>
+        <test.excluded/>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -211,6 +238,9 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <excludedGroups>${test.excluded}</excludedGroups>
+        </configuration>
         <executions>
           <execution>
             <id>one-by-one</id>
