@@ -4,20 +4,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may be a member of a pool. Asked for all members of an exchange that is a join, and for each single one that is said to be alive (wire-gossip.md
- * section 10). Called on the pool's thread; must not block.
+ * Decides which members may join a pool. Called with all members of a join push/pull, and with the single member of
+ * each alive message (wire-gossip.md section 10). Runs on the pool's thread and must not block.
  */
 @FunctionalInterface
 public interface AdmissionRule {
 
-    /** Anybody may. */
+    /** Admits every member. */
     AdmissionRule ALL = members -> null;
 
     /**
-     * Why members are refused, all of them.
+     * Checks the members as a group.
      *
-     * @param members as they describe themselves; their status is {@link MemberStatus#LEFT} or {@link MemberStatus#NONE}
-     * @return the reason, {@code null} when they are welcome
+     * @param members the members as they advertise themselves, with status {@link MemberStatus#LEFT} or
+     *     {@link MemberStatus#NONE}
+     * @return the reason for rejecting all of them, or {@code null} to admit them
      */
     @Nullable
     String refuse(List<Member> members);

@@ -3,15 +3,15 @@ package dev.praetor.gossip;
 import java.util.Map;
 
 /**
- * What the members said to an operation on their keyrings (wire-gossip.md section 9).
+ * The aggregated responses to a keyring operation (wire-gossip.md section 9).
  *
- * @param members how many were alive when they were asked
- * @param responses how many answered
- * @param errors how many answered with an error
- * @param messages texts by member name
- * @param keys how many members have a key, by key in Base64
- * @param primaryKeys how many members encrypt with a key, by key in Base64
- * @param error what went wrong altogether, {@code 1/3 nodes reported failure}; empty when nothing did
+ * @param members the number of members alive when the query was sent
+ * @param responses the number of members that responded
+ * @param errors the number of members that responded with an error
+ * @param messages messages by member name
+ * @param keys the number of members that have each key, by Base64 key
+ * @param primaryKeys the number of members that use each key as primary, by Base64 key
+ * @param error the overall error, such as {@code 1/3 nodes reported failure}; empty on success
  */
 public record KeyringAnswer(
         int members,

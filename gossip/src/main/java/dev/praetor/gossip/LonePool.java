@@ -16,22 +16,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool of one member without a network: for agents inside a test or another program. It tells itself events at once and in order, bounded as if they
- * were sent to others (wire-gossip.md rows 7.1 and 7.11), and it reaches nobody but itself. Guarded by this object's lock, which is held while the
- * listener is told of an event.
+ * A single-member pool without a network, for agents embedded in a test or another program. User events are delivered
+ * locally, immediately and in order, with the same size limits as on a network (wire-gossip.md rows 7.1 and 7.11). It
+ * can join only itself. Guarded by this object's lock, which is held while the listener handles an event.
  */
 public final class LonePool implements Pool {
 
     private static final int LIMIT = 512;
 
-    /** The type of a user event among the messages of serf, its first byte. */
+    /** The serf message type of a user event, which is its first byte. */
     private static final int USER_EVENT = 3;
 
     private final PoolListener listener;
     private Member self;
     private long clock = 1;
 
-    /** Nothing has happened yet; the listener is told of events only, as nobody comes or goes. */
+    /** Creates the pool. The listener receives only user events, because no member joins or leaves. */
     public LonePool(Member self, PoolListener listener) {
         this.self = self;
         this.listener = listener;
@@ -73,7 +73,7 @@ public final class LonePool implements Pool {
         return Reply.of(reached);
     }
 
-    /** Why an address cannot be joined; empty for this member's own. */
+    /** Returns the reason an address cannot be joined, or an empty string for this member's own address. */
     private String tryJoin(String written) {
         String address = written.substring(written.indexOf('/') + 1);
         InetSocketAddress own = self().address();
@@ -84,7 +84,7 @@ public final class LonePool implements Pool {
         if (address.isEmpty() || (colon >= 0 && !isPort(address.substring(colon + 1)))) {
             return "Failed to resolve " + written + ": not an address";
         }
-        return "Failed to join " + written + ": dial tcp " + address + ": this agent has no gossip";
+        return "Failed to join " + written + ": dial tcp " + address + ": gossip is disabled on this agent";
     }
 
     private static boolean isPort(String text) {
@@ -102,7 +102,7 @@ public final class LonePool implements Pool {
         return Reply.done();
     }
 
-    /** Nobody sees it. */
+    /** Does nothing, because there are no other members to notice. */
     @Override
     public void present(boolean present) {}
 
@@ -132,7 +132,7 @@ public final class LonePool implements Pool {
         return new PoolException(what + " exceeds configured limit of " + LIMIT + " bytes " + when + " encoding");
     }
 
-    /** The message as it would go to others, of which only the length matters here. */
+    /** Encodes the event as it would be gossiped. Only the length is used. */
     private static byte[] message(long time, String name, byte[] payload, boolean coalesce) {
         MsgpackWriter out = new MsgpackWriter();
         out.rawByte(USER_EVENT);

@@ -4,16 +4,16 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 
 /**
- * A member of a pool at one moment.
+ * A snapshot of a pool member.
  *
- * @param address where it gossips, resolved
- * @param tags what it says of itself (wire-gossip.md section 10)
- * @param versions of the protocols, unsigned: memberlist's lowest, highest and spoken one, then serf's
+ * @param address the resolved gossip address
+ * @param tags the tags that the member advertises (wire-gossip.md section 10)
+ * @param versions the unsigned protocol versions: memberlist's minimum, maximum and current, then serf's
  */
 public record Member(
         String name, InetSocketAddress address, Map<String, String> tags, MemberStatus status, Versions versions) {
 
-    /** Versions of the protocols that a member speaks. */
+    /** The protocol versions that a member supports. */
     public record Versions(
             int protocolMin,
             int protocolMax,
@@ -22,12 +22,12 @@ public record Member(
             int delegateMax,
             int delegateCurrent) {}
 
-    /** A tag's value, empty without it. */
+    /** Returns the value of a tag, or an empty string if it is not set. */
     public String tag(String name) {
         return tags.getOrDefault(name, "");
     }
 
-    /** The same member with another status. */
+    /** Returns a copy with a different status. */
     public Member with(MemberStatus changed) {
         return new Member(name, address, tags, changed, versions);
     }

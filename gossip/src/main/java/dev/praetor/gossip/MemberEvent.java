@@ -1,9 +1,8 @@
 package dev.praetor.gossip;
 
-/** What happened to a member; {@code member} is as it was right after. */
+/** A membership change. {@code member} is the state immediately after the change. */
 public record MemberEvent(Kind kind, Member member) {
 
-    /** The kinds. */
     public enum Kind {
         JOINED,
         LEFT,

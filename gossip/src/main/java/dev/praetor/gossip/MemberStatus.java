@@ -2,7 +2,7 @@ package dev.praetor.gossip;
 
 import java.util.Locale;
 
-/** What a pool knows of a member; the names in lower case are serf's own, the numbers those of {@code agent/members}. */
+/** The status of a member. The lowercase names are serf's, and the numbers are those in {@code agent/members}. */
 public enum MemberStatus {
     NONE(0),
     ALIVE(1),
@@ -16,12 +16,12 @@ public enum MemberStatus {
         this.number = number;
     }
 
-    /** The number on the wire and in {@code agent/members}. */
+    /** Returns the number used on the wire and in {@code agent/members}. */
     public int number() {
         return number;
     }
 
-    /** serf's name, {@code alive}. */
+    /** Returns serf's name for the status, such as {@code alive}. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -7,83 +7,93 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One gossip pool, LAN or WAN, as one member sees it. Any thread; nothing blocks but {@link #close}. */
+/** One member's view of a LAN or WAN gossip pool. Thread-safe. Only {@link #close} blocks. */
 public interface Pool extends AutoCloseable {
 
-    /** This member. */
+    /** Returns the local member. */
     Member self();
 
-    /** All members that are known, also those that failed or left and were not reaped yet. */
+    /** Returns all known members, including failed and left members that have not been reaped. */
     List<Member> members();
 
-    /** How many members are alive or leaving, this one included. */
+    /** Returns the number of alive or leaving members, including the local member. */
     int aliveMembers();
 
     /**
-     * Exchanges the lists of members with others.
+     * Joins the pool through a push/pull with each address.
      *
-     * @param addresses {@code [name/]host[:port]} each
-     * @param ignoreOldEvents whether events that were sent before are not delivered
-     * @return how many were reached; fails, with all reasons, when none was: {@link PoolException} with {@code 1 error occurred:\n\t* …\n\n}
+     * @param addresses addresses of the form {@code [name/]host[:port]}
+     * @param ignoreOldEvents whether to suppress user events sent before the join
+     * @return the number of nodes contacted; if there are none, fails with a {@link PoolException} that lists every
+     *     reason: {@code 1 error occurred:\n\t* …\n\n}
      */
     Reply<Integer> join(List<String> addresses, boolean ignoreOldEvents);
 
-    /** Leaves for good: done when the others know, or after a bounded time. The pool only answers figures from then on. */
+    /**
+     * Leaves the pool permanently. Completes when the leave has propagated or timed out. Afterwards the pool only
+     * reports statistics.
+     */
     Reply<Void> leave();
 
     /**
-     * Whether this member shows itself, which it does from the start on. One that is not present has left as far as others can see, yet goes on learning what
-     * they say, and is one of them again once it is present again. Without effect after {@link #leave}.
+     * Sets whether this member is visible to the others, as it is initially. A hidden member appears to have left but
+     * keeps receiving gossip, and rejoins when it becomes visible again. Has no effect after {@link #leave}.
      */
     void present(boolean present);
 
     /**
-     * Makes a failed member a left one.
+     * Marks a failed member as left.
      *
-     * @param prune whether it is forgotten altogether
-     * @return whether there is such a member
+     * @param prune whether to remove it from the member list entirely
+     * @return whether the member exists
      */
     Reply<Boolean> forceLeave(String name, boolean prune);
 
-    /** How long a failed member is remembered from now on, after which the catalog forgets it too; zero for any other. */
+    /**
+     * Returns the time until a failed member is reaped, and so removed from the catalog. Returns zero for any other
+     * member.
+     */
     Reply<Duration> untilForgotten(String name);
 
     /**
-     * Sends an event to all members, this one included.
+     * Broadcasts a user event to all members, including this one.
      *
-     * @return fails with the limit's text when name and payload are too long
+     * @return a reply that fails with the size limit error if the name and payload are too long
      */
     Reply<Void> event(String name, byte[] payload, boolean coalesce);
 
-    /** Replaces what this member says of itself; done when it was sent out, or after a bounded time. */
+    /** Replaces this member's tags. Completes when the update has been broadcast or has timed out. */
     Reply<Void> tags(Map<String, String> tags);
 
-    /** Where this member is in the network. */
+    /** Returns this member's network coordinate. */
     Coord coordinate();
 
-    /** Where another member is; {@code null} when nothing is known. */
+    /** Returns a member's network coordinate, or {@code null} if it is unknown. */
     @Nullable
     Coord coordinate(String name);
 
-    /** Adds a key to all members' keyrings, in Base64. */
+    /** Installs a Base64 key in every member's keyring. */
     Reply<KeyringAnswer> installKey(String key, int relayFactor);
 
-    /** Makes a key that all have the one they encrypt with. */
+    /** Makes an installed key the primary key on every member. */
     Reply<KeyringAnswer> useKey(String key, int relayFactor);
 
-    /** Removes a key from all members' keyrings. */
+    /** Removes a key from every member's keyring. */
     Reply<KeyringAnswer> removeKey(String key, int relayFactor);
 
-    /** Which keys the members have. */
+    /** Lists the keys installed on the members. */
     Reply<KeyringAnswer> listKeys(int relayFactor);
 
-    /** Whether messages are encrypted. */
+    /** Returns whether gossip is encrypted. */
     boolean encrypted();
 
-    /** Figures by serf's names: {@code members}, {@code failed}, {@code left}, {@code health_score}, {@code event_time}, ... */
+    /**
+     * Returns statistics under serf's names, such as {@code members}, {@code failed}, {@code left},
+     * {@code health_score} and {@code event_time}.
+     */
     Map<String, String> stats();
 
-    /** Stops without leaving, as a crash would. Blocks until its port is closed. Idempotent. */
+    /** Stops without leaving, so the other members see a failure. Blocks until the port is closed. Idempotent. */
     @Override
     void close();
 }

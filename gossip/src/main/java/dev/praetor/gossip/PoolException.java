@@ -1,6 +1,6 @@
 package dev.praetor.gossip;
 
-/** An operation of a pool failed; the message is for the user, as Consul's library words it. */
+/** Thrown when a pool operation fails. The message is shown to the user and matches serf's. */
 public final class PoolException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Passes on what happens in a pool to all who want to know: a pool is made with its listener, while those who listen are made later. Each is told from
- * the moment on at which it was added, on the pool's thread. Any thread may add.
+ * Fans pool events out to listeners that are created after the pool. Each listener receives the events that occur after
+ * it is added, on the pool's thread. Listeners may be added from any thread.
  */
 public final class PoolHub implements PoolListener {
 

@@ -1,6 +1,6 @@
 package dev.praetor.gossip;
 
-/** Learns what happens in a pool: on the pool's thread, in order, so it must not block. */
+/** Receives pool events in order. Runs on the pool's thread and must not block. */
 public interface PoolListener {
 
     void member(MemberEvent event);

@@ -1,9 +1,9 @@
 package dev.praetor.gossip;
 
 /**
- * A message to all members.
+ * A user event, which is broadcast to all members.
  *
- * @param time the Lamport time of the event, unsigned
- * @param coalesce whether of several with one name only the newest counts
+ * @param time the unsigned Lamport time of the event
+ * @param coalesce whether a newer event with the same name supersedes this one
  */
 public record UserEvent(String name, byte[] payload, long time, boolean coalesce) {}

@@ -1,4 +1,4 @@
-/** Membership by gossip, as memberlist and serf do it (wire-gossip.md): who is there, who failed, who left, and messages to all of them. */
+/** Gossip-based membership, failure detection and user events, compatible with memberlist and serf (wire-gossip.md). */
 @NullMarked
 package dev.praetor.gossip;
 

@@ -6,10 +6,10 @@ import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers a ping.
+ * The response to a ping.
  *
- * @param seqNo the ping's
- * @param payload what the delegate adds; null where a third node answers, and over streams
+ * @param seqNo the sequence number of the ping
+ * @param payload the delegate's payload; null in an ack relayed by a third node or sent over a stream
  */
 @GoStruct("memberlist.ackResp")
 public record Ack(@Unsigned long seqNo, @Nullable Bytes payload) implements Message {

@@ -6,13 +6,13 @@ import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says that a node is there, and what it says of itself.
+ * Announces that a node is alive, with its address and metadata.
  *
- * @param incarnation unsigned, 32 bits; the node's own counter
+ * @param incarnation the node's incarnation number; unsigned, 32 bits
  * @param addr 4 or 16 bytes
- * @param port unsigned, 16 bits; 0 for the port of who hears it
- * @param meta what the node says of itself, for the delegate
- * @param vsn the protocols it speaks: lowest, highest and current one of memberlist, then of the delegate
+ * @param port unsigned, 16 bits; 0 means the receiver's port
+ * @param meta the node's metadata, for the delegate
+ * @param vsn the protocol versions: memberlist's minimum, maximum and current, then the delegate's
  */
 @GoStruct("memberlist.alive")
 public record Alive(

@@ -2,25 +2,34 @@ package dev.praetor.gossip.codec;
 
 import org.jspecify.annotations.Nullable;
 
-/** Bytes that are no message, or one that is refused; the message is memberlist's. Costs the packet or stream that it came with, and nothing else. */
+/**
+ * Thrown for a malformed or rejected message, with memberlist's error text. Only the affected packet or stream is
+ * dropped.
+ */
 public final class CodecException extends Exception {
 
     private static final long serialVersionUID = 1;
 
     private final @Nullable String logged;
 
-    /** One that the other side of a stream is told. */
+    /** Creates an error that is sent to the stream's peer. */
     public CodecException(String message) {
         this(message, null);
     }
 
-    /** One that is only logged, as {@link #logged} answers it, unless {@code logged} is {@code null}. */
+    /**
+     * Creates an error that is only logged, as {@code logged}. If {@code logged} is {@code null}, it is sent to the
+     * peer instead.
+     */
     public CodecException(String message, @Nullable String logged) {
         super(message, null, false, false);
         this.logged = logged;
     }
 
-    /** What is logged where a stream came in, empty for nothing; {@code null} when the other side is told the reason instead. */
+    /**
+     * Returns the log message for an inbound stream, an empty string to log nothing, or {@code null} if the error is
+     * sent to the peer instead.
+     */
     public @Nullable String logged() {
         return logged;
     }

@@ -3,25 +3,25 @@ package dev.praetor.gossip.codec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Several messages in one packet (wire-gossip.md 2.5). */
+/** Packs several messages into one packet (wire-gossip.md 2.5). */
 public final class Compound {
 
-    /** What a compound costs besides its parts, in bytes. */
+    /** The fixed overhead of a compound message, in bytes. */
     public static final int HEADER = 2;
 
-    /** What each part costs besides its own bytes. */
+    /** The overhead of each part, in bytes. */
     public static final int PER_PART = 2;
 
-    private static final int MOST_PARTS = 255;
-    private static final int LONGEST_PART = 0xffff;
+    private static final int MAX_PARTS = 255;
+    private static final int MAX_PART_LENGTH = 0xffff;
 
     private Compound() {}
 
-    /** Packs messages into as few compounds as 255 parts allow. */
+    /** Packs messages into as few compound messages as possible, with at most 255 parts each. */
     public static List<byte[]> pack(List<byte[]> messages) {
         List<byte[]> packed = new ArrayList<>();
-        for (int from = 0; from < messages.size(); from += MOST_PARTS) {
-            packed.add(one(messages.subList(from, Math.min(messages.size(), from + MOST_PARTS))));
+        for (int from = 0; from < messages.size(); from += MAX_PARTS) {
+            packed.add(one(messages.subList(from, Math.min(messages.size(), from + MAX_PARTS))));
         }
         return packed;
     }
@@ -29,8 +29,8 @@ public final class Compound {
     private static byte[] one(List<byte[]> messages) {
         int size = HEADER;
         for (byte[] message : messages) {
-            if (message.length > LONGEST_PART) {
-                throw new IllegalArgumentException("a part of " + message.length + " bytes");
+            if (message.length > MAX_PART_LENGTH) {
+                throw new IllegalArgumentException("compound message part is too long: " + message.length + " bytes");
             }
             size += PER_PART + message.length;
         }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A compressed message.
  *
- * @param algo 0 for LZW, the only one
+ * @param algo 0 for LZW, the only algorithm
  */
 @GoStruct("memberlist.compress")
 record Compressed(@Unsigned long algo, @Nullable Bytes buf) {}

@@ -4,23 +4,23 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 
-/** The layer of compression (wire-gossip.md 2.4). */
+/** The compression layer (wire-gossip.md 2.4). */
 final class Compression {
 
     private static final long LZW = 0;
 
     private Compression() {}
 
-    /** The compressed form of a message, possibly longer. */
+    /** Compresses a message. The result may be longer than the input. */
     static byte[] wrap(byte[] message) {
         Compressed compressed = new Compressed(LZW, Bytes.wrap(LzwWriter.compress(message)));
         return Messages.encode(MessageType.COMPRESS, compressed, CompressedCodec.INSTANCE);
     }
 
     /**
-     * The message within; what is given comes behind the type byte.
+     * Decompresses a message. The given range starts after the type byte.
      *
-     * @param limit of the message in bytes
+     * @param limit the maximum decompressed size in bytes
      */
     static byte[] unwrap(byte[] bytes, int from, int to, int limit) throws CodecException {
         Compressed compressed;

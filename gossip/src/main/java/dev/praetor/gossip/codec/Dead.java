@@ -4,10 +4,10 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Unsigned;
 
 /**
- * Says that a node failed, or left.
+ * Announces that a node has failed or left.
  *
- * @param incarnation the node's, as the sender knows it; unsigned, 32 bits
- * @param from who says so; the node itself when it left
+ * @param incarnation the node's incarnation as known to the sender; unsigned, 32 bits
+ * @param from the reporting node, which is the node itself if it left
  */
 @GoStruct("memberlist.dead")
 public record Dead(@Unsigned long incarnation, String node, String from) implements Message {

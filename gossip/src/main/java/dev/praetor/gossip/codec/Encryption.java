@@ -11,21 +11,21 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** The layer of encryption: a version, a nonce, AES-GCM (wire-gossip.md 2.2). Any thread. */
+/** The encryption layer: a version byte, a nonce and the AES-GCM ciphertext (wire-gossip.md 2.2). Thread-safe. */
 final class Encryption {
 
-    /** What version 1 adds, in bytes. */
+    /** The overhead of encryption version 1, in bytes. */
     static final int OVERHEAD = 29;
 
     private static final int PADDED_OVERHEAD = 45;
-    private static final int LONGEST_PADDING = 16;
+    private static final int MAX_PADDING = 16;
     private static final int NONCE = 12;
     private static final int TAG_BITS = 128;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Encryption() {}
 
-    /** Encrypts as version 1, behind a place for a header. */
+    /** Encrypts with version 1, leaving {@code room} bytes at the front for a header. */
     static byte[] seal(Bytes key, byte[] plain, byte[] additional, int room) {
         byte[] nonce = new byte[NONCE];
         RANDOM.nextBytes(nonce);
@@ -36,15 +36,15 @@ final class Encryption {
             cipher(Cipher.ENCRYPT_MODE, key, nonce, 0, additional)
                     .doFinal(plain, 0, plain.length, sealed, room + 1 + NONCE);
         } catch (GeneralSecurityException cause) {
-            throw new IllegalStateException("AES-GCM does not encrypt", cause);
+            throw new IllegalStateException("AES-GCM encryption failed", cause);
         }
         return sealed;
     }
 
     /**
-     * Decrypts with the first key that fits.
+     * Decrypts with the first key that works.
      *
-     * @throws CodecException with memberlist's reason when none does
+     * @throws CodecException with memberlist's message if no key works
      */
     static byte[] open(List<Bytes> keys, byte[] sealed, int from, byte[] additional) throws CodecException {
         int size = sealed.length - from;
@@ -75,7 +75,7 @@ final class Encryption {
         } catch (AEADBadTagException otherKey) {
             return null;
         } catch (GeneralSecurityException cause) {
-            throw new IllegalStateException("AES-GCM does not decrypt", cause);
+            throw new IllegalStateException("AES-GCM decryption failed", cause);
         }
     }
 
@@ -88,12 +88,12 @@ final class Encryption {
     }
 
     /**
-     * The last byte of what version 0 pads tells how many bytes to cut off, all alike. As the version itself is not sealed, this keeps most of those out in
-     * which only that was changed.
+     * Removes the PKCS #7 padding of version 0. The version byte is not authenticated, so checking every padding byte
+     * rejects most messages in which only the version was altered.
      */
     private static byte[] unpadded(byte[] plain) throws CodecException {
         int padding = plain.length == 0 ? 0 : plain[plain.length - 1] & 0xff;
-        boolean right = padding > 0 && padding <= LONGEST_PADDING && padding <= plain.length;
+        boolean right = padding > 0 && padding <= MAX_PADDING && padding <= plain.length;
         for (int index = plain.length - padding; right && index < plain.length; index++) {
             right = (plain[index] & 0xff) == padding;
         }

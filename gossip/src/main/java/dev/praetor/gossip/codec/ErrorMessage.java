@@ -2,9 +2,7 @@ package dev.praetor.gossip.codec;
 
 import dev.praetor.model.wire.GoStruct;
 
-/**
- * Says over a stream why the other side's message was refused.
- */
+/** Tells a stream's peer why its message was rejected. */
 @GoStruct("memberlist.errResp")
 public record ErrorMessage(String error) implements Message {
 

@@ -6,16 +6,16 @@ import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a node to ping another one.
+ * Asks a node to ping another node.
  *
- * @param seqNo unsigned, 32 bits; comes back in the answer
+ * @param seqNo unsigned, 32 bits; echoed in the response
  * @param target the address to ping, 4 or 16 bytes
- * @param port unsigned, 16 bits; 0 for the port of who is asked
- * @param node who is to be pinged
- * @param nack whether to say so when it does not answer
- * @param sourceAddr where the answer goes, 4 or 16 bytes; without it, to where the packet came from
+ * @param port unsigned, 16 bits; 0 means the receiver's port
+ * @param node the name of the node to ping
+ * @param nack whether to send a nack if the target does not respond
+ * @param sourceAddr the reply address, 4 or 16 bytes; defaults to the packet's source
  * @param sourcePort unsigned, 16 bits
- * @param sourceNode who asks
+ * @param sourceNode the name of the requesting node
  */
 @GoStruct("memberlist.indirectPingReq")
 public record IndirectPing(

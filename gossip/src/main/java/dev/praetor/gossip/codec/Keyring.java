@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The keys of a pool: all are tried on what comes in, the first one, the primary, encrypts what goes out. Never empty. Any thread; readers see a list that
- * does not change, writers take turns by this object's lock.
+ * The encryption keys of a pool. Every key is tried on inbound messages, and the first (primary) key encrypts outbound
+ * messages. Never empty. Thread-safe: readers see an immutable list, and writers hold this object's lock.
  */
 public final class Keyring {
 
     private volatile List<Bytes> keys;
 
     /**
-     * Makes it.
+     * Creates a keyring.
      *
-     * @throws KeyringException when a key is not 16, 24 or 32 bytes long
+     * @throws KeyringException if a key is not 16, 24 or 32 bytes long
      */
     public Keyring(Bytes primary, List<Bytes> others) throws KeyringException {
         check(primary);
@@ -37,20 +37,20 @@ public final class Keyring {
         }
     }
 
-    /** All keys, the primary first. Immutable. */
+    /** Returns an immutable list of all keys, with the primary key first. */
     public List<Bytes> keys() {
         return keys;
     }
 
-    /** The key that encrypts. */
+    /** Returns the key used for encryption. */
     public Bytes primary() {
         return keys.getFirst();
     }
 
     /**
-     * Adds a key behind the others; one that is there already changes nothing.
+     * Appends a key unless it is already installed.
      *
-     * @throws KeyringException when it is not 16, 24 or 32 bytes long
+     * @throws KeyringException if the key is not 16, 24 or 32 bytes long
      */
     public synchronized void add(Bytes key) throws KeyringException {
         check(key);
@@ -63,9 +63,9 @@ public final class Keyring {
     }
 
     /**
-     * Makes a key the primary one.
+     * Makes a key the primary key.
      *
-     * @throws KeyringException when it is not there
+     * @throws KeyringException if the key is not installed
      */
     public synchronized void use(Bytes key) throws KeyringException {
         if (!keys.contains(key)) {
@@ -78,9 +78,9 @@ public final class Keyring {
     }
 
     /**
-     * Removes a key; one that is not there changes nothing.
+     * Removes a key if it is installed.
      *
-     * @throws KeyringException when it is the primary one
+     * @throws KeyringException if it is the primary key
      */
     public synchronized void remove(Bytes key) throws KeyringException {
         if (key.equals(keys.getFirst())) {

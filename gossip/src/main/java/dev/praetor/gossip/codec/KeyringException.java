@@ -1,6 +1,9 @@
 package dev.praetor.gossip.codec;
 
-/** A keyring does not do what was asked; the message is memberlist's (wire-gossip.md section 9). The keyring is as it was. */
+/**
+ * Thrown when a keyring operation fails, leaving the keyring unchanged. The message is memberlist's (wire-gossip.md
+ * section 9).
+ */
 public final class KeyringException extends Exception {
 
     private static final long serialVersionUID = 1;

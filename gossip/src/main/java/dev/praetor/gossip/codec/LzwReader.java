@@ -2,10 +2,13 @@ package dev.praetor.gossip.codec;
 
 import java.util.Arrays;
 
-/** Reads what {@link LzwWriter} or Go's {@code compress/lzw} wrote; a missing opening clear code is taken. For one text; one thread. */
+/**
+ * Decompresses the output of {@link LzwWriter} or Go's {@code compress/lzw}. The initial clear code is optional.
+ * Single-use and not thread-safe.
+ */
 final class LzwReader {
 
-    private static final int MOST_WIDTH = 12;
+    private static final int MAX_WIDTH = 12;
     private static final int NONE = -1;
 
     private final byte[] input;
@@ -28,8 +31,8 @@ final class LzwReader {
         this.input = input;
         this.end = input.length;
         this.limit = limit;
-        // A code takes nine bits at least and defines one more; most texts are short.
-        int codes = (int) Math.min(1 << MOST_WIDTH, LzwWriter.END + 2 + input.length * 8L / 9);
+        // A code is at least nine bits long and defines one new code. Most inputs are short, so size the tables to fit.
+        int codes = (int) Math.min(1 << MAX_WIDTH, LzwWriter.END + 2 + input.length * 8L / 9);
         this.prefixes = new short[codes];
         this.suffixes = new byte[codes];
         this.sequence = new byte[codes];
@@ -37,9 +40,9 @@ final class LzwReader {
     }
 
     /**
-     * The text that was compressed.
+     * Decompresses the input.
      *
-     * @throws CodecException when the input is damaged or the text longer than the limit
+     * @throws CodecException if the input is corrupt or the output exceeds the limit
      */
     static byte[] decompress(byte[] input, int limit) throws CodecException {
         return new LzwReader(input, limit).read();
@@ -66,7 +69,7 @@ final class LzwReader {
         int from = sequence.length;
         int part = code;
         if (code == highest && last != NONE) {
-            // The writer used the code that this very sequence defines: its end is its own beginning.
+            // The writer used the code that this sequence defines, so the sequence ends with its own first byte.
             part = last;
             from--;
         }
@@ -89,7 +92,7 @@ final class LzwReader {
         if (highest < overflow) {
             return;
         }
-        if (width == MOST_WIDTH) {
+        if (width == MAX_WIDTH) {
             last = NONE;
             highest--;
             return;
@@ -101,7 +104,7 @@ final class LzwReader {
     private void append(int from) throws CodecException {
         int more = sequence.length - from;
         if (more > limit - length) {
-            throw new CodecException("lzw: text longer than " + limit + " bytes");
+            throw new CodecException("lzw: output longer than " + limit + " bytes");
         }
         if (out.length - length < more) {
             out = Arrays.copyOf(out, (int) Math.min(limit, Math.max(out.length * 2L, (long) length + more)));

@@ -3,18 +3,22 @@ package dev.praetor.gossip.codec;
 import java.util.Arrays;
 
 /**
- * Compresses as Go's {@code compress/lzw} does with the least significant bit first and literals of 8 bits, byte for byte: opens with a clear code, resets the
- * table as soon as the next code would be 4095, ends with an end code (wire-gossip.md 2.4; vector {@code calc-lzw}). For one text; one thread.
+ * Compresses exactly as Go's {@code compress/lzw} does with LSB order and 8-bit literals. The output starts with a
+ * clear code and ends with an end code, and the table is reset when the next code would be 4095 (wire-gossip.md 2.4;
+ * vector {@code calc-lzw}). Single-use and not thread-safe.
  */
 final class LzwWriter {
 
     static final int CLEAR = 256;
     static final int END = 257;
     private static final int LAST_CODE = 4095;
-    private static final int FEWEST_SLOTS = 1 << 6;
-    private static final int MOST_SLOTS = 1 << 14;
+    private static final int MIN_SLOTS = 1 << 6;
+    private static final int MAX_SLOTS = 1 << 14;
 
-    /** Keys of sequences, each the code of all but its last byte and that byte, plus one; 0 for a free slot. At most half of the slots are taken. */
+    /**
+     * The hash table keys. Each is a sequence's prefix code and last byte, plus one; 0 marks a free slot. The load
+     * factor is at most one half.
+     */
     private final int[] keys;
 
     private final short[] codes;
@@ -29,15 +33,14 @@ final class LzwWriter {
 
     private LzwWriter(int size) {
         out = new byte[size / 2 + 16];
-        // Each byte of the text gives at most one sequence; most texts are short.
-        int slots = Math.clamp(
-                Integer.highestOneBit(Math.max(1, Math.min(size, LAST_CODE))) * 4L, FEWEST_SLOTS, MOST_SLOTS);
+        // Each input byte adds at most one sequence. Most inputs are short, so size the table to fit.
+        int slots =
+                Math.clamp(Integer.highestOneBit(Math.max(1, Math.min(size, LAST_CODE))) * 4L, MIN_SLOTS, MAX_SLOTS);
         keys = new int[slots];
         codes = new short[slots];
         slotBits = Integer.numberOfTrailingZeros(slots);
     }
 
-    /** The compressed form of a text. */
     static byte[] compress(byte[] text) {
         return new LzwWriter(text.length).write(text);
     }
@@ -59,7 +62,7 @@ final class LzwWriter {
         return Arrays.copyOf(out, length);
     }
 
-    /** Takes one more byte to the sequence of a code; answers the code of the sequence that is being gathered then. */
+    /** Extends the current sequence by one byte and returns the code of the new current sequence. */
     private int next(int current, int literal) {
         int key = (current << 8 | literal) + 1;
         int slot = slot(key);
@@ -81,7 +84,7 @@ final class LzwWriter {
         return (key * 0x9e37_79b1) >>> (32 - slotBits);
     }
 
-    /** Counts a code as given; false when all were and the table began anew. */
+    /** Allocates the next code. Returns false if the codes were exhausted and the table was reset. */
     private boolean advance() {
         highest++;
         if (highest == overflow) {

@@ -1,9 +1,9 @@
 package dev.praetor.gossip.codec;
 
-/** A message of memberlist (wire-gossip.md section 3) without the layers around it. */
+/** A memberlist message without its outer layers (wire-gossip.md section 3). */
 public sealed interface Message
         permits Ping, IndirectPing, Ack, Nack, Suspect, Alive, Dead, UserMessage, ErrorMessage, PushPull {
 
-    /** The byte that goes before it. */
+    /** Returns the type byte that precedes the message. */
     int type();
 }

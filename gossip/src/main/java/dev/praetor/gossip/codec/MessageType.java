@@ -1,6 +1,6 @@
 package dev.praetor.gossip.codec;
 
-/** The bytes that messages and layers begin with (wire-gossip.md section 3). */
+/** The type bytes of messages and layers (wire-gossip.md section 3). */
 public final class MessageType {
 
     public static final int PING = 0;

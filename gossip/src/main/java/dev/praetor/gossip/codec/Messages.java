@@ -7,18 +7,18 @@ import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Single messages: a type byte and one msgpack value (wire-gossip.md sections 1 and 3). */
+/** Encodes and decodes single messages: a type byte and one msgpack value (wire-gossip.md sections 1 and 3). */
 public final class Messages {
 
-    private static final long MOST_32 = 0xffff_ffffL;
-    private static final int MOST_16 = 0xffff;
+    private static final long MAX_UINT32 = 0xffff_ffffL;
+    private static final int MAX_UINT16 = 0xffff;
 
     private Messages() {}
 
     /**
-     * The bytes of a message as it goes into a packet.
+     * Encodes a message for a packet.
      *
-     * @throws IllegalArgumentException for one that only streams carry in parts
+     * @throws IllegalArgumentException for a push/pull, which only streams carry
      */
     public static byte[] encode(Message message) {
         return switch (message) {
@@ -31,7 +31,8 @@ public final class Messages {
             case Dead dead -> encode(MessageType.DEAD, dead, DeadCodec.INSTANCE);
             case ErrorMessage error -> encode(MessageType.ERROR, error, ErrorMessageCodec.INSTANCE);
             case UserMessage user -> user(user.content());
-            case PushPull state -> throw new IllegalArgumentException("a state goes over streams: " + state.join());
+            case PushPull state ->
+                throw new IllegalArgumentException("push/pull cannot be sent in a packet: join=" + state.join());
         };
     }
 
@@ -50,10 +51,10 @@ public final class Messages {
     }
 
     /**
-     * Reads a message of a packet, of any type but the layers.
+     * Decodes a message from a packet. Does not handle the layer types.
      *
      * @return {@code null} for a type that packets do not carry
-     * @throws CodecException with memberlist's text when it is damaged
+     * @throws CodecException with memberlist's message if the input is malformed
      */
     static @Nullable Message decode(int type, byte[] bytes, int from, int to) throws CodecException {
         return switch (type) {
@@ -71,7 +72,7 @@ public final class Messages {
         };
     }
 
-    /** Whether the numbers of a message fit their Go types. */
+    /** Checks that the numbers in a message fit their Go types. */
     private interface Check<T> {
         T check(T message) throws CodecException;
     }
@@ -90,52 +91,52 @@ public final class Messages {
     }
 
     static Ping check(Ping ping) throws CodecException {
-        number(ping.seqNo(), MOST_32);
-        number(ping.sourcePort(), MOST_16);
+        number(ping.seqNo(), MAX_UINT32);
+        number(ping.sourcePort(), MAX_UINT16);
         return ping;
     }
 
     private static IndirectPing check(IndirectPing ping) throws CodecException {
-        number(ping.seqNo(), MOST_32);
-        number(ping.port(), MOST_16);
-        number(ping.sourcePort(), MOST_16);
+        number(ping.seqNo(), MAX_UINT32);
+        number(ping.port(), MAX_UINT16);
+        number(ping.sourcePort(), MAX_UINT16);
         return ping;
     }
 
     static Ack check(Ack ack) throws CodecException {
-        number(ack.seqNo(), MOST_32);
+        number(ack.seqNo(), MAX_UINT32);
         return ack;
     }
 
     private static Nack check(Nack nack) throws CodecException {
-        number(nack.seqNo(), MOST_32);
+        number(nack.seqNo(), MAX_UINT32);
         return nack;
     }
 
     private static Suspect check(Suspect suspect) throws CodecException {
-        number(suspect.incarnation(), MOST_32);
+        number(suspect.incarnation(), MAX_UINT32);
         return suspect;
     }
 
     private static Alive check(Alive alive) throws CodecException {
-        number(alive.incarnation(), MOST_32);
-        number(alive.port(), MOST_16);
+        number(alive.incarnation(), MAX_UINT32);
+        number(alive.port(), MAX_UINT16);
         return alive;
     }
 
     private static Dead check(Dead dead) throws CodecException {
-        number(dead.incarnation(), MOST_32);
+        number(dead.incarnation(), MAX_UINT32);
         return dead;
     }
 
     static NodeState check(NodeState node) throws CodecException {
-        number(node.incarnation(), MOST_32);
-        number(node.port(), MOST_16);
+        number(node.incarnation(), MAX_UINT32);
+        number(node.port(), MAX_UINT16);
         return node;
     }
 
-    private static void number(long value, long most) throws CodecException {
-        if (value < 0 || value > most) {
+    private static void number(long value, long max) throws CodecException {
+        if (value < 0 || value > max) {
             throw new CodecException("codec.decoder: Overflow uint value: " + Long.toUnsignedString(value));
         }
     }

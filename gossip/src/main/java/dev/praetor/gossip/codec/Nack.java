@@ -3,9 +3,7 @@ package dev.praetor.gossip.codec;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Unsigned;
 
-/**
- * Answers an indirect ping when the node meant did not.
- */
+/** The response to an indirect ping whose target did not respond. */
 @GoStruct("memberlist.nackResp")
 public record Nack(@Unsigned long seqNo) implements Message {
 

@@ -5,15 +5,15 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the layers off a packet and reads its messages (wire-gossip.md sections 2 and 3). What is damaged is told to the sink in memberlist's words and costs
- * no more than its part of the packet. Any thread.
+ * Unwraps a packet and decodes its messages (wire-gossip.md sections 2 and 3). A malformed part is reported to the sink
+ * with memberlist's message and does not affect the other parts. Thread-safe.
  */
 public final class PacketReader {
 
-    /** As much may become of all that is compressed in one packet: as much as fits into a datagram. */
+    /** The maximum total decompressed size of one packet, which is the size of the largest datagram. */
     static final int MOST_EXPANDED = 1 << 16;
 
-    /** How deep layers and compounds may nest. */
+    /** The maximum nesting depth of layers and compound messages. */
     static final int MOST_NESTED = 16;
 
     private static final byte[] NOTHING = {};
@@ -23,36 +23,36 @@ public final class PacketReader {
     private final boolean verified;
 
     /**
-     * Makes it.
+     * Creates a reader.
      *
-     * @param keyring {@code null} where packets come plain
-     * @param verified whether packets that are not encrypted are refused, when there is a keyring
+     * @param keyring {@code null} if encryption is disabled
+     * @param verified whether to reject unencrypted packets when there is a keyring
      */
     public PacketReader(@Nullable Keyring keyring, boolean verified) {
         this.keyring = keyring;
         this.verified = verified;
     }
 
-    /** Takes what is found in a packet, in order. */
+    /** Receives the contents of a packet in order. */
     public interface Sink {
 
         void message(Message message);
 
-        /** Something was refused; {@code text} is memberlist's. */
+        /** Reports rejected input, with memberlist's error message. */
         void refused(String text);
 
-        /** Something is odd; {@code text} is memberlist's. */
+        /** Reports suspicious input, with memberlist's warning. */
         void odd(String text);
     }
 
     /**
      * Reads a packet.
      *
-     * @param from the sender as texts name it, {@code from=127.0.0.1:8301}
+     * @param from the sender as it appears in log messages, such as {@code from=127.0.0.1:8301}
      */
     public void read(byte[] packet, String from, Sink sink) {
         if (packet.length < 1) {
-            // The number is that of the buffer, as memberlist says it.
+            // memberlist reports the size of its buffer here, not the size of the packet.
             sink.refused("UDP packet too short (65536 bytes) " + from);
             return;
         }
@@ -105,7 +105,7 @@ public final class PacketReader {
         return value;
     }
 
-    /** One way through the layers of a packet. */
+    /** The state of one traversal of a packet's layers. */
     private static final class Walk {
 
         private final String from;

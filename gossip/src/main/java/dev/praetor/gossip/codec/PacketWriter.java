@@ -4,8 +4,8 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the layers around what goes into a packet: compression where it makes it shorter, a checksum where the other side knows one, encryption (wire-gossip.md
- * section 2). Any thread.
+ * Wraps a message for a packet: compresses it if that saves space, adds a checksum if the peer supports it, and
+ * encrypts it (wire-gossip.md section 2). Thread-safe.
  */
 public final class PacketWriter {
 
@@ -16,24 +16,24 @@ public final class PacketWriter {
     private final boolean compression;
 
     /**
-     * Makes it.
+     * Creates a writer.
      *
-     * @param keyring {@code null} where packets go plain
+     * @param keyring {@code null} to send packets unencrypted
      */
     public PacketWriter(@Nullable Keyring keyring, boolean compression) {
         this.keyring = keyring;
         this.compression = compression;
     }
 
-    /** What encryption adds to a packet, in bytes. */
+    /** Returns the encryption overhead per packet, in bytes. */
     public int overhead() {
         return keyring == null ? 0 : Encryption.OVERHEAD;
     }
 
     /**
-     * The packet of a message.
+     * Returns the packet for a message.
      *
-     * @param checksum whether the other side knows checksums
+     * @param checksum whether the peer supports checksums
      */
     public byte[] write(byte[] message, boolean checksum) {
         byte[] content = message;

@@ -6,13 +6,13 @@ import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a node whether it lives.
+ * A liveness probe.
  *
- * @param seqNo unsigned, 32 bits; comes back in the answer
- * @param node who is meant; empty for whoever gets it
- * @param sourceAddr where the answer goes, 4 or 16 bytes; without it, to where the packet came from
+ * @param seqNo unsigned, 32 bits; echoed in the ack
+ * @param node the intended recipient; empty matches any node
+ * @param sourceAddr the reply address, 4 or 16 bytes; defaults to the packet's source
  * @param sourcePort unsigned, 16 bits
- * @param sourceNode who asks
+ * @param sourceNode the name of the probing node
  */
 @GoStruct("memberlist.ping")
 public record Ping(

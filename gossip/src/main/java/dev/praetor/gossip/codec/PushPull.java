@@ -4,11 +4,11 @@ import dev.praetor.base.Bytes;
 import java.util.List;
 
 /**
- * All that a node knows, as it goes over a stream (wire-gossip.md 5.2).
+ * A node's full state, sent over a stream (wire-gossip.md 5.2).
  *
- * @param join whether the one who began is joining
- * @param nodes the nodes in every state
- * @param userState the delegate's part, possibly empty
+ * @param join whether the initiator is joining
+ * @param nodes all known nodes, whatever their state
+ * @param userState the delegate's state, possibly empty
  */
 public record PushPull(boolean join, List<NodeState> nodes, Bytes userState) implements Message {
 

@@ -3,10 +3,10 @@ package dev.praetor.gossip.codec;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * What a {@link PushPull} begins with.
+ * The header of a {@link PushPull}.
  *
- * @param nodes how many nodes follow
- * @param userStateLen how many bytes of the delegate follow those
+ * @param nodes the number of nodes that follow
+ * @param userStateLen the length in bytes of the delegate's state, which follows the nodes
  */
 @GoStruct("memberlist.pushPullHeader")
 record PushPullHeader(int nodes, int userStateLen, boolean join) {}

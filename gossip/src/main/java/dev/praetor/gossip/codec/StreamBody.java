@@ -7,13 +7,13 @@ import dev.praetor.model.wire.MsgpackReader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the innermost message of a stream. For one message; one thread. */
+/** Decodes the innermost message of a stream. Single-use and not thread-safe. */
 final class StreamBody {
 
     private final byte[] content;
     private final MsgpackReader in;
 
-    /** A body with its type byte. */
+    /** Creates a decoder for {@code content}, which starts with the type byte. */
     StreamBody(byte[] content) {
         this.content = content;
         this.in = new MsgpackReader(content, 1, content.length);
@@ -25,7 +25,7 @@ final class StreamBody {
             case MessageType.PING -> named("Failed to decode ping: ", type);
             case MessageType.USER -> named("Failed to receive user message: ", type);
             case MessageType.PUSH_PULL -> named("Failed to read remote state: ", type);
-            // As first message of a stream these two are none, damaged or not.
+            // These two types are invalid as the first message of a stream, even when well-formed.
             case MessageType.ACK, MessageType.ERROR -> named(invalid(type), type);
             default -> throw new CodecException(invalid(type), invalid(type));
         };

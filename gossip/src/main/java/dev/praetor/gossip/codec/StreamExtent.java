@@ -6,12 +6,12 @@ import dev.praetor.model.wire.MsgpackReader;
 import java.util.Arrays;
 
 /**
- * Finds where a message on a stream ends while its bytes come in: streams announce their length only when they are encrypted (wire-gossip.md section 5). Looks
- * at each byte about once. For one stream; one thread.
+ * Finds the end of a stream message as its bytes arrive, because only encrypted streams have a length prefix
+ * (wire-gossip.md section 5). Examines each byte about once. Use one instance per stream. Not thread-safe.
  */
 public final class StreamExtent {
 
-    /** What is looked for. */
+    /** The part of the message that is expected next. */
     private enum Part {
         TYPE,
         FRAME,
@@ -29,10 +29,10 @@ public final class StreamExtent {
     private long size;
 
     /**
-     * Looks at what has come so far, from the beginning of the stream.
+     * Scans the bytes received so far, given from the start of the stream.
      *
-     * @return whether a whole message is there
-     * @throws CodecException when it will be longer than a message may be, or is none
+     * @return whether the message is complete
+     * @throws CodecException if the message is invalid or would exceed the size limit
      */
     public boolean isWhole(byte[] bytes, int length) throws CodecException {
         while (part != Part.END) {
@@ -43,12 +43,12 @@ public final class StreamExtent {
         return true;
     }
 
-    /** How long the message is; only when it is whole. */
+    /** Returns the length of the message. Valid only once it is complete. */
     public int length() {
         return (int) at;
     }
 
-    /** Passes over one part; false when it is not there yet. */
+    /** Skips one part. Returns false if the part has not fully arrived. */
     private boolean pass(byte[] bytes, int length) throws CodecException {
         return switch (part) {
             case TYPE -> type(bytes, length);
@@ -80,7 +80,7 @@ public final class StreamExtent {
         return true;
     }
 
-    /** No pool of Consul has a label, so any is refused. */
+    /** Rejects any label, because Consul's pools do not use labels. */
     private static boolean label(byte[] bytes, int length) throws CodecException {
         if (length < 2) {
             return false;
@@ -127,7 +127,7 @@ public final class StreamExtent {
                 size = header.userStateLen();
                 values = header.nodes();
             }
-        } catch (MsgpackException refusedByWhoReadsIt) {
+        } catch (MsgpackException reportedByDecoder) {
             size = -1;
         }
         if (size < 0 || values < 0) {
@@ -149,7 +149,7 @@ public final class StreamExtent {
         return true;
     }
 
-    /** Passes over as many msgpack values as are wanted, header by header. */
+    /** Skips the remaining msgpack values, one header at a time. */
     private boolean values(byte[] bytes, int length, Part next) throws CodecException {
         while (values > 0) {
             if (at >= length) {
@@ -174,7 +174,7 @@ public final class StreamExtent {
         return true;
     }
 
-    /** How many bytes of a length follow the first one. */
+    /** Returns the number of length bytes that follow the first byte. */
     private static int sizeBytes(int first) {
         return switch (first) {
             case 0xc4, 0xc7, 0xd9 -> 1;
@@ -184,7 +184,7 @@ public final class StreamExtent {
         };
     }
 
-    /** The count within the first byte. */
+    /** Returns the count embedded in the first byte. */
     private static int fixed(int first) {
         return (first & 0xe0) == 0xa0 ? first & 31 : first & 15;
     }
@@ -204,7 +204,7 @@ public final class StreamExtent {
         return isContainer(first) ? count : 0;
     }
 
-    /** The bytes behind the header of what is no container. */
+    /** Returns the number of bytes after the header of a non-container value. */
     private static long payload(int first, long count) {
         if ((first & 0xe0) == 0xa0) {
             return count;

@@ -3,22 +3,22 @@ package dev.praetor.gossip.codec;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a message of a stream, of which {@link StreamExtent} has found the end (wire-gossip.md section 5). Any thread. */
+/** Decodes a stream message once {@link StreamExtent} has found its end (wire-gossip.md section 5). Thread-safe. */
 public final class StreamReader {
 
-    /** As long may a message be, encrypted or not, compressed or not. */
+    /** The maximum message size, before and after decryption and decompression. */
     public static final int MOST = 20 * 1024 * 1024;
 
-    private static final String NOTHING_CAME = "EOF";
+    private static final String EOF = "EOF";
 
     private final @Nullable Keyring keyring;
     private final boolean verified;
 
     /**
-     * Makes it.
+     * Creates a reader.
      *
-     * @param keyring {@code null} where streams come plain
-     * @param verified whether streams that are not encrypted are refused, when there is a keyring
+     * @param keyring {@code null} if encryption is disabled
+     * @param verified whether to reject unencrypted streams when there is a keyring
      */
     public StreamReader(@Nullable Keyring keyring, boolean verified) {
         this.keyring = keyring;
@@ -26,10 +26,10 @@ public final class StreamReader {
     }
 
     /**
-     * The message of a stream.
+     * Decodes the message of a stream.
      *
-     * @param stream all of it; what ended too early is refused as memberlist refuses it
-     * @throws CodecException in memberlist's words
+     * @param stream the whole stream; a truncated stream is rejected as memberlist rejects it
+     * @throws CodecException with memberlist's message
      */
     public Message read(byte[] stream) throws CodecException {
         if (stream.length > 0 && (stream[0] & 0xff) == MessageType.LABEL) {
@@ -37,7 +37,7 @@ public final class StreamReader {
         }
         byte[] content = uncompressed(decrypted(stream));
         if (content.length == 0) {
-            throw new CodecException(NOTHING_CAME);
+            throw new CodecException(EOF);
         }
         return new StreamBody(content).read();
     }
@@ -65,7 +65,7 @@ public final class StreamReader {
             return content;
         }
         if (content.length == 1) {
-            throw new CodecException(NOTHING_CAME, "");
+            throw new CodecException(EOF, "");
         }
         return Compression.unwrap(content, 1, content.length, MOST);
     }

@@ -4,7 +4,10 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.wire.MsgpackWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the bytes of a message on a stream: always compressed, then encrypted in a frame (wire-gossip.md section 5). Any thread. */
+/**
+ * Encodes a stream message: compresses it regardless of size, then encrypts and frames it (wire-gossip.md section 5).
+ * Thread-safe.
+ */
 public final class StreamWriter {
 
     static final int FRAME_HEADER = 5;
@@ -13,16 +16,16 @@ public final class StreamWriter {
     private final boolean compression;
 
     /**
-     * Makes it.
+     * Creates a writer.
      *
-     * @param keyring {@code null} where streams go plain
+     * @param keyring {@code null} to send streams unencrypted
      */
     public StreamWriter(@Nullable Keyring keyring, boolean compression) {
         this.keyring = keyring;
         this.compression = compression;
     }
 
-    /** The whole stream in one direction. */
+    /** Returns all bytes to send in one direction of a stream. */
     public byte[] write(Message message) {
         byte[] plain = encode(message);
         byte[] content = compression ? Compression.wrap(plain) : plain;

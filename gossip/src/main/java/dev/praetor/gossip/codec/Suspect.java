@@ -4,11 +4,11 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Unsigned;
 
 /**
- * Says that a node does not answer.
+ * Announces that a node is suspected of having failed.
  *
- * @param incarnation the node's, as the accuser knows it; unsigned, 32 bits
- * @param node the accused
- * @param from the accuser
+ * @param incarnation the node's incarnation as known to the sender; unsigned, 32 bits
+ * @param node the suspected node
+ * @param from the node that suspects it
  */
 @GoStruct("memberlist.suspect")
 public record Suspect(@Unsigned long incarnation, String node, String from) implements Message {

@@ -2,6 +2,6 @@ package dev.praetor.gossip.codec;
 
 import dev.praetor.model.wire.GoStruct;
 
-/** What a user message begins with on a stream: its length in bytes. */
+/** The header of a user message on a stream, which gives its length in bytes. */
 @GoStruct("memberlist.userMsgHeader")
 record UserHeader(int userMsgLen) {}

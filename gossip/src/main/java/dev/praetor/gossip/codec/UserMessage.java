@@ -2,7 +2,7 @@ package dev.praetor.gossip.codec;
 
 import dev.praetor.base.Bytes;
 
-/** A message of the delegate, without the type byte of memberlist. */
+/** A delegate message, without memberlist's type byte. */
 public record UserMessage(Bytes content) implements Message {
 
     @Override

@@ -1,4 +1,6 @@
-/** The bytes of memberlist's packets and streams (wire-gossip.md sections 1 to 5): pure functions, and the keyring. */
+/**
+ * The wire format of memberlist packets and streams (wire-gossip.md sections 1 to 5). Stateless except for the keyring.
+ */
 @NullMarked
 package dev.praetor.gossip.codec;
 

@@ -10,7 +10,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** The coordinates of this member and of those that it measured. Changed by the pool's thread, read by any. */
+/**
+ * The coordinates of this member and of the members it has probed. Written on the pool's thread and readable from any
+ * thread.
+ */
 public final class CoordinateCache {
 
     private static final double MILLIS = 1e3;
@@ -30,30 +33,30 @@ public final class CoordinateCache {
         this.own = vivaldi.coordinate();
     }
 
-    /** Any thread: where this member is. */
+    /** Returns this member's coordinate. Thread-safe. */
     public Coord own() {
         return own;
     }
 
-    /** Any thread: where a member is; {@code null} when nothing is known. */
+    /** Returns a member's coordinate, or {@code null} if it is unknown. Thread-safe. */
     public @Nullable Coord of(String name) {
         return name.equals(self) ? own : others.get(name);
     }
 
-    /** Any thread: how often this member's coordinate was begun anew. */
+    /** Returns how many times this member's coordinate was reset. Thread-safe. */
     public int resets() {
         return resets;
     }
 
-    /** What goes with an answer to a probe. */
+    /** Returns the payload for a ping ack. */
     public byte[] acknowledgement() {
         return CoordinateForm.encode(own);
     }
 
     /**
-     * Learns from an answer to a probe.
+     * Updates the coordinates from a ping ack.
      *
-     * @return how far that moved this member, in milliseconds; -1 when it was not learnt from
+     * @return how far this member's coordinate moved, in milliseconds, or -1 if the sample was rejected
      */
     public double probed(String name, Duration roundTrip, byte[] acknowledgement) {
         if (acknowledgement.length == 0) {
@@ -78,7 +81,6 @@ public final class CoordinateCache {
         return Coordinates.distance(own, before) * MILLIS;
     }
 
-    /** Forgets a member. */
     public void forget(String name) {
         others.remove(name);
         vivaldi.forget(name);

@@ -6,14 +6,13 @@ import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 
-/** A coordinate as it goes with the answer to a probe: a version, then msgpack (wire-gossip.md section 8). Pure. */
+/** Encodes a coordinate as the payload of a ping ack: a version byte, then msgpack (wire-gossip.md section 8). */
 public final class CoordinateForm {
 
     private static final int VERSION = 1;
 
     private CoordinateForm() {}
 
-    /** The bytes of a coordinate. */
     public static byte[] encode(Coord coord) {
         MsgpackWriter out = new MsgpackWriter(128);
         out.rawByte(VERSION);
@@ -22,17 +21,17 @@ public final class CoordinateForm {
     }
 
     /**
-     * The coordinate that bytes mean.
+     * Decodes a coordinate.
      *
-     * @throws MsgpackException when they mean none, or one of another version
+     * @throws MsgpackException if the input is malformed or has an unsupported version
      */
-    public static Coord decode(byte[] form) {
-        if (form.length == 0) {
+    public static Coord decode(byte[] encoded) {
+        if (encoded.length == 0) {
             throw new MsgpackException("no coordinate");
         }
-        if (form[0] != VERSION) {
-            throw new MsgpackException("Unsupported ping version: " + form[0]);
+        if (encoded[0] != VERSION) {
+            throw new MsgpackException("Unsupported ping version: " + encoded[0]);
         }
-        return new MsgpackReader(form, 1, form.length).value(CoordCodec.INSTANCE, CoordCodec.ZERO);
+        return new MsgpackReader(encoded, 1, encoded.length).value(CoordCodec.INSTANCE, CoordCodec.ZERO);
     }
 }

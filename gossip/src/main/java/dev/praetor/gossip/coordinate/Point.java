@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A coordinate that forces move: eight dimensions and a height, in seconds (wire-gossip.md section 8). The array is never changed. Immutable.
+ * A Vivaldi coordinate with eight dimensions and a height, in seconds (wire-gossip.md section 8). Immutable; the array
+ * is never modified.
  */
 record Point(double[] vector, double error, double adjustment, double height) {
 
@@ -14,14 +15,14 @@ record Point(double[] vector, double error, double adjustment, double height) {
     static final double LARGEST_ERROR = 1.5;
     static final double SMALLEST_HEIGHT = 10e-6;
 
-    /** What is as good as zero. */
+    /** The threshold below which a value counts as zero. */
     static final double TINY = 1e-6;
 
     private static final double NANOS = 1e9;
 
     static final Point ORIGIN = new Point(new double[DIMENSIONS], LARGEST_ERROR, 0, SMALLEST_HEIGHT);
 
-    /** The place of a coordinate, which has as many dimensions. */
+    /** Converts a coordinate, which must have the same number of dimensions. */
     static Point of(Coord coord) {
         double[] vector = new double[DIMENSIONS];
         List<Double> values = coord.vec();
@@ -48,12 +49,12 @@ record Point(double[] vector, double error, double adjustment, double height) {
         return Double.isFinite(error) && Double.isFinite(adjustment) && Double.isFinite(height);
     }
 
-    /** Without the adjustments, in seconds. */
+    /** Returns the distance in seconds, without adjustments. */
     double rawDistance(Point other) {
         return length(difference(other)) + height + other.height;
     }
 
-    /** With the adjustments, in seconds, cut to whole nanoseconds as Go's durations are. */
+    /** Returns the adjusted distance in seconds, truncated to nanoseconds like a Go duration. */
     double distance(Point other) {
         double raw = rawDistance(other);
         double adjusted = raw + adjustment + other.adjustment;
@@ -62,7 +63,7 @@ record Point(double[] vector, double error, double adjustment, double height) {
         return wholeSeconds + nanos % 1_000_000_000 / NANOS;
     }
 
-    /** Where a force away from another point moves this one. */
+    /** Returns the result of applying a force that pushes this point away from {@code other}. */
     Point pushed(double force, Point other, RandomGenerator random) {
         double[] unit = difference(other);
         double distance = length(unit);

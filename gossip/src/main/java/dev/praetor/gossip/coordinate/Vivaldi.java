@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * This member's place in the network, which each measured round trip moves a little (wire-gossip.md section 8; Dabek et al., "Vivaldi: A Decentralized Network
- * Coordinate System", with the height, adjustment and gravity of Ledlie et al., "Network Coordinates in the Wild"). Owned by the pool's thread.
+ * Maintains this member's network coordinate from measured round-trip times (wire-gossip.md section 8; Dabek et al.,
+ * "Vivaldi: A Decentralized Network Coordinate System", with the height, adjustment and gravity of Ledlie et al.,
+ * "Network Coordinates in the Wild"). Confined to the pool's thread.
  */
 public final class Vivaldi {
 
@@ -19,7 +20,7 @@ public final class Vivaldi {
     private static final double GRAVITY = 150;
     private static final int ADJUSTMENT_SAMPLES = 20;
     private static final int LATENCY_SAMPLES = 3;
-    private static final Duration LONGEST_ROUND_TRIP = Duration.ofSeconds(10);
+    private static final Duration MAX_ROUND_TRIP = Duration.ofSeconds(10);
     private static final double NANOS = 1e9;
 
     private final RandomGenerator random;
@@ -29,35 +30,34 @@ public final class Vivaldi {
     private Point place = Point.ORIGIN;
     private int resets;
 
-    /** A member that has met no other one. */
+    /** Starts at the origin. */
     public Vivaldi(RandomGenerator random) {
         this.random = random;
     }
 
-    /** Where this member is. */
     public Coord coordinate() {
         return place.coord();
     }
 
-    /** How often the coordinate became none and was begun anew. */
+    /** Returns how many times the coordinate became invalid and was reset. */
     public int resets() {
         return resets;
     }
 
-    /** Puts this member somewhere, for tests. */
+    /** Sets the coordinate. For tests. */
     void place(Coord coord) {
         place = Point.of(coord);
     }
 
-    /** Forgets what was measured with a member. */
+    /** Discards the latency samples of a member. */
     public void forget(String node) {
         latencies.remove(node);
     }
 
     /**
-     * Learns of a round trip to another member.
+     * Updates the coordinate from the round-trip time to another member.
      *
-     * @return why it was not learnt from, empty when it was
+     * @return the reason the sample was rejected, or an empty string if it was used
      */
     public String update(String node, Coord other, Duration roundTrip) {
         if (!Coordinates.isCompatible(other)) {
@@ -67,7 +67,7 @@ public final class Vivaldi {
         if (!there.isFinite()) {
             return "coordinate isn't valid";
         }
-        if (roundTrip.isNegative() || roundTrip.compareTo(LONGEST_ROUND_TRIP) > 0) {
+        if (roundTrip.isNegative() || roundTrip.compareTo(MAX_ROUND_TRIP) > 0) {
             return "round trip time not in valid range, duration " + roundTrip
                     + " is not a positive value less than 10s";
         }
@@ -83,7 +83,7 @@ public final class Vivaldi {
         return "";
     }
 
-    /** The middle one of the last samples of a node. */
+    /** Records a sample and returns the median of the node's recent samples. */
     private double median(String node, double seconds) {
         double[] before = latencies.getOrDefault(node, new double[0]);
         int kept = Math.min(before.length, LATENCY_SAMPLES - 1);

@@ -1,4 +1,4 @@
-/** Where members are in the network: Vivaldi coordinates (wire-gossip.md section 8). */
+/** Vivaldi network coordinates (wire-gossip.md section 8). */
 @NullMarked
 package dev.praetor.gossip.coordinate;
 

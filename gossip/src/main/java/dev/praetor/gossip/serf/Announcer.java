@@ -6,7 +6,7 @@ import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
 import org.slf4j.Logger;
 
-/** Tells the log, the snapshot and the listener what happened to members, each thing once. Owned by the pool's thread. */
+/** Reports each member event once to the log, the serf snapshot and the listener. Confined to the pool's thread. */
 final class Announcer {
 
     private final RejoinLog rejoinLog;
@@ -31,7 +31,9 @@ final class Announcer {
         tell(MemberEvent.Kind.FAILED, known.member);
     }
 
-    /** @param how {@code ""}, or {@code " (forced)"} for one that was made to */
+    /**
+     * @param how {@code " (forced)"} for a force-leave, otherwise {@code ""}
+     */
     void left(KnownMember known, String how) {
         log.info("serf: EventMemberLeave{}: {} {}", how, known.name(), known.ip());
         rejoinLog.gone(known.name());
@@ -43,7 +45,9 @@ final class Announcer {
         tell(MemberEvent.Kind.UPDATED, known.member);
     }
 
-    /** @param forced whether it was made to be forgotten */
+    /**
+     * @param forced whether the member was pruned
+     */
     void reaped(KnownMember known, boolean forced) {
         if (forced) {
             log.info("serf: EventMemberReap (forced): {} {}", known.name(), known.ip());

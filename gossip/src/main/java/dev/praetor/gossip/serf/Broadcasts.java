@@ -7,13 +7,16 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** serf's messages that are spread by gossip: intents go first, then queries, then events (wire-gossip.md section 2). Owned by the pool's thread. */
+/**
+ * Serf's broadcast queues. Intents are sent first, then queries, then events (wire-gossip.md section 2). Confined to
+ * the pool's thread.
+ */
 final class Broadcasts {
 
-    /** More than fits into a packet would stay in the queue for ever: memberlist's packets have 1400 bytes. */
-    private static final int LONGEST = 1_300;
+    /** A message that does not fit in memberlist's 1400-byte packets would stay queued forever. */
+    private static final int MAX_MESSAGE_SIZE = 1_300;
 
-    private static final int LEAST_DEPTH = 4_096;
+    private static final int MIN_DEPTH = 4_096;
 
     private final TransmitQueue intents;
     private final TransmitQueue queries;
@@ -35,7 +38,9 @@ final class Broadcasts {
         add(intents, message, null);
     }
 
-    /** @param sent run when it was sent as often as it should be */
+    /**
+     * @param sent runs after the last retransmission
+     */
     void intent(byte[] message, Runnable sent) {
         add(intents, message, sent);
     }
@@ -49,12 +54,12 @@ final class Broadcasts {
     }
 
     private static void add(TransmitQueue queue, byte[] message, @Nullable Runnable sent) {
-        if (message.length <= LONGEST) {
+        if (message.length <= MAX_MESSAGE_SIZE) {
             queue.add(null, message, sent);
         }
     }
 
-    /** What goes into one packet, see {@link dev.praetor.gossip.swim.Delegate#broadcasts}. */
+    /** Returns the messages for one packet. See {@link dev.praetor.gossip.swim.Delegate#broadcasts}. */
     List<byte[]> take(int overhead, int limit) {
         List<byte[]> taken = new ArrayList<>();
         int free = limit;
@@ -68,19 +73,19 @@ final class Broadcasts {
         return taken;
     }
 
-    /** Measures the queues and cuts them (wire-gossip.md 7.15). */
+    /** Reports the queue depths and prunes queues that are too long (wire-gossip.md 7.15). */
     void check() {
         metrics.queues(intents.size(), events.size(), queries.size());
-        int most = Math.max(LEAST_DEPTH, 2 * members.getAsInt());
-        prune("Intent", intents, most);
-        prune("Event", events, most);
-        prune("Query", queries, most);
+        int maxDepth = Math.max(MIN_DEPTH, 2 * members.getAsInt());
+        prune("Intent", intents, maxDepth);
+        prune("Event", events, maxDepth);
+        prune("Query", queries, maxDepth);
     }
 
-    private void prune(String name, TransmitQueue queue, int most) {
-        if (queue.size() > most) {
-            log.warn("serf: {} queue depth ({}) exceeds limit ({}), dropping messages!", name, queue.size(), most);
-            queue.prune(most);
+    private void prune(String name, TransmitQueue queue, int maxDepth) {
+        if (queue.size() > maxDepth) {
+            log.warn("serf: {} queue depth ({}) exceeds limit ({}), dropping messages!", name, queue.size(), maxDepth);
+            queue.prune(maxDepth);
         }
     }
 

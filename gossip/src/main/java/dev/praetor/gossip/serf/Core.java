@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * What all parts of serf in one pool share: who this member is, what time it is, who the members are and how messages go out. Owned by the pool's thread.
+ * The state shared by the serf components of one pool: local identity, clocks, member table and broadcast queues.
+ * Confined to the pool's thread.
  */
 final class Core {
 
@@ -43,7 +44,7 @@ final class Core {
         this.broadcasts = new Broadcasts(members::size, settings.tuning().retransmitMultiplier(), metrics, log);
     }
 
-    /** Tells what carries messages; once, before anything comes in. */
+    /** Attaches the memberlist layer. Call once, before any message arrives. */
     void attach(Membership carrier) {
         membership = carrier;
     }
@@ -66,7 +67,7 @@ final class Core {
         }
     }
 
-    /** One that left for a while is there again. */
+    /** Returns to the alive phase after a temporary leave. */
     void comeBack() {
         phase = Phase.ALIVE;
     }

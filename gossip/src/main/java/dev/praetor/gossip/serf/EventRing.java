@@ -10,23 +10,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The user events of the last {@value #SLOTS} times, which tells new ones from those that were there, and is told to whoever exchanges state (wire-gossip.md
- * 7.10, 11.11). Owned by the pool's thread.
+ * A buffer of the user events of the last {@value #SLOTS} Lamport times. It detects duplicates and is included in each
+ * push/pull (wire-gossip.md 7.10, 11.11). Confined to the pool's thread.
  */
 final class EventRing {
 
     static final int SLOTS = 512;
 
-    /** No member sends a larger event, whatever its settings. */
-    private static final int LARGEST = 9 * 1024;
+    /** The largest event that any member can send, whatever its settings. */
+    private static final int MAX_EVENT_SIZE = 9 * 1024;
 
-    /** Different events of one time come from members that do not know of each other; far more than a cluster has are made up. */
-    private static final int MOST_OF_A_TIME = 1_024;
+    /**
+     * Events share a Lamport time only when members send them concurrently, so a count far above any cluster size
+     * indicates forged events.
+     */
+    private static final int MAX_EVENTS_PER_TIME = 1_024;
 
-    /** All together, so that the whole state stays below the limit of an exchange. */
-    private static final int MOST_BYTES = 8 << 20;
+    /** The total size limit, which keeps the full state below the push/pull limit. */
+    private static final int MAX_BYTES = 8 << 20;
 
-    /** What an event costs besides its name and payload. */
+    /** The size charged for an event in addition to its name and payload. */
     private static final int OVERHEAD = 64;
 
     private record Slot(@Unsigned long time, List<NamedPayload> events) {}
@@ -34,7 +37,7 @@ final class EventRing {
     private final @Nullable Slot[] slots = new Slot[SLOTS];
     private int bytes;
 
-    /** Notes an event; false when it is known, too large, or one too many. */
+    /** Records an event. Returns false if it is a duplicate, is too large or exceeds a limit. */
     boolean note(@Unsigned long time, String name, @Nullable Bytes payload) {
         int place = (int) Long.remainderUnsigned(time, SLOTS);
         Slot slot = slots[place];
@@ -52,7 +55,9 @@ final class EventRing {
         }
         NamedPayload event = new NamedPayload(name, payload);
         int cost = cost(event);
-        if (cost > LARGEST + OVERHEAD || slot.events().size() >= MOST_OF_A_TIME || bytes + cost > MOST_BYTES) {
+        if (cost > MAX_EVENT_SIZE + OVERHEAD
+                || slot.events().size() >= MAX_EVENTS_PER_TIME
+                || bytes + cost > MAX_BYTES) {
             return false;
         }
         bytes += cost;
@@ -65,7 +70,7 @@ final class EventRing {
         return OVERHEAD + event.name().length() + (payload == null ? 0 : payload.length());
     }
 
-    /** All slots in order, as they go into an exchange of state. */
+    /** Returns all slots in order, for a push/pull. */
     List<@Nullable TimedEvents> all() {
         List<@Nullable TimedEvents> all = new ArrayList<>(Arrays.asList(new TimedEvents[SLOTS]));
         for (int place = 0; place < SLOTS; place++) {

@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Forgets members that failed or left long ago (wire-gossip.md 7.8), or at once when they are pruned. Owned by the pool's thread. */
+/**
+ * Reaps failed and left members after their timeout (wire-gossip.md 7.8), or immediately when they are pruned. Confined
+ * to the pool's thread.
+ */
 final class Forgetting {
 
-    /** The tag by which a member says how long it wants to be remembered. */
+    /** The tag with which a member overrides its reconnect timeout. */
     private static final String RECONNECT_TIMEOUT = "rc_tm";
 
     private final Core core;
@@ -22,7 +25,7 @@ final class Forgetting {
         this.coordinates = coordinates;
     }
 
-    /** Forgets all whose time is over. */
+    /** Reaps all members whose timeout has expired. */
     void reap() {
         SerfTimings timings = core.settings.timings();
         for (KnownMember known : overdue(core.members.failed(), timings.reconnectTimeout())) {
@@ -33,7 +36,7 @@ final class Forgetting {
         }
     }
 
-    /** How long a failed member is still remembered. */
+    /** Returns the time until a failed member is reaped. */
     Duration timeLeft(KnownMember failed) {
         Duration gone = Duration.ofNanos(core.thread.nanoTime() - failed.goneNanos);
         Duration left =
@@ -60,13 +63,14 @@ final class Forgetting {
         try {
             return GoDuration.parse(own);
         } catch (GoParseException malformed) {
-            core.log.warn(
-                    "serf: member {} has a reconnect timeout that is none: {}", known.name(), malformed.getMessage());
+            core.log.warn("serf: member {} has an invalid reconnect timeout: {}", known.name(), malformed.getMessage());
             return usual;
         }
     }
 
-    /** @param forced whether somebody asked for it */
+    /**
+     * @param forced whether the member is being pruned on request
+     */
     void forget(KnownMember known, boolean forced) {
         core.members.remove(known);
         coordinates.forget(known.name());

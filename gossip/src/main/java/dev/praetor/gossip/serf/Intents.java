@@ -11,11 +11,12 @@ import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 
 /**
- * What members mean to do, which tells one that leaves from one that fails (wire-gossip.md 7.2 to 7.5). The newest word about a member counts; words about one
- * that is not known yet wait until it is. Owned by the pool's thread.
+ * Handles join and leave intents, which distinguish a graceful leave from a failure (wire-gossip.md 7.2 to 7.5). The
+ * latest intent for a member wins, and intents for unknown members are buffered. Confined to the pool's thread.
  *
- * <p>The transitions of a member: a join intent makes {@code leaving} alive; a leave intent makes {@code alive} leaving and {@code failed} left; the others are
- * memberlist's ({@link NodeNews}).
+ * <p>A join intent moves a member from {@code leaving} to {@code alive}. A leave intent moves it from {@code alive} to
+ * {@code leaving}, or from {@code failed} to {@code left}. All other transitions come from memberlist
+ * ({@link NodeNews}).
  */
 final class Intents {
 
@@ -29,7 +30,7 @@ final class Intents {
         this.forgetting = forgetting;
     }
 
-    /** Says that this member is there, as of a time. */
+    /** Broadcasts a join intent for this member at the given Lamport time. */
     void announce(@Unsigned long time) {
         JoinIntent intent = new JoinIntent(time, core.self());
         core.clock.witness(time);
@@ -37,7 +38,7 @@ final class Intents {
         core.broadcasts.intent(Messages.encode(MessageType.JOIN, intent, JoinIntentCodec.INSTANCE));
     }
 
-    /** Learns that somebody joins; whether that is news, to be passed on. */
+    /** Handles a join intent and returns whether to rebroadcast it. */
     boolean join(JoinIntent intent) {
         core.clock.witness(intent.lTime());
         KnownMember known = core.members.get(intent.node());
@@ -54,7 +55,7 @@ final class Intents {
         return true;
     }
 
-    /** Learns that somebody leaves or is made to; whether that is news, to be passed on. */
+    /** Handles a leave or force-leave intent and returns whether to rebroadcast it. */
     boolean leave(LeaveIntent intent) {
         core.clock.witness(intent.lTime());
         KnownMember known = core.members.get(intent.node());
@@ -84,7 +85,7 @@ final class Intents {
         return true;
     }
 
-    /** One that is just leaving is given the time to. */
+    /** Reaps a member, first giving a leaving member time to finish. */
     private void prune(KnownMember known) {
         if (known.status() != MemberStatus.LEAVING) {
             forgetting.forget(known, true);
@@ -100,9 +101,9 @@ final class Intents {
     }
 
     /**
-     * Makes a member leave, as far as others can (wire-gossip.md 9.5).
+     * Broadcasts a leave intent on behalf of another member (wire-gossip.md 9.5).
      *
-     * @param sent run when the others were told
+     * @param sent runs when the broadcast has finished
      */
     void forceLeave(String name, boolean prune, Runnable sent) {
         LeaveIntent intent = new LeaveIntent(core.clock.getAndIncrement(), name, prune);
@@ -110,7 +111,7 @@ final class Intents {
         broadcast(intent, sent);
     }
 
-    /** Tells that this member leaves, which it must have begun to. */
+    /** Broadcasts this member's leave intent. The member must already be in the leaving phase. */
     void leaveSelf(Runnable sent) {
         LeaveIntent intent = new LeaveIntent(core.clock.getAndIncrement(), core.self(), false);
         leave(intent);

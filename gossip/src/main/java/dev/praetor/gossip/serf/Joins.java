@@ -15,8 +15,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * How this member gets into touch with others: because it is told to, because it knew them before its last end, because they failed (wire-gossip.md 7.2, 7.9,
- * Snapshot). Owned by the pool's thread.
+ * Contacts other members: explicit joins, rejoins after a restart, and reconnects to failed members (wire-gossip.md
+ * 7.2, 7.9, Snapshot). Confined to the pool's thread.
  */
 final class Joins {
 
@@ -58,13 +58,13 @@ final class Joins {
         return reply;
     }
 
-    /** Several errors as Go's multierror prints them. */
+    /** Formats errors like Go's multierror. */
     private static String errors(List<String> failures) {
         String count = failures.size() == 1 ? "1 error occurred" : failures.size() + " errors occurred";
         return failures.stream().collect(Collectors.joining("\n\t* ", count + ":\n\t* ", "\n\n"));
     }
 
-    /** Joins one of those that were known before, whichever answers first. */
+    /** Tries the previously known members in random order until one responds. */
     void rejoin(Map<String, String> known) {
         List<Map.Entry<String, String>> others = new ArrayList<>(known.entrySet());
         others.removeIf(each -> each.getKey().equals(core.self()));
@@ -93,7 +93,7 @@ final class Joins {
         });
     }
 
-    /** Tries one of the failed members, the likelier the more of them there are. */
+    /** Tries to reconnect to a random failed member, with a probability that grows with the share of failed members. */
     void reconnect() {
         int failed = core.members.failed().size();
         if (failed == 0 || core.phase() != Phase.ALIVE) {

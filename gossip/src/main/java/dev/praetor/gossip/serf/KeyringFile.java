@@ -23,8 +23,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The file of a pool's keys ({@code serf/local.keyring}, {@code serf/remote.keyring}): a JSON list of keys in Base64, the primary one first (wire-gossip.md
- * section 9). Only its owner may read it. Replaced whole, so that a crash leaves the old keys or the new ones. Its methods block.
+ * A pool's keyring file ({@code serf/local.keyring} or {@code serf/remote.keyring}): a JSON array of Base64 keys,
+ * primary first (wire-gossip.md section 9). The file is readable only by its owner and is replaced atomically, so a
+ * crash leaves either the old keys or the new ones. All methods block.
  */
 public final class KeyringFile {
 
@@ -39,10 +40,10 @@ public final class KeyringFile {
     }
 
     /**
-     * The keys in it.
+     * Loads the keyring.
      *
-     * @throws IOException when it cannot be read
-     * @throws KeyringException when it holds no keys, or something else
+     * @throws IOException if the file cannot be read
+     * @throws KeyringException if the file is empty or malformed
      */
     public Keyring load() throws IOException, KeyringException {
         List<Bytes> keys = new ArrayList<>();
@@ -61,8 +62,8 @@ public final class KeyringFile {
         }
         try {
             return new Keyring(keys.getFirst(), keys.subList(1, keys.size()));
-        } catch (KeyringException faulty) {
-            throw new KeyringException(faulty.getMessage() + ": " + path);
+        } catch (KeyringException invalid) {
+            throw new KeyringException(invalid.getMessage() + ": " + path);
         }
     }
 
@@ -77,17 +78,18 @@ public final class KeyringFile {
         return Bytes.wrap(decoded.bytes());
     }
 
-    /** Writes the first key there is, in the short form that Consul gives it at its first start; the folder is made. */
+    /**
+     * Writes the initial key in the compact format that Consul uses on first start, creating the directory if needed.
+     */
     public void create(Bytes key) throws IOException {
-        Path folder = path.toAbsolutePath().getParent();
-        if (folder != null) {
+        Path directory = path.toAbsolutePath().getParent();
+        if (directory != null) {
             Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
         replace("[\"" + base64(key) + "\"]");
     }
 
-    /** Writes the keys. */
     public void write(Keyring keyring) throws IOException {
         replace(keyring.keys().stream()
                 .map(key -> "\n  \"" + base64(key) + "\"")

@@ -1,6 +1,6 @@
 package dev.praetor.gossip.serf;
 
-/** What can be asked of all members' keyrings. */
+/** A cluster-wide keyring operation. */
 enum KeyringOperation {
     INSTALL("_serf_install-key"),
     USE("_serf_use-key"),
@@ -13,7 +13,7 @@ enum KeyringOperation {
         this.query = query;
     }
 
-    /** The name of the query that asks it. */
+    /** Returns the name of the serf query for this operation. */
     String query() {
         return query;
     }

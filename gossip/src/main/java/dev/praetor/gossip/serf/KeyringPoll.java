@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Asks all members to do something with their keyrings and sums their answers up. Owned by the pool's thread. */
+/** Sends a keyring query to all members and aggregates the responses. Confined to the pool's thread. */
 final class KeyringPoll implements Question.Answers {
 
     private final int members;
@@ -32,7 +32,9 @@ final class KeyringPoll implements Question.Answers {
         this.members = members;
     }
 
-    /** @param key in Base64; empty for a list */
+    /**
+     * @param key the Base64 key; empty when listing keys
+     */
     static Reply<KeyringAnswer> run(Core core, Queries queries, KeyringOperation operation, String key, int relays) {
         Bytes payload = Bytes.EMPTY;
         if (operation != KeyringOperation.LIST) {
@@ -48,7 +50,7 @@ final class KeyringPoll implements Question.Answers {
         return error == null ? poll.reply : Reply.of(refused(error));
     }
 
-    /** Nobody was asked. */
+    /** Returns the result of a query that was never sent. */
     private static KeyringAnswer refused(String error) {
         return new KeyringAnswer(0, 0, 0, Map.of(), Map.of(), Map.of(), error);
     }

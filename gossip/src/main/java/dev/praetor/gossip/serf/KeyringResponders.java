@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does with this member's keyring what queries ask, and keeps it in its file (wire-gossip.md section 9, Keyring). Owned by the pool's thread; the file is
- * written on another one, and the answer comes after that.
+ * Applies keyring queries to the local keyring and persists it (wire-gossip.md section 9, Keyring). Confined to the
+ * pool's thread. The file is written on another thread before the response is sent.
  */
 final class KeyringResponders {
 
@@ -31,7 +31,9 @@ final class KeyringResponders {
     private final @Nullable KeyringFile file;
     private final Executor disk;
 
-    /** @param disk runs what waits for the disk, one task at a time */
+    /**
+     * @param disk runs disk I/O, one task at a time
+     */
     KeyringResponders(
             Core core, Queries queries, @Nullable Keyring keyring, @Nullable KeyringFile file, Executor disk) {
         this.core = core;
@@ -48,7 +50,7 @@ final class KeyringResponders {
         queries.answer(KeyringOperation.LIST.query(), (payload, answer) -> list(answer));
     }
 
-    /** Something that is done to a keyring. */
+    /** A change to a keyring. */
     private interface Change {
         void apply(Keyring keyring, Bytes key) throws KeyringException;
     }
@@ -59,17 +61,17 @@ final class KeyringResponders {
             Keyring keys = keyring;
             if (keys == null) {
                 core.log.error("serf: {}", NO_KEYRING);
-                refuse(NO_KEYRING, answer);
+                reject(NO_KEYRING, answer);
                 return;
             }
             try {
                 change.apply(keys, key(payload));
             } catch (KeyringException | MsgpackException refused) {
                 core.log.error("serf: Failed to {}: {}", name, refused.getMessage());
-                refuse(String.valueOf(refused.getMessage()), answer);
+                reject(String.valueOf(refused.getMessage()), answer);
                 return;
             }
-            keep(keys, answer);
+            persist(keys, answer);
         };
     }
 
@@ -82,7 +84,7 @@ final class KeyringResponders {
         return key == null ? Bytes.EMPTY : key;
     }
 
-    private void keep(Keyring keys, Consumer<byte[]> answer) {
+    private void persist(Keyring keys, Consumer<byte[]> answer) {
         KeyringFile kept = file;
         if (kept == null) {
             answer.accept(encode(new KeyResponse(true, "", null, "")));
@@ -95,7 +97,7 @@ final class KeyringResponders {
                     answer.accept(encode(new KeyResponse(true, "", null, "")));
                 } else {
                     core.log.error("serf: Failed to write keyring file: {}", error);
-                    refuse(error, answer);
+                    reject(error, answer);
                 }
             });
         });
@@ -110,7 +112,7 @@ final class KeyringResponders {
         }
     }
 
-    private static void refuse(String message, Consumer<byte[]> answer) {
+    private static void reject(String message, Consumer<byte[]> answer) {
         answer.accept(encode(new KeyResponse(false, message, null, "")));
     }
 
@@ -119,7 +121,7 @@ final class KeyringResponders {
         Keyring keys = keyring;
         if (keys == null) {
             core.log.error("serf: {}", EMPTY_KEYRING);
-            refuse(EMPTY_KEYRING, answer);
+            reject(EMPTY_KEYRING, answer);
             return;
         }
         List<String> all = keys.keys().stream().map(KeyringFile::base64).toList();

@@ -10,20 +10,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** With which keys a pool begins: those of its file, else the one of the setting {@code encrypt}, else none (config.md section 4). */
+/**
+ * Chooses a pool's initial keyring: the keyring file if it exists, otherwise the {@code encrypt} setting, otherwise
+ * none (config.md section 4).
+ */
 public final class KeyringSetup {
 
     private KeyringSetup() {}
 
     /**
-     * The keyring of a pool.
+     * Loads or creates the keyring of a pool.
      *
-     * @param encrypt the setting, in Base64; empty for none
-     * @param file where keys are kept; {@code null} when they are not
-     * @param pool {@code LAN} or {@code WAN}, for the log
-     * @return {@code null} when the pool is not encrypted
-     * @throws KeyringException when the setting or the file hold no key
-     * @throws IOException when the file can be neither read nor written
+     * @param encrypt the Base64 key from the configuration; empty if not set
+     * @param file the keyring file, or {@code null} if keys are not persisted
+     * @param pool {@code LAN} or {@code WAN}, for log messages
+     * @return {@code null} if the pool is not encrypted
+     * @throws KeyringException if the setting or the file has no valid key
+     * @throws IOException if the file cannot be read or written
      */
     public static @Nullable Keyring of(String encrypt, @Nullable Path file, String pool, Logger log)
             throws IOException, KeyringException {
@@ -64,7 +67,7 @@ public final class KeyringSetup {
         }
     }
 
-    /** The bytes of a key. */
+    /** Decodes a Base64 key. */
     static Bytes decode(String base64) throws KeyringException {
         GoBase64.Decoded decoded = GoBase64.decode(base64);
         if (!decoded.error().isEmpty()) {

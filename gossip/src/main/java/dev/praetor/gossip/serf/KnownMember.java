@@ -5,17 +5,17 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.wire.Unsigned;
 
-/** A member with what only this pool knows of it. Owned by the pool's thread. */
+/** A member and this pool's private state about it. Confined to the pool's thread. */
 final class KnownMember {
 
-    /** As others may see it. */
+    /** The public view of the member. */
     Member member;
 
-    /** When its status last changed, on the members' Lamport clock; 0 for never. */
+    /** The Lamport time of the last status change, or 0 if there was none. */
     @Unsigned
     long statusTime;
 
-    /** When it failed or left, in nanoseconds on the pool's clock; means nothing while it is there. */
+    /** When the member failed or left, in nanoseconds on the pool's clock. Meaningless while it is alive. */
     long goneNanos;
 
     KnownMember(Member member, @Unsigned long statusTime) {
@@ -31,7 +31,7 @@ final class KnownMember {
         return member.status();
     }
 
-    /** Its IP address as texts show it. */
+    /** Returns the IP address, formatted for log messages. */
     String ip() {
         return GoAddress.text(member.address().getAddress());
     }

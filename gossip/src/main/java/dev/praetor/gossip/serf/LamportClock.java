@@ -2,7 +2,7 @@ package dev.praetor.gossip.serf;
 
 import dev.praetor.model.wire.Unsigned;
 
-/** A logical clock (wire-gossip.md 7.1). It never goes back. Moved by the pool's thread, read by any. */
+/** A monotonic Lamport clock (wire-gossip.md 7.1). Advanced on the pool's thread and readable from any thread. */
 final class LamportClock {
 
     private volatile long time = 1;
@@ -12,7 +12,6 @@ final class LamportClock {
         return time;
     }
 
-    /** Answers the time and moves on. */
     @Unsigned
     long getAndIncrement() {
         long now = time;
@@ -20,21 +19,21 @@ final class LamportClock {
         return now;
     }
 
-    /** Learns of a time: this clock is then beyond it. The largest number there is would turn it back, and is no time. */
+    /** Advances the clock past an observed time. Ignores the maximum value, which would wrap the clock around. */
     void witness(@Unsigned long seen) {
         if (seen != -1L && Long.compareUnsigned(seen, time) >= 0) {
             time = seen + 1;
         }
     }
 
-    /** Learns of another clock, which shows the time that comes next. */
+    /** Catches up with another clock, given that clock's next time. */
     void witnessClock(@Unsigned long other) {
         if (other != 0) {
             witness(other - 1);
         }
     }
 
-    /** Whether one time is before another. */
+    /** Compares two times as unsigned numbers. */
     static boolean isBefore(@Unsigned long time, @Unsigned long other) {
         return Long.compareUnsigned(time, other) < 0;
     }

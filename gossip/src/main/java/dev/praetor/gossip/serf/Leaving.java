@@ -9,9 +9,9 @@ import dev.praetor.gossip.PoolException;
 import java.time.Duration;
 
 /**
- * Leaves the pool so that others know that it is meant (wire-gossip.md 7.13): the intent, memberlist's own word, and a pause during which probes are still
- * answered. Each step is given up after a while. One that only is not to be seen for a while leaves like that too, and is there again later. Owned by the
- * pool's thread.
+ * Leaves the pool gracefully (wire-gossip.md 7.13): broadcasts the leave intent, then memberlist's leave message, then
+ * waits while still acknowledging probes. Each step has a timeout. A member that hides temporarily takes the same steps
+ * and rejoins later. Confined to the pool's thread.
  */
 final class Leaving {
 
@@ -19,7 +19,7 @@ final class Leaving {
     private final Intents intents;
     private final RejoinLog rejoinLog;
     private boolean present = true;
-    private boolean forAWhile;
+    private boolean temporary;
 
     Leaving(Core core, Intents intents, RejoinLog rejoinLog) {
         this.core = core;
@@ -31,18 +31,18 @@ final class Leaving {
     void present(boolean wanted) {
         present = wanted;
         if (!wanted && core.phase() == Phase.ALIVE) {
-            forAWhile = true;
-            begin().whenDone(outcome -> comeBackIfWanted());
+            temporary = true;
+            begin().whenDone(outcome -> rejoinIfRequested());
             return;
         }
-        comeBackIfWanted();
+        rejoinIfRequested();
     }
 
-    private void comeBackIfWanted() {
-        if (!forAWhile || !present || core.phase() != Phase.LEFT) {
+    private void rejoinIfRequested() {
+        if (!temporary || !present || core.phase() != Phase.LEFT) {
             return;
         }
-        forAWhile = false;
+        temporary = false;
         core.comeBack();
         rejoinLog.comeBack();
         for (KnownMember known : core.members.all()) {
@@ -55,7 +55,7 @@ final class Leaving {
     }
 
     Reply<Void> leave() {
-        forAWhile = false;
+        temporary = false;
         switch (core.phase()) {
             case LEFT -> {
                 return Reply.done();
@@ -102,7 +102,7 @@ final class Leaving {
         });
     }
 
-    /** Runs something the first time it is asked to. */
+    /** Runs a task at most once. */
     private static final class Once {
         private final Runnable task;
         private boolean done;

@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All members that are known, and in the order in which they went those that failed and those that left. Changed by the pool's thread; {@link #view} and the
- * counts are for any thread.
+ * All known members, with the failed and left members also listed in order of departure. Written on the pool's thread;
+ * {@link #view} and the counts are thread-safe.
  */
 final class MemberTable {
 
-    /** What any thread may see, made when it is asked for. */
+    /** An immutable view for other threads, built on demand. */
     private record View(long version, List<Member> members, int alive, int failed, int left) {}
 
     private final Map<String, KnownMember> all = new HashMap<>();
@@ -40,12 +40,12 @@ final class MemberTable {
         return all.size();
     }
 
-    /** Those that failed, longest ago first. */
+    /** Returns the failed members, oldest first. */
     Collection<KnownMember> failed() {
         return failed.values();
     }
 
-    /** Those that left, longest ago first. */
+    /** Returns the left members, oldest first. */
     Collection<KnownMember> left() {
         return left.values();
     }
@@ -55,7 +55,7 @@ final class MemberTable {
         change(member, member.member);
     }
 
-    /** Replaces what is known of a member; its lists follow its status. */
+    /** Replaces a member's state and updates the failed and left lists. */
     void change(KnownMember known, Member now) {
         known.member = now;
         MemberStatus status = now.status();
@@ -73,7 +73,7 @@ final class MemberTable {
         }
     }
 
-    /** Changes a member's status alone. */
+    /** Changes only the status of a member. */
     void status(KnownMember known, MemberStatus status) {
         change(known, known.member.with(status));
     }
@@ -87,34 +87,34 @@ final class MemberTable {
         version.incrementAndGet();
     }
 
-    /** Any thread: a member, {@code null} when it is unknown. */
+    /** Returns a member, or {@code null} if it is unknown. Thread-safe. */
     @Nullable
     Member published(String name) {
         return published.get(name);
     }
 
-    /** Any thread: all members, by name. Immutable. */
+    /** Returns an immutable list of all members, sorted by name. Thread-safe. */
     List<Member> view() {
         return current().members();
     }
 
-    /** Any thread: how many are alive or leaving. */
+    /** Returns the number of alive or leaving members. Thread-safe. */
     int aliveCount() {
         return current().alive();
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     int failedCount() {
         return current().failed();
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     int leftCount() {
         return current().left();
     }
 
     private View current() {
-        // The version is read first: what is added meanwhile makes the view look old, never new.
+        // Read the version first, so that a concurrent change makes the view look stale rather than current.
         long now = version.get();
         View known = view;
         if (known.version() == now) {

@@ -13,8 +13,9 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens when two nodes claim one name: about others a warning; about this member's own the others vote, if that is on, and the minority goes
- * (wire-gossip.md 7.12). Owned by the pool's thread.
+ * Handles two nodes that claim the same name. A conflict between other nodes is only logged. If this member's name is
+ * contested and conflict resolution is enabled, the other members vote, and this member shuts down if it is in the
+ * minority (wire-gossip.md 7.12). Confined to the pool's thread.
  */
 final class NameConflicts {
 
@@ -25,7 +26,9 @@ final class NameConflicts {
     private final Runnable quit;
     private boolean voting;
 
-    /** @param quit ends this member's part in the pool */
+    /**
+     * @param quit shuts down this member's pool
+     */
     NameConflicts(Core core, Queries queries, Runnable quit) {
         this.core = core;
         this.queries = queries;
@@ -71,7 +74,7 @@ final class NameConflicts {
     }
 
     private void vote() {
-        String error = queries.ask(new Question(QUERY, Bytes.of(core.self()), 0), new Count());
+        String error = queries.ask(new Question(QUERY, Bytes.of(core.self()), 0), new VoteCounter());
         if (error != null) {
             core.log.error("serf: Failed to start name resolution query: {}", error);
             return;
@@ -79,8 +82,8 @@ final class NameConflicts {
         voting = true;
     }
 
-    /** Counts who says that the name is this member's. */
-    private final class Count implements Question.Answers {
+    /** Counts the votes for this member. */
+    private final class VoteCounter implements Question.Answers {
         private int responses;
         private int matching;
 

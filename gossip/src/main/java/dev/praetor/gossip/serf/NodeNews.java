@@ -7,12 +7,13 @@ import java.time.Duration;
 import org.slf4j.Logger;
 
 /**
- * What memberlist finds out about nodes, and what that means for members (wire-gossip.md 7.5, 7.6): one that comes is alive, or leaving if it said so before; one
- * that goes has left if it said so, else it failed. Owned by the pool's thread.
+ * Translates memberlist's node events into member status changes (wire-gossip.md 7.5, 7.6). A node that joins becomes
+ * alive, or leaving if a leave intent is buffered. A node that goes away becomes left if it announced a leave, and
+ * failed otherwise. Confined to the pool's thread.
  */
 final class NodeNews {
 
-    /** A member that failed and is back within this time flaps. */
+    /** A failed member that returns within this time counts as flapping. */
     private static final Duration FLAP_TIMEOUT = Duration.ofSeconds(60);
 
     private final Core core;

@@ -1,6 +1,9 @@
 package dev.praetor.gossip.serf;
 
-/** What this member does in its pool; only ever forward, but for one that left for a while ({@link dev.praetor.gossip.Pool#present}). */
+/**
+ * The lifecycle phase of the local member. It only moves forward, except after a temporary leave
+ * ({@link dev.praetor.gossip.Pool#present}).
+ */
 enum Phase {
     ALIVE,
     LEAVING,

@@ -5,13 +5,13 @@ import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /**
- * What a pool runs on.
+ * The threads and services that a pool runs on.
  *
  * @param thread owns the pool's state
- * @param random owned by that thread
- * @param disk runs what waits for the disk, one task at a time, in order
- * @param background runs what may wait for long
- * @param atEnd ends the others when the pool is closed; run by who closes it, may block
+ * @param random confined to that thread
+ * @param disk runs disk I/O in order, one task at a time
+ * @param background runs tasks that may block for a long time
+ * @param atEnd shuts down the executors; runs on the thread that closes the pool and may block
  */
 public record PoolRuntime(
         PoolThread thread,

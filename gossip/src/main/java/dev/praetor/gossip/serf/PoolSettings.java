@@ -6,12 +6,12 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool as it is opened on the network.
+ * The settings for opening a pool on the network.
  *
- * @param network {@code lan} or {@code wan}, in metrics and names of threads
- * @param bind where it listens, for packets and streams alike; with port 0 any that is free
- * @param memberlist its name is that of the serf settings; an advertised port 0 is the one that it listens on
- * @param keyring {@code null} for a pool without encryption; see {@link KeyringSetup}
+ * @param network {@code lan} or {@code wan}, used in metrics and thread names
+ * @param bind the listen address for both packets and streams; port 0 picks a free port
+ * @param memberlist must have the same name as {@code serf}; an advertised port of 0 means the listen port
+ * @param keyring {@code null} if encryption is disabled; see {@link KeyringSetup}
  */
 public record PoolSettings(
         String network,

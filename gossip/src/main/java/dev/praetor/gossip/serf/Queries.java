@@ -19,13 +19,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions to members and their answers, which come back directly and, when asked for, through others (wire-gossip.md section 7). Only serf's own names are
- * answered, as Consul sends no others. Owned by the pool's thread.
+ * Sends and handles serf queries. Responses are sent directly and, on request, also through relays (wire-gossip.md
+ * section 7). Only serf's internal queries get a response, because Consul sends no others. Confined to the pool's
+ * thread.
  */
 final class Queries {
 
     private static final int QUERY_LIMIT = 1024;
-    private static final int ANSWER_LIMIT = 1024;
+    private static final int RESPONSE_LIMIT = 1024;
     private static final int TIMEOUT_MULTIPLIER = 16;
 
     private final Core core;
@@ -37,7 +38,9 @@ final class Queries {
     private final Map<Long, RunningQuery> running = new HashMap<>();
     private final @Unsigned long earliest;
 
-    /** @param earliest queries before this time are not answered */
+    /**
+     * @param earliest queries before this Lamport time are ignored
+     */
     Queries(Core core, LamportClock clock, Relays relays, RejoinLog rejoinLog, @Unsigned long earliest) {
         this.core = core;
         this.clock = clock;
@@ -46,7 +49,7 @@ final class Queries {
         this.earliest = earliest;
     }
 
-    /** Has queries of a name answered. */
+    /** Registers the responder for a query name. */
     void answer(String name, Responder responder) {
         responders.put(name, responder);
     }
@@ -60,16 +63,16 @@ final class Queries {
         clock.witnessClock(other);
     }
 
-    /** How long answers are taken when nothing else is said. */
+    /** Returns the default query timeout. */
     Duration usualTimeout() {
         int digits = (int) Math.ceil(Math.log10(core.membership().aliveNodes() + 1.0));
         return core.settings.tuning().gossipInterval().multipliedBy((long) TIMEOUT_MULTIPLIER * digits);
     }
 
     /**
-     * Sends a query to all, this member included.
+     * Broadcasts a query to all members, including this one.
      *
-     * @return why it is not sent, {@code null} when it is
+     * @return the reason it was not sent, or {@code null} on success
      */
     @Nullable
     String ask(Question question, Question.Answers answers) {
@@ -106,14 +109,14 @@ final class Queries {
         run.finish();
     }
 
-    /** Ends all queries of this member. */
+    /** Ends all queries that this member started. */
     void close() {
         for (RunningQuery run : new ArrayList<>(running.values())) {
             end(run);
         }
     }
 
-    /** Takes a query; whether it is new, to be passed on. */
+    /** Handles a query and returns whether to rebroadcast it. */
     boolean receive(QueryMessage query) {
         clock.witness(query.lTime());
         if (LamportClock.isBefore(query.lTime(), earliest)) {
@@ -171,7 +174,7 @@ final class Queries {
         }
         try {
             return new InetSocketAddress(InetAddress.getByAddress(address.array()), query.port());
-        } catch (UnknownHostException notOne) {
+        } catch (UnknownHostException invalid) {
             return null;
         }
     }
@@ -179,12 +182,12 @@ final class Queries {
     private void respond(QueryMessage query, InetSocketAddress source, long flags, @Nullable Bytes payload) {
         QueryAnswer answer = new QueryAnswer(query.lTime(), query.id(), core.self(), flags, payload);
         byte[] message = Messages.encode(MessageType.QUERY_RESPONSE, answer, QueryAnswerCodec.INSTANCE);
-        if (message.length > ANSWER_LIMIT) {
-            core.log.error("serf: Failed to respond to query: response exceeds limit of {} bytes", ANSWER_LIMIT);
+        if (message.length > RESPONSE_LIMIT) {
+            core.log.error("serf: Failed to respond to query: response exceeds limit of {} bytes", RESPONSE_LIMIT);
             return;
         }
         if (source.equals(core.membership().self().address())) {
-            // Not within the call that asks: who asks learns of answers afterwards only.
+            // Deliver later, so that the caller never sees a response before its call returns.
             core.thread.execute(() -> receive(answer));
             return;
         }
@@ -192,13 +195,13 @@ final class Queries {
         relays.send(query, source, message);
     }
 
-    /** Whether an answer with this payload is short enough to be sent. */
+    /** Returns whether a response with this payload fits the size limit. */
     boolean fits(Bytes payload) {
         QueryAnswer answer = new QueryAnswer(clock.time(), Integer.MAX_VALUE, core.self(), 0, payload);
-        return Messages.encode(MessageType.QUERY_RESPONSE, answer, QueryAnswerCodec.INSTANCE).length <= ANSWER_LIMIT;
+        return Messages.encode(MessageType.QUERY_RESPONSE, answer, QueryAnswerCodec.INSTANCE).length <= RESPONSE_LIMIT;
     }
 
-    /** Takes an answer. */
+    /** Handles a query response. */
     void receive(QueryAnswer answer) {
         RunningQuery run = running.get(answer.lTime());
         if (run == null) {

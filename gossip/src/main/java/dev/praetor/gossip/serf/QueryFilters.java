@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 
-/** Whom a query asks: each filter is a kind and its value, and all must hold (wire-gossip.md section 7). Pure. */
+/**
+ * Filters that select the members a query applies to. Each is a type byte and a value, and all must match
+ * (wire-gossip.md section 7).
+ */
 final class QueryFilters {
 
     private static final int BY_NAME = 0;
@@ -21,7 +24,7 @@ final class QueryFilters {
 
     private QueryFilters() {}
 
-    /** A filter that names members. */
+    /** Returns a filter that matches members by name. */
     static Bytes names(List<String> names) {
         MsgpackWriter out = new MsgpackWriter();
         out.rawByte(BY_NAME);
@@ -29,7 +32,7 @@ final class QueryFilters {
         return Bytes.wrap(out.toByteArray());
     }
 
-    /** A filter by a regular expression for a tag. */
+    /** Returns a filter that matches a tag against a regular expression. */
     static Bytes tag(String tag, String expression) {
         MsgpackWriter out = new MsgpackWriter();
         out.rawByte(BY_TAG);
@@ -37,7 +40,7 @@ final class QueryFilters {
         return Bytes.wrap(out.toByteArray());
     }
 
-    /** Whether a member is asked. What is no filter matches nobody. */
+    /** Returns whether a member matches all filters. A malformed filter matches no member. */
     static boolean match(List<Bytes> filters, String name, Map<String, String> tags, Logger log) {
         for (Bytes filter : filters) {
             try {

@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query to be sent.
+ * A query to send.
  *
- * @param filters whom it asks, see {@link QueryFilters}; all when empty
- * @param relayFactor through how many others answers come besides the direct way
- * @param timeout how long answers are taken; {@code null} for the usual time
+ * @param filters selects the members (see {@link QueryFilters}); empty selects all
+ * @param relayFactor the number of members that relay each response in addition to the direct reply
+ * @param timeout how long to collect responses; {@code null} for the default
  */
 record Question(
         String name,
@@ -20,21 +20,21 @@ record Question(
         int relayFactor,
         @Nullable Duration timeout) {
 
-    /** A query to all. */
+    /** Creates a query for all members. */
     Question(String name, Bytes payload, int relayFactor) {
         this(name, payload, List.of(), relayFactor, null);
     }
 
-    /** Takes answers to a query. Called on the pool's thread. */
+    /** Collects the responses to a query. Called on the pool's thread. */
     interface Answers extends Consumer<Answer> {
 
-        /** Whether no more answers are wanted. */
+        /** Returns whether enough responses have arrived. */
         boolean isComplete();
 
-        /** The time is over, or the answers complete. */
+        /** Called when the query times out or is complete. */
         void done();
     }
 
-    /** What one member answers. */
+    /** One member's response. */
     record Answer(String from, Bytes payload) {}
 }

@@ -5,18 +5,23 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Intents about members that are not known yet, the newest of each name (wire-gossip.md 7.5). At most {@value #MOST}. Owned by the pool's thread. */
+/**
+ * Buffers the latest intent for each member that is not known yet (wire-gossip.md 7.5). Holds at most {@value #MOST}
+ * intents. Confined to the pool's thread.
+ */
 final class RecentIntents {
 
-    /** Names are made up easily, members are not. */
+    /** Bounds memory use, because a peer can send intents for any number of invented names. */
     static final int MOST = 65_536;
 
-    /** @param leaves whether it leaves rather than joins */
+    /**
+     * @param leaves true for a leave intent, false for a join intent
+     */
     record Intent(boolean leaves, @Unsigned long time, long arrivedNanos) {}
 
     private final Map<String, Intent> intents = new HashMap<>();
 
-    /** Notes an intent; whether it is the first or newer than the one that is known. */
+    /** Records an intent and returns whether it is the first or newest for its member. */
     boolean note(String name, boolean leaves, @Unsigned long time, long nowNanos) {
         Intent known = intents.get(name);
         if (known != null && !LamportClock.isBefore(known.time(), time)) {
@@ -34,7 +39,7 @@ final class RecentIntents {
         return intents.get(name);
     }
 
-    /** Forgets those that arrived before a time. */
+    /** Discards the intents that arrived before the given time. */
     void forget(long beforeNanos) {
         intents.values().removeIf(intent -> intent.arrivedNanos() - beforeNanos < 0);
     }

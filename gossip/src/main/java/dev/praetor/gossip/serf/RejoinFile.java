@@ -12,8 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * The file of what a member remembers. Replacing it writes a second file ({@code .compact}) and renames that, so that a crash leaves one or the other. Its methods
- * block; one call at a time.
+ * The serf snapshot file. It is replaced by writing a {@code .compact} file and renaming it, so a crash leaves either
+ * the old or the new version. All methods block. Not thread-safe.
  */
 final class RejoinFile {
 
@@ -23,7 +23,7 @@ final class RejoinFile {
         this.path = path;
     }
 
-    /** All of it, empty when there is none. */
+    /** Returns the contents, or an empty string if the file does not exist. */
     String read() throws IOException {
         if (!Files.exists(path)) {
             return "";
@@ -31,15 +31,15 @@ final class RejoinFile {
         return new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
     }
 
-    /** How many bytes it has. */
+    /** Returns the size in bytes. */
     long size() throws IOException {
         return Files.exists(path) ? Files.size(path) : 0;
     }
 
     /**
-     * Adds lines.
+     * Appends lines.
      *
-     * @param durably whether they must be on the disk before this returns
+     * @param durably whether to sync them to disk before returning
      */
     void append(String lines, boolean durably) throws IOException {
         try (FileChannel channel = open(path, StandardOpenOption.APPEND)) {
@@ -50,7 +50,7 @@ final class RejoinFile {
         }
     }
 
-    /** Replaces all of it. */
+    /** Replaces the contents atomically. */
     void replace(String text) throws IOException {
         Path compact = path.resolveSibling(path.getFileName() + ".compact");
         Files.deleteIfExists(compact);

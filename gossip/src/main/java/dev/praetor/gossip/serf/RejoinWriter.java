@@ -5,8 +5,9 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 
 /**
- * Brings lines to the file of what a member remembers, in order, on a thread that may wait for the disk. A disk that refuses is tried again with all that there
- * is to remember. {@link #append} and {@link #replace} belong to the pool's thread; the rest to the executor's task, of which there is one at a time.
+ * Writes to the serf snapshot in order, on a thread that may block. After a failed write the full state is written
+ * again. {@link #append} and {@link #replace} are called on the pool's thread; everything else runs on the executor,
+ * one task at a time.
  */
 final class RejoinWriter {
 
@@ -24,7 +25,7 @@ final class RejoinWriter {
         this.log = log;
     }
 
-    /** Whether lines were lost, so that everything has to be written anew. */
+    /** Returns whether a write failed, so that the whole file must be rewritten. */
     boolean hasFailed() {
         return failed;
     }
@@ -51,12 +52,12 @@ final class RejoinWriter {
         });
     }
 
-    /** Something that uses the disk. */
+    /** A disk operation. */
     private interface Action {
         void run() throws IOException;
     }
 
-    /** Takes milliseconds. */
+    /** Records a duration in milliseconds. */
     private interface Measure {
         void took(double milliseconds);
     }

@@ -16,13 +16,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Answers that also go through other members, should the direct way be blocked (wire-gossip.md section 7, Queries). Owned by the pool's thread. */
+/**
+ * Relays query responses through other members in case the direct path is blocked (wire-gossip.md section 7, Queries).
+ * Confined to the pool's thread.
+ */
 final class Relays {
 
     private static final int LIMIT = 1024;
 
-    /** memberlist's version from which members forward. */
-    private static final int LEAST_VERSION = 5;
+    /** The first memberlist protocol version whose members can relay. */
+    private static final int MIN_VERSION = 5;
 
     private final Core core;
 
@@ -30,7 +33,7 @@ final class Relays {
         this.core = core;
     }
 
-    /** Sends an answer through as many others as the query says. */
+    /** Sends a response through as many members as the query's relay factor. */
     void send(QueryMessage query, InetSocketAddress source, byte[] answer) {
         int wanted = query.relayFactor();
         if (wanted <= 0 || core.members.size() < wanted + 1) {
@@ -51,7 +54,7 @@ final class Relays {
         List<KnownMember> able = new ArrayList<>();
         for (KnownMember each : core.members.all()) {
             if (each.status() == MemberStatus.ALIVE
-                    && each.member.versions().protocolMax() >= LEAST_VERSION
+                    && each.member.versions().protocolMax() >= MIN_VERSION
                     && !each.name().equals(core.self())) {
                 able.add(each);
             }
@@ -61,9 +64,9 @@ final class Relays {
     }
 
     /**
-     * Forwards a message for another member.
+     * Forwards a message on behalf of another member.
      *
-     * @throws MsgpackException when it is damaged
+     * @throws MsgpackException if the message is malformed
      */
     void forward(byte[] relay) {
         Messages.Relayed relayed = Messages.decodeRelay(relay);
@@ -76,7 +79,7 @@ final class Relays {
             InetSocketAddress address = new InetSocketAddress(InetAddress.getByAddress(ip.array()), to.port());
             core.log.debug("serf: Relaying response to addr: {}", GoAddress.text(address));
             core.membership().send(address, relayed.message());
-        } catch (UnknownHostException notOne) {
+        } catch (UnknownHostException invalid) {
             throw new MsgpackException("no address to relay to");
         }
     }

@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What a member remembers of its pool from one run to the next: the lines of {@code serf/local.snapshot} (wire-gossip.md section 7), of which a later one about
- * the same thing counts. Owned by whoever made it.
+ * The pool state that survives a restart, stored as lines in {@code serf/local.snapshot} (wire-gossip.md section 7).
+ * Later lines override earlier ones. Not thread-safe.
  */
 final class Remembered {
 
@@ -16,9 +16,9 @@ final class Remembered {
     private @Unsigned long queryClock;
 
     /**
-     * Reads the lines of a file; a last one that has no end was cut off and is left out, as is what is no line.
+     * Replays the lines of a file, skipping unknown lines and a truncated last line.
      *
-     * @param rejoin whether what was known before a leave still counts
+     * @param rejoin whether to keep the state recorded before a leave
      */
     static Remembered replay(String text, boolean rejoin) {
         Remembered remembered = new Remembered();
@@ -65,7 +65,7 @@ final class Remembered {
         queryClock = 0;
     }
 
-    /** All lines that it takes to remember the same. */
+    /** Returns the compacted file contents. */
     String text() {
         StringBuilder text = new StringBuilder();
         alive.forEach((name, address) -> text.append(aliveLine(name, address)));
@@ -79,7 +79,7 @@ final class Remembered {
         return "alive: " + name + " " + address + "\n";
     }
 
-    /** Those that were there, {@code ip:port} by name. */
+    /** Returns the {@code ip:port} of each alive member, by name. */
     Map<String, String> alive() {
         return alive;
     }
@@ -99,19 +99,19 @@ final class Remembered {
         return queryClock;
     }
 
-    /** Notes a member and answers the line about it. */
+    /** Records an alive member and returns the line to append. */
     String alive(String name, String address) {
         alive.put(name, address);
         return aliveLine(name, address);
     }
 
-    /** Notes that a member is gone and answers the line about it. */
+    /** Records that a member is gone and returns the line to append. */
     String gone(String name) {
         alive.remove(name);
         return "not-alive: " + name + "\n";
     }
 
-    /** Notes the last time on the members' clock and answers the line about it, empty when it is no news. */
+    /** Records the member clock and returns the line to append, or an empty string if the clock has not advanced. */
     String clock(@Unsigned long time) {
         if (!LamportClock.isBefore(clock, time)) {
             return "";
@@ -136,7 +136,7 @@ final class Remembered {
         return "query-clock: " + Long.toUnsignedString(time) + "\n";
     }
 
-    /** Notes that this member left and answers the line about it. */
+    /** Records that this member left and returns the line to append. */
     String leave(boolean rejoin) {
         if (!rejoin) {
             clear();

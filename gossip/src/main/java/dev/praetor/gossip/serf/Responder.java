@@ -3,15 +3,15 @@ package dev.praetor.gossip.serf;
 import dev.praetor.base.Bytes;
 import java.util.function.Consumer;
 
-/** Answers queries of one name. Called on the pool's thread. */
+/** Handles the queries with one name. Called on the pool's thread. */
 @FunctionalInterface
 interface Responder {
 
     /**
-     * Answers a query, now or later.
+     * Responds to a query, immediately or later.
      *
-     * @param payload what was asked
-     * @param answer takes the answer's bytes on the pool's thread; not called when there is none
+     * @param payload the query payload
+     * @param answer receives the encoded response on the pool's thread; not called if there is no response
      */
     void respond(Bytes payload, Consumer<byte[]> answer);
 }

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A query of this member for which answers are taken, one from each member. Owned by the pool's thread. */
+/** A query from this member that is collecting responses, at most one per member. Confined to the pool's thread. */
 final class RunningQuery {
 
     final @Unsigned long time;
@@ -28,7 +28,7 @@ final class RunningQuery {
         deadline = timeout;
     }
 
-    /** Takes an answer; whether it was the last one that is wanted. */
+    /** Handles a response and returns whether the query is now complete. */
     boolean take(QueryAnswer answer) {
         if (done || answer.isAcknowledgement() || !answered.add(answer.from())) {
             return false;

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Takes what memberlist brings to the part of serf that it concerns. A damaged message is logged and changes nothing. Owned by the pool's thread. */
+/**
+ * Dispatches memberlist callbacks to the serf components. A malformed message is logged and ignored. Confined to the
+ * pool's thread.
+ */
 final class SerfDelegate implements Delegate {
 
     private final Core core;
@@ -61,9 +64,9 @@ final class SerfDelegate implements Delegate {
     }
 
     /**
-     * Replaces what this member says of itself.
+     * Replaces this member's tags.
      *
-     * @return why not, {@code null} when it is replaced
+     * @return the reason they were rejected, or {@code null} on success
      */
     @Nullable
     String tags(Map<String, String> tags) {
@@ -183,7 +186,7 @@ final class SerfDelegate implements Delegate {
         }
     }
 
-    /** Agents have an ID that stays in their data directory. */
+    /** Compares node IDs, which agents persist in their data directory. */
     @Override
     public boolean isSameAgent(Node known, Node other) {
         String id = Tags.decode(known.meta(), core.log).getOrDefault("id", "");

@@ -4,10 +4,10 @@ import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import org.jspecify.annotations.Nullable;
 
-/** What serf counts in one pool (metrics.md, {@code serf.*}). Any thread. */
+/** The serf metrics of one pool (metrics.md, {@code serf.*}). Thread-safe. */
 public final class SerfMetrics {
 
-    /** Measures nothing. */
+    /** Records nothing. */
     public static final SerfMetrics NONE = new SerfMetrics();
 
     private final @Nullable Metrics metrics;
@@ -48,12 +48,12 @@ public final class SerfMetrics {
         count("serf.member.failed");
     }
 
-    /** A member that failed is back within a minute. */
+    /** Counts a failed member that returned within a minute. */
     void flapped() {
         count("serf.member.flap");
     }
 
-    /** Counts an event, by name too. */
+    /** Counts a user event, in total and by name. */
     void event(String name) {
         count("serf.events");
         if (metrics != null) {
@@ -75,12 +75,12 @@ public final class SerfMetrics {
         sample("serf.queue.Query", queries);
     }
 
-    /** How far an answer moved this member, in milliseconds. */
+    /** Records a coordinate adjustment, in milliseconds. */
     void moved(double milliseconds) {
         sample("serf.coordinate.adjustment-ms", milliseconds);
     }
 
-    /** How long a line of the snapshot took, in milliseconds. */
+    /** Records the duration of a snapshot append, in milliseconds. */
     void appended(double milliseconds) {
         sample("serf.snapshot.appendLine", milliseconds);
     }

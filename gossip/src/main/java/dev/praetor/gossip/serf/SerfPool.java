@@ -20,7 +20,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A pool by memberlist and serf. What is asked for is done on the pool's thread; what is read comes from what that thread published last. Any thread. */
+/**
+ * A pool backed by memberlist and serf. Operations run on the pool's thread, and reads return the state that thread
+ * last published. Thread-safe.
+ */
 public final class SerfPool implements Pool {
 
     private final Serf serf;
@@ -31,15 +34,15 @@ public final class SerfPool implements Pool {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
-     * Puts a pool together, which reads its snapshot; nothing is sent before {@link #start}.
+     * Creates a pool and reads its snapshot. Nothing is sent before {@link #start}.
      *
-     * @param keyring {@code null} for a pool without encryption
-     * @param listener told of members and events on the pool's thread
-     * @param carriers makes memberlist for its delegate; not started
-     * @param self this member before memberlist runs
-     * @throws IOException when the snapshot can be neither read nor written
+     * @param keyring {@code null} if encryption is disabled
+     * @param listener receives member and user events on the pool's thread
+     * @param carriers creates an unstarted memberlist for the given delegate
+     * @param self the local member as reported until memberlist starts
+     * @throws IOException if the snapshot cannot be read or written
      */
-    @SuppressWarnings("this-escape") // called only later, by what it is given to
+    @SuppressWarnings("this-escape") // quit() is not called until after construction
     public SerfPool(
             SerfSettings settings,
             @Nullable Keyring keyring,
@@ -56,7 +59,7 @@ public final class SerfPool implements Pool {
         serf.attach(carrier);
     }
 
-    /** Takes part from now on; once. */
+    /** Starts gossiping. Call once. */
     public void start() {
         thread.execute(() -> {
             carrier.start();
@@ -167,7 +170,7 @@ public final class SerfPool implements Pool {
         return serf.stats();
     }
 
-    /** This member must go: it says nothing any more, though its process goes on. On the pool's thread. */
+    /** Shuts down the pool while the process keeps running. Runs on the pool's thread. */
     private void quit() {
         serf.close();
         runtime.background().execute(this::close);

@@ -18,20 +18,20 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Opens pools on the network: sockets, a thread, and what waits for the disk. */
+/** Opens pools on the network, each with its own sockets, thread and disk executor. */
 public final class SerfPools {
 
     private static final Member.Versions VERSIONS = new Member.Versions(1, 5, 2, 2, 5, 4);
-    private static final long PATIENCE_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 5;
 
     private SerfPools() {}
 
     /**
-     * Opens a pool. When this returns it listens, and this member is its own first member; nobody was joined yet but those that it knew before, which it tries
-     * from now on.
+     * Opens a pool. On return the pool is listening, the local member is its first member, and a rejoin of previously
+     * known members has started.
      *
-     * @param listener told of members and events on the pool's thread, from this member's own joining on
-     * @throws IOException when the address cannot be had or the snapshot neither read nor written
+     * @param listener receives member and user events on the pool's thread, starting with the local member's join
+     * @throws IOException if the address cannot be bound or the snapshot cannot be read or written
      */
     public static Pool open(PoolSettings settings, PoolListener listener, Metrics metrics) throws IOException {
         String name = "gossip-" + settings.network();
@@ -108,25 +108,25 @@ public final class SerfPools {
                 settings.logger());
     }
 
-    /** Waits until what was handed over has run. */
+    /** Waits until all submitted tasks have run. */
     private static void awaitTasks(SingleThread thread) {
         CountDownLatch done = new CountDownLatch(1);
         thread.execute(done::countDown);
         try {
-            if (!done.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException("a gossip pool did not start in time");
+            if (!done.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IllegalStateException("timed out waiting for the gossip pool to start");
             }
         } catch (InterruptedException cause) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** What still waits for the disk is written first. */
+    /** Stops the thread and waits for pending disk writes. */
     private static void end(SingleThread thread, ExecutorService disk) {
         thread.close();
         disk.shutdown();
         try {
-            if (!disk.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!disk.awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 disk.shutdownNow();
             }
         } catch (InterruptedException cause) {

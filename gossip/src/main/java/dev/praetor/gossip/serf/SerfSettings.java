@@ -7,17 +7,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How serf runs in one pool.
+ * The serf settings of one pool.
  *
- * @param name this member's
- * @param tags what it says of itself
- * @param tuning as memberlist has it: how often messages are sent on and how long queries take follow from it
- * @param logger the logger's name, {@code agent.server.serf.lan}
- * @param conflictResolution whether members vote when another one claims this one's name; clients do, servers do not (wire-gossip.md 7.12)
- * @param rejoinAfterLeave whether a member that left joins those it knew when it starts again
- * @param snapshot the file of those it knew, {@code serf/local.snapshot}; {@code null} for none
- * @param keyringFile the file of the keyring, {@code serf/local.keyring}; {@code null} for none
- * @param rule who may be a member
+ * @param name the local member's name
+ * @param tags the local member's tags
+ * @param tuning memberlist's tuning, which determines retransmit counts and query timeouts
+ * @param logger the logger name, such as {@code agent.server.serf.lan}
+ * @param conflictResolution whether to hold a vote when another node claims this member's name; enabled on clients but
+ *     not on servers (wire-gossip.md 7.12)
+ * @param rejoinAfterLeave whether to rejoin known members on restart even after a leave
+ * @param snapshot the snapshot file, such as {@code serf/local.snapshot}, or {@code null} for none
+ * @param keyringFile the keyring file, such as {@code serf/local.keyring}, or {@code null} for none
+ * @param rule decides which members are admitted
  */
 public record SerfSettings(
         String name,
@@ -35,7 +36,7 @@ public record SerfSettings(
         tags = Map.copyOf(tags);
     }
 
-    /** Settings with all defaults, without files. */
+    /** Returns the default settings, with no files. */
     public static SerfSettings of(String name, Map<String, String> tags, GossipTuning tuning, String logger) {
         return new SerfSettings(
                 name, tags, tuning, SerfTimings.DEFAULT, logger, false, false, null, null, AdmissionRule.ALL);

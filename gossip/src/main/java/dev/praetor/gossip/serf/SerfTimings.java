@@ -3,16 +3,17 @@ package dev.praetor.gossip.serf;
 import java.time.Duration;
 
 /**
- * How long serf waits for what. Only the first is a setting of users ({@code reconnect_timeout}, {@code reconnect_timeout_wan}); tests shorten the others.
+ * Serf's timeouts and intervals. Users can configure only the first ({@code reconnect_timeout},
+ * {@code reconnect_timeout_wan}); tests shorten the others.
  *
- * @param reconnectTimeout how long a failed member is remembered and tried again, unless its tag {@code rc_tm} says otherwise
- * @param tombstoneTimeout how long a member that left is remembered
- * @param reapInterval between two looks for members to forget
- * @param reconnectInterval between two attempts to reach a failed member
- * @param intentTimeout how long an intent about an unknown member is kept
- * @param queueCheckInterval between two looks at the length of the queues
- * @param broadcastTimeout how long a leave waits until its messages were sent
- * @param leavePropagateDelay how long a leave waits after that, so that probes are still answered while the news spreads
+ * @param reconnectTimeout how long a failed member is kept and retried, unless its {@code rc_tm} tag overrides this
+ * @param tombstoneTimeout how long a left member is kept
+ * @param reapInterval how often to check for members to reap
+ * @param reconnectInterval how often to try to reconnect to a failed member
+ * @param intentTimeout how long an intent for an unknown member is buffered
+ * @param queueCheckInterval how often to check the queue depths
+ * @param broadcastTimeout how long a leave waits for its broadcast
+ * @param leavePropagateDelay how long to keep acknowledging probes afterwards, while the leave propagates
  */
 public record SerfTimings(
         Duration reconnectTimeout,
@@ -35,7 +36,7 @@ public record SerfTimings(
             Duration.ofSeconds(5),
             Duration.ofSeconds(3));
 
-    /** The same with another time until a failed member is forgotten; zero is the default. */
+    /** Returns a copy with a different reconnect timeout. Zero selects the default. */
     public SerfTimings withReconnectTimeout(Duration changed) {
         return new SerfTimings(
                 changed.isZero() ? DEFAULT.reconnectTimeout : changed,

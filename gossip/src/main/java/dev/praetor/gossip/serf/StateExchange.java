@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What serf tells and learns when two members exchange their whole state (wire-gossip.md 5.10, 7.7, 11.10). Owned by the pool's thread. */
+/** Builds and merges serf's part of a push/pull (wire-gossip.md 5.10, 7.7, 11.10). Confined to the pool's thread. */
 final class StateExchange {
 
     private final Core core;
@@ -42,7 +42,7 @@ final class StateExchange {
                 .encode();
     }
 
-    /** While a join runs that wants no old events. */
+    /** Called at the start of a join that ignores old events. */
     void beginIgnoringEvents() {
         ignoringJoins++;
     }
@@ -73,7 +73,7 @@ final class StateExchange {
         events.merge(remote.events());
     }
 
-    /** A leave counts as one a moment later than its time, so that it is news for who knows only of the join. */
+    /** Applies each leave at its Lamport time plus one, so that it supersedes a join with the same time. */
     private void mergeMembers(SharedState remote) {
         Set<String> left = new HashSet<>(remote.leftMembers());
         for (String name : left) {

@@ -8,10 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.slf4j.Logger;
 
-/** What a member says of itself, to and from memberlist's bytes about a node (wire-gossip.md section 7). Pure. */
+/** Encodes member tags as memberlist node metadata (wire-gossip.md section 7). */
 final class Tags {
 
-    /** How many bytes the tags of a member may take. */
+    /** The maximum size of the encoded tags, in bytes. */
     static final int LIMIT = 512;
 
     static final String TOO_LONG = "Encoded length of tags exceeds limit of " + LIMIT + " bytes";
@@ -20,7 +20,7 @@ final class Tags {
 
     private Tags() {}
 
-    /** The bytes of tags: the same ones for the same tags, so that a member that starts again is not taken for a changed one. */
+    /** Encodes tags deterministically, so that a restarted member does not look updated. */
     static byte[] encode(Map<String, String> tags) {
         MsgpackWriter out = new MsgpackWriter();
         out.rawByte(MAGIC);
@@ -28,7 +28,7 @@ final class Tags {
         return out.toByteArray();
     }
 
-    /** The tags that bytes mean; none when they are damaged, which is logged. */
+    /** Decodes tags. Logs an error and returns no tags if they are malformed. */
     static Map<String, String> decode(byte[] meta, Logger log) {
         if (meta.length == 0 || (meta[0] & 0xff) != MAGIC) {
             return Map.of("role", new String(meta, StandardCharsets.UTF_8));

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Messages to all members, each delivered once (wire-gossip.md 7.10, 7.11). Owned by the pool's thread. */
+/** Broadcasts user events and delivers each of them once (wire-gossip.md 7.10, 7.11). Confined to the pool's thread. */
 final class UserEvents {
 
     private static final int LIMIT = 512;
@@ -23,7 +23,9 @@ final class UserEvents {
     private final EventRing ring = new EventRing();
     private @Unsigned long earliest;
 
-    /** @param earliest events before this time are not delivered */
+    /**
+     * @param earliest events before this Lamport time are not delivered
+     */
     UserEvents(Core core, LamportClock clock, @Unsigned long earliest) {
         this.core = core;
         this.clock = clock;
@@ -31,9 +33,9 @@ final class UserEvents {
     }
 
     /**
-     * Sends an event to all, this member included.
+     * Broadcasts an event to all members, including this one.
      *
-     * @return why it is not sent, {@code null} when it is
+     * @return the reason it was not sent, or {@code null} on success
      */
     @Nullable
     String send(String name, byte[] payload, boolean coalesce) {
@@ -51,7 +53,7 @@ final class UserEvents {
         return null;
     }
 
-    /** Takes an event; whether it is new, to be passed on. */
+    /** Handles an event and returns whether to rebroadcast it. */
     boolean receive(EventMessage event) {
         long time = event.lTime();
         clock.witness(time);
@@ -86,14 +88,14 @@ final class UserEvents {
         return ring.all();
     }
 
-    /** Events from before a time are not delivered any more. */
+    /** Stops delivering events older than the given Lamport time. */
     void ignoreBefore(@Unsigned long time) {
         if (LamportClock.isBefore(earliest, time)) {
             earliest = time;
         }
     }
 
-    /** Takes the events of another member, those that are new. */
+    /** Delivers the new events in another member's buffer. */
     void merge(List<@Nullable TimedEvents> events) {
         for (TimedEvents each : events) {
             List<NamedPayload> ofTime = each == null ? null : each.events();

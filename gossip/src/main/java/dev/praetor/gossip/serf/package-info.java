@@ -1,6 +1,7 @@
 /**
- * serf on memberlist: intents to join and leave, user events, queries, the rejoin snapshot and keyrings (wire-gossip.md section 7). All state of a pool is owned
- * by the pool's thread; {@link dev.praetor.gossip.serf.SerfPool} is what other threads see.
+ * Serf on top of memberlist: join and leave intents, user events, queries, the rejoin snapshot and keyrings
+ * (wire-gossip.md section 7). All state of a pool is confined to the pool's thread; other threads use
+ * {@link dev.praetor.gossip.serf.SerfPool}.
  */
 @NullMarked
 package dev.praetor.gossip.serf;

@@ -6,17 +6,17 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
-/** Addresses between the wire and sockets. */
+/** Converts between wire addresses and socket addresses. */
 final class Addresses {
 
     private Addresses() {}
 
-    /** The bytes of an address on the wire: 4 or 16. */
+    /** Returns the 4 or 16 bytes of an address. */
     static Bytes bytes(InetSocketAddress address) {
         return Bytes.wrap(address.getAddress().getAddress());
     }
 
-    /** The address that bytes of the wire mean; {@code null} when those are neither 4 nor 16. */
+    /** Returns the address, or {@code null} unless there are 4 or 16 bytes. */
     static @Nullable InetAddress address(@Nullable Bytes bytes) {
         if (bytes == null || bytes.length() != 4 && bytes.length() != 16) {
             return null;
@@ -24,7 +24,7 @@ final class Addresses {
         try {
             return InetAddress.getByAddress(bytes.array());
         } catch (UnknownHostException cause) {
-            throw new IllegalStateException("an address of " + bytes.length() + " bytes", cause);
+            throw new IllegalStateException("invalid IP address length: " + bytes.length() + " bytes", cause);
         }
     }
 }

@@ -10,12 +10,13 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an alive message changes (wire-gossip.md 4.1 to 4.6). From dead or left a node becomes alive only by an address that is free for it and a higher
- * incarnation. An agent that moved need not wait until its name is free: it may have it as soon as its old self is dead. Owned by the pool's thread.
+ * Handles alive messages (wire-gossip.md 4.1 to 4.6). A dead or left node becomes alive only with a higher incarnation
+ * and an address it is allowed to claim. An agent that changed its address does not have to wait for the reclaim time:
+ * it gets its name back as soon as its old record is dead. Confined to the pool's thread.
  */
 final class AliveRule {
 
-    /** After so long a dead node's name is free for another address. */
+    /** How long a node must be dead before another address can reclaim its name. */
     static final Duration DEAD_NODE_RECLAIM = Duration.ofSeconds(30);
 
     private static final int VERSION_BYTES = 6;
@@ -28,29 +29,29 @@ final class AliveRule {
         this.refutation = refutation;
     }
 
-    /** A message that came from elsewhere. */
+    /** Handles a message from another node. */
     void apply(Alive alive) {
         apply(alive, false, null, null);
     }
 
     /**
-     * A node's state in the response to a join. If the node that was dialed has the name of a dead node, it may take
-     * that name at once: this agent was told to join that address, and the node speaks for itself.
+     * Handles a node state in a join response. If the dialed node has the name of a dead node, it reclaims the name
+     * immediately, because this agent was told to join that address and the node is describing itself.
      */
     void applyFromJoin(Alive alive, InetSocketAddress dialed) {
         apply(alive, false, dialed, null);
     }
 
     /**
-     * What this node says of itself.
+     * Applies and broadcasts the local node's own alive message.
      *
-     * @param told run when all know, as far as is to be known
+     * @param onSent runs after the last retransmission
      */
-    void announce(Alive alive, @Nullable Runnable told) {
-        apply(alive, true, null, told);
+    void announce(Alive alive, @Nullable Runnable onSent) {
+        apply(alive, true, null, onSent);
     }
 
-    private void apply(Alive alive, boolean own, @Nullable InetSocketAddress dialed, @Nullable Runnable told) {
+    private void apply(Alive alive, boolean own, @Nullable InetSocketAddress dialed, @Nullable Runnable onSent) {
         if (context.isLeaving() && context.isSelf(alive.node())) {
             return;
         }
@@ -72,12 +73,12 @@ final class AliveRule {
                 meta.array(),
                 Node.State.ALIVE,
                 NodeRecord.versions(versions));
-        String refusal = context.delegate.refuseAlive(offered);
-        if (refusal != null) {
-            ignore(alive, refusal);
+        String rejection = context.delegate.refuseAlive(offered);
+        if (rejection != null) {
+            ignore(alive, rejection);
             return;
         }
-        merge(alive, offered, meta, versions, own, offered.address().equals(dialed), told);
+        merge(alive, offered, meta, versions, own, offered.address().equals(dialed), onSent);
     }
 
     private void ignore(Alive alive, String reason) {
@@ -88,12 +89,12 @@ final class AliveRule {
         Bytes versions = alive.vsn();
         int size = versions == null ? 0 : versions.length();
         if (versions != null && size >= 3) {
-            int least = versions.at(0) & 0xff;
-            int most = versions.at(1) & 0xff;
-            if (least == 0 || most == 0 || least > most) {
+            int min = versions.at(0) & 0xff;
+            int max = versions.at(1) & 0xff;
+            if (min == 0 || max == 0 || min > max) {
                 context.log.warn("Ignoring an alive message for '" + alive.node() + "' (" + where(alive)
-                        + ") because protocol version(s) are wrong: " + least + " <= " + (versions.at(2) & 0xff)
-                        + " <= " + most + " should be >0");
+                        + ") because protocol version(s) are wrong: " + min + " <= " + (versions.at(2) & 0xff)
+                        + " <= " + max + " should be >0");
                 return null;
             }
         }
@@ -117,7 +118,7 @@ final class AliveRule {
             Bytes versions,
             boolean own,
             boolean dialed,
-            @Nullable Runnable told) {
+            @Nullable Runnable onSent) {
         boolean self = context.isSelf(alive.node());
         NodeRecord known = context.nodes.get(alive.node());
         boolean moved = false;
@@ -140,11 +141,11 @@ final class AliveRule {
             }
             boolean sameAgent = context.delegate.isSameAgent(known.view(), offered);
             if (self && sameAgent) {
-                tellOfMove(alive, known);
+                announceMove(alive, known);
                 return;
             }
             boolean newer = sameAgent && alive.incarnation() > known.incarnation();
-            if (!isFree(known) && !((newer || dialed) && known.state() == Node.State.DEAD)) {
+            if (!isReclaimable(known) && !((newer || dialed) && known.state() == Node.State.DEAD)) {
                 if (newer) {
                     known.elsewhere(alive, context.thread.nanoTime());
                 }
@@ -162,34 +163,34 @@ final class AliveRule {
             return;
         }
         if (self && !own) {
-            contradict(alive, known, meta, versions);
+            refuteIfDifferent(alive, known, meta, versions);
             return;
         }
         known.suspicion(null);
-        take(alive, known, offered, meta, versions, told);
+        accept(alive, known, offered, meta, versions, onSent);
     }
 
-    private boolean allowed(Node offered, String refusal) {
+    private boolean allowed(Node offered, String rejection) {
         boolean inside =
                 context.settings.security().allowed().allows(offered.address().getAddress());
         if (!inside) {
-            context.log.warn(refusal + ": " + GoAddress.text(offered.address().getAddress()) + " is not allowed");
+            context.log.warn(rejection + ": " + GoAddress.text(offered.address().getAddress()) + " is not allowed");
         }
         return inside;
     }
 
-    /** Others know this agent at the address that it had before it was started again. */
-    private void tellOfMove(Alive old, NodeRecord self) {
+    /** Refutes an alive message that has this agent's address from before a restart. */
+    private void announceMove(Alive old, NodeRecord self) {
         if (old.incarnation() < self.incarnation()) {
             return;
         }
-        context.log.info("This node is known at its old address " + where(old) + ", telling others of the new one");
+        context.log.info("Peers have this node's old address " + where(old) + ", announcing the new one");
         refutation.refute(old.incarnation());
     }
 
     /**
-     * A node is dead or left. If its agent said lately that it is alive at another address, that is where it is now: it was
-     * not believed as long as the node could have been alive at the old one.
+     * Called when a node is dead or has left. Applies any recent alive message from the same agent at a new address,
+     * which was rejected while the node could still have been alive at the old one.
      */
     void lookElsewhere(NodeRecord gone) {
         Alive elsewhere = gone.takeElsewhere(DEAD_NODE_RECLAIM, context.thread.nanoTime());
@@ -198,15 +199,18 @@ final class AliveRule {
         }
     }
 
-    /** Whether a name may be used from another address by anybody. */
-    private boolean isFree(NodeRecord known) {
+    /** Returns whether any node may claim the name from another address. */
+    private boolean isReclaimable(NodeRecord known) {
         return known.state() == Node.State.LEFT
                 || known.state() == Node.State.DEAD
                         && context.thread.nanoTime() - known.changedNanos() > DEAD_NODE_RECLAIM.toNanos();
     }
 
-    /** Others say something about this node: nothing new, or what was true before a restart, or of another node of that name. */
-    private void contradict(Alive alive, NodeRecord self, Bytes meta, Bytes versions) {
+    /**
+     * Handles an alive message about the local node. Refutes it unless it matches the current state, because it then
+     * predates a restart or describes another node with the same name.
+     */
+    private void refuteIfDifferent(Alive alive, NodeRecord self, Bytes meta, Bytes versions) {
         if (alive.incarnation() == self.incarnation() && meta.equals(self.meta()) && versions.equals(self.versions())) {
             return;
         }
@@ -216,7 +220,7 @@ final class AliveRule {
         context.log.warn("Refuting an alive message for '" + alive.node() + "' (" + where(alive) + ") " + said);
     }
 
-    /** Bytes as Go prints them. */
+    /** Formats bytes as Go does. */
     private static String numbers(Bytes bytes) {
         StringBuilder text = new StringBuilder("[");
         for (int index = 0; index < bytes.length(); index++) {
@@ -225,11 +229,11 @@ final class AliveRule {
         return text.append(']').toString();
     }
 
-    private void take(
-            Alive alive, NodeRecord known, Node offered, Bytes meta, Bytes versions, @Nullable Runnable told) {
+    private void accept(
+            Alive alive, NodeRecord known, Node offered, Bytes meta, Bytes versions, @Nullable Runnable onSent) {
         Node.State before = known.state();
         boolean described = !meta.equals(known.meta());
-        context.news.add(known.name, Messages.encode(alive), told);
+        context.news.add(known.name, Messages.encode(alive), onSent);
         known.describe(offered.address(), meta, versions, alive.incarnation());
         if (before != Node.State.ALIVE) {
             known.state(Node.State.ALIVE, context.thread.nanoTime());

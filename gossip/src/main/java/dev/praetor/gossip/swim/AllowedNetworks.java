@@ -5,10 +5,13 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The networks of {@code serf_lan_allowed_cidrs} or {@code serf_wan_allowed_cidrs}; without any, all addresses are allowed. Immutable. */
+/**
+ * The networks in {@code serf_lan_allowed_cidrs} or {@code serf_wan_allowed_cidrs}. An empty list allows all addresses.
+ * Immutable.
+ */
 public final class AllowedNetworks {
 
-    /** No restriction. */
+    /** Allows all addresses. */
     public static final AllowedNetworks ALL = new AllowedNetworks(List.of());
 
     private record Network(byte[] address, int bits) {
@@ -34,10 +37,10 @@ public final class AllowedNetworks {
     }
 
     /**
-     * Reads networks.
+     * Parses a list of networks.
      *
-     * @param cidrs {@code 10.0.0.0/8} each
-     * @throws IllegalArgumentException with Go's text when one is none
+     * @param cidrs networks in CIDR notation, such as {@code 10.0.0.0/8}
+     * @throws IllegalArgumentException with Go's message if a network is invalid
      */
     public static AllowedNetworks of(List<String> cidrs) {
         List<Network> networks = new ArrayList<>();
@@ -58,13 +61,13 @@ public final class AllowedNetworks {
                     return new Network(address, bits);
                 }
             }
-        } catch (NumberFormatException notOne) {
-            throw new IllegalArgumentException("invalid cidr: " + cidr, notOne);
+        } catch (NumberFormatException invalid) {
+            throw new IllegalArgumentException("invalid cidr: " + cidr, invalid);
         }
         throw new IllegalArgumentException("invalid cidr: " + cidr);
     }
 
-    /** Whether an address lies in one of them. */
+    /** Returns whether an address is allowed. */
     public boolean allows(InetAddress address) {
         if (networks.isEmpty()) {
             return true;

@@ -6,27 +6,27 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who waits for the answers to pings, by the number of the ping; an answer that nobody waits for is dropped. Owned by the pool's thread. */
+/** The handlers waiting for acks, by sequence number. An unexpected ack is dropped. Confined to the pool's thread. */
 final class Awaited {
 
-    /** Is told of the answers to one ping. */
+    /** Receives the responses to one ping. */
     interface Waiter {
 
-        /** The one answer; nothing comes after it. {@code arrivedNanos} is on the pool's clock. */
+        /** Called for the ack; no calls follow. {@code arrivedNanos} is on the pool's clock. */
         void acknowledged(Ack ack, long arrivedNanos);
 
-        /** A node that was asked to help had no answer. */
+        /** Called for a nack, which means that an indirect ping got no response. */
         default void refused() {}
     }
 
-    /** A node pings for so many others at once; what is beyond that gets no help. */
-    private static final int MOST = 8_192;
+    /** The limit on concurrent indirect pings for other nodes. Further requests are dropped. */
+    private static final int MAX_PENDING = 8_192;
 
     private final Map<Long, Waiter> waiters = new HashMap<>();
 
-    /** Whether no more should be added for others. */
+    /** Returns whether further indirect ping requests should be dropped. */
     boolean isFull() {
-        return waiters.size() >= MOST;
+        return waiters.size() >= MAX_PENDING;
     }
 
     void add(long sequence, Waiter waiter) {

@@ -2,10 +2,13 @@ package dev.praetor.gossip.swim;
 
 import java.time.Duration;
 
-/** How unwell this node is by its own measure: 0 for well, at most 7; its probes take their time accordingly (Lifeguard). Owned by the pool's thread. */
+/**
+ * Lifeguard's local health score, from 0 (healthy) to 7, which scales the probe interval. Confined to the pool's
+ * thread.
+ */
 final class Awareness {
 
-    private static final int MOST = 8;
+    private static final int MAX_MULTIPLIER = 8;
 
     private final MemberlistObserver observer;
     private int score;
@@ -20,7 +23,7 @@ final class Awareness {
 
     void change(int by) {
         int before = score;
-        score = Math.clamp(score + by, 0, MOST - 1);
+        score = Math.clamp(score + by, 0, MAX_MULTIPLIER - 1);
         if (score != before) {
             observer.healthScore(score);
         }

@@ -1,12 +1,12 @@
 package dev.praetor.gossip.swim;
 
-/** A {@link Membership} that can be started and stopped: {@link Memberlist}, or what a test puts in its place. */
+/** A {@link Membership} that can be started and stopped: {@link Memberlist} or a test double. */
 public interface Carrier extends Membership, AutoCloseable {
 
-    /** Takes part; once, on the pool's thread. */
+    /** Starts gossiping. Call once, on the pool's thread. */
     void start();
 
-    /** Stops without a word, as a crash would. Any thread; blocks until the port is closed. Idempotent. */
+    /** Stops without notifying other nodes. Blocks until the port is closed. Thread-safe and idempotent. */
     @Override
     void close();
 }

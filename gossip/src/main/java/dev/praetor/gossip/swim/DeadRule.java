@@ -4,7 +4,10 @@ import dev.praetor.gossip.codec.Dead;
 import dev.praetor.gossip.codec.Messages;
 import org.jspecify.annotations.Nullable;
 
-/** What a dead message changes (wire-gossip.md 4.8): an alive or suspected node becomes dead, or left when it says so itself. Owned by the pool's thread. */
+/**
+ * Handles dead messages (wire-gossip.md 4.8). An alive or suspect node becomes dead, or left if it sent the message
+ * itself. Confined to the pool's thread.
+ */
 final class DeadRule {
 
     private final PoolContext context;
@@ -22,16 +25,16 @@ final class DeadRule {
     }
 
     /**
-     * This node leaves.
+     * Broadcasts that the local node is leaving.
      *
-     * @param told run when all know, as far as is to be known
+     * @param onSent runs after the last retransmission
      */
-    void leave(@Nullable Runnable told) {
+    void leave(@Nullable Runnable onSent) {
         NodeRecord self = context.self();
-        apply(new Dead(self.incarnation(), self.name, self.name), told);
+        apply(new Dead(self.incarnation(), self.name, self.name), onSent);
     }
 
-    private void apply(Dead dead, @Nullable Runnable told) {
+    private void apply(Dead dead, @Nullable Runnable onSent) {
         NodeRecord node = context.nodes.get(dead.node());
         if (node == null || dead.incarnation() < node.incarnation()) {
             return;
@@ -45,11 +48,11 @@ final class DeadRule {
             context.log.warn("Refuting a dead message (from: " + dead.from() + ")");
             return;
         }
-        context.news.add(node.name, Messages.encode(dead), told);
+        context.news.add(node.name, Messages.encode(dead), onSent);
         context.observer.count(MemberlistObserver.Counter.DEAD_MESSAGES, 1);
         node.incarnation(dead.incarnation());
-        boolean willing = dead.node().equals(dead.from());
-        node.state(willing ? Node.State.LEFT : Node.State.DEAD, context.thread.nanoTime());
+        boolean voluntary = dead.node().equals(dead.from());
+        node.state(voluntary ? Node.State.LEFT : Node.State.DEAD, context.thread.nanoTime());
         context.delegate.left(node.view());
         alive.lookElsewhere(node);
     }

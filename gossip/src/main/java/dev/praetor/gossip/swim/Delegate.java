@@ -6,29 +6,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is built on memberlist: serf. Called on the pool's thread only, one call at a time; it may call {@link Membership} from within, whose effects come
- * after the call has returned.
+ * The layer above memberlist, which is serf. Called only on the pool's thread, one call at a time. It may call
+ * {@link Membership} from a callback; such calls take effect after the callback returns.
  */
 public interface Delegate {
 
-    /** What this node says of itself, at most so many bytes. */
+    /** Returns the local node's metadata, at most {@code limit} bytes. */
     byte[] meta(int limit);
 
-    /** A message of type {@code user}, without that byte, of a packet or a stream. The array is the delegate's own. */
+    /** Handles a {@code user} message from a packet or stream, without its type byte. The delegate owns the array. */
     void message(byte[] message, InetSocketAddress from);
 
     /**
-     * Messages to put beside others in a packet; each counts as sent once.
+     * Returns broadcasts to piggyback on a packet. Each counts as one transmission.
      *
-     * @param overhead the bytes that each costs besides its own, the type byte included
-     * @param limit the bytes that all may cost
+     * @param overhead the extra bytes per message, including the type byte
+     * @param limit the total bytes available
      */
     List<byte[]> broadcasts(int overhead, int limit);
 
-    /** What goes with an exchange of state. */
+    /** Returns the delegate's state for a push/pull. */
     byte[] localState(boolean join);
 
-    /** What came with an exchange of state; damaged bytes are logged and change nothing. */
+    /** Merges the delegate's state from a push/pull. Malformed state is logged and ignored. */
     void remoteState(byte[] state, boolean join);
 
     void joined(Node node);
@@ -37,28 +37,28 @@ public interface Delegate {
 
     void updated(Node node);
 
-    /** Another node claims the name of one that is known. */
+    /** Called when another node claims the name of a known node. */
     void conflict(Node known, Node other);
 
     /**
-     * Whether two nodes of one name are one agent, which has moved to another address. Asked when an address changes; an agent that cannot be told from others is
-     * none.
+     * Returns whether two nodes with the same name are one agent that changed its address. Returns false if the agent
+     * cannot be identified.
      */
     default boolean isSameAgent(Node known, Node other) {
         return false;
     }
 
-    /** Why the nodes of an exchange that is a join are refused, {@code null} when they are not. */
+    /** Returns the reason to reject the nodes of a join push/pull, or {@code null} to accept them. */
     @Nullable
     String refuseMerge(List<Node> nodes);
 
-    /** Why an alive message is refused, {@code null} when it is not. */
+    /** Returns the reason to reject an alive message, or {@code null} to accept it. */
     @Nullable
     String refuseAlive(Node node);
 
-    /** What goes with an answer to a probe. */
+    /** Returns the payload for a ping ack. */
     byte[] acknowledgement();
 
-    /** A node answered a direct probe in time. */
+    /** Called when a node acknowledges a direct probe in time. */
     void probed(Node node, Duration roundTrip, byte[] acknowledgement);
 }

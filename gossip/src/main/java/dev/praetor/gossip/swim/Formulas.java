@@ -2,20 +2,20 @@ package dev.praetor.gossip.swim;
 
 import java.time.Duration;
 
-/** The numbers that grow with a pool (wire-gossip.md 6.6, 6.8 and 6.9; vectors {@code calc-timers}). */
+/** Limits and timeouts that scale with the pool size (wire-gossip.md 6.6, 6.8 and 6.9; vectors {@code calc-timers}). */
 public final class Formulas {
 
-    /** Up to how many nodes exchange their state at the plain interval. */
+    /** The pool size above which the push/pull interval grows. */
     private static final int PUSH_PULL_THRESHOLD = 32;
 
     private Formulas() {}
 
-    /** How often a message is sent on in a pool of so many nodes. */
+    /** Returns how many times a broadcast is transmitted. */
     public static int retransmitLimit(int multiplier, int nodes) {
         return multiplier * (int) Math.ceil(Math.log10(nodes + 1.0));
     }
 
-    /** How long a node is suspected at least before it is dead. */
+    /** Returns the minimum time a node stays suspect before it is declared dead. */
     static Duration suspicionTimeout(int multiplier, int nodes, Duration probeInterval) {
         double scale = Math.max(1.0, Math.log10(Math.max(1.0, nodes)));
         return probeInterval
@@ -24,7 +24,10 @@ public final class Formulas {
                 .dividedBy(1000);
     }
 
-    /** How much longer a suspicion runs, which so many of those wanted have confirmed; negative when it should have ended. */
+    /**
+     * Returns the time left for a suspicion with {@code confirmed} of {@code wanted} confirmations. Negative if it has
+     * expired.
+     */
     static Duration suspicionRemaining(
             int confirmed, int wanted, Duration elapsed, Duration shortest, Duration longest) {
         double share = Math.log(confirmed + 1.0) / Math.log(wanted + 1.0);
@@ -37,7 +40,7 @@ public final class Formulas {
         return duration.toNanos() / 1e9;
     }
 
-    /** How long to wait between two exchanges of state in a pool of so many nodes. */
+    /** Returns the push/pull interval, scaled for the pool size. */
     static Duration pushPullInterval(Duration interval, int nodes) {
         if (nodes <= PUSH_PULL_THRESHOLD) {
             return interval;

@@ -3,15 +3,17 @@ package dev.praetor.gossip.swim;
 import java.time.Duration;
 
 /**
- * The values of {@code gossip_lan} or {@code gossip_wan} (config.md section 5; defaults in wire-gossip.md section 6). A shorter interval spreads news and finds
- * failures sooner and costs more packets.
+ * The values of {@code gossip_lan} or {@code gossip_wan} (config.md section 5; defaults in wire-gossip.md section 6).
+ * Shorter intervals speed up propagation and failure detection at the cost of more packets.
  *
- * @param gossipInterval between two rounds of gossip
- * @param gossipNodes how many nodes each round tells
- * @param retransmitMultiplier how often a message is sent on: this times the decimal logarithm of the number of nodes, rounded up
- * @param probeInterval between two probes of this node
- * @param probeTimeout how long a direct probe may take before others are asked to help
- * @param suspicionMultiplier how long a suspect may refute: this times the logarithm of the number of nodes times the probe interval at least
+ * @param gossipInterval the time between gossip rounds
+ * @param gossipNodes the number of nodes to gossip to in each round
+ * @param retransmitMultiplier a broadcast is transmitted this many times the base-10 logarithm of the node count,
+ *     rounded up
+ * @param probeInterval the time between probes
+ * @param probeTimeout how long to wait for a direct ack before probing indirectly
+ * @param suspicionMultiplier a suspect has at least this many times the logarithm of the node count times the probe
+ *     interval to refute
  */
 public record GossipTuning(
         Duration gossipInterval,
@@ -29,7 +31,7 @@ public record GossipTuning(
     public static final GossipTuning WAN =
             new GossipTuning(Duration.ofMillis(500), 3, 4, Duration.ofSeconds(5), Duration.ofSeconds(3), 6);
 
-    /** What development mode sets in both pools (wire-gossip.md section 6). */
+    /** Returns the tuning that dev mode uses for both pools (wire-gossip.md section 6). */
     public GossipTuning development() {
         Duration quick = Duration.ofMillis(100);
         return new GossipTuning(quick, gossipNodes, retransmitMultiplier, quick, quick, 3);

@@ -1,6 +1,9 @@
 package dev.praetor.gossip.swim;
 
-/** Tells news to a few random nodes at each interval, also to those that died lately, so that one declared dead by mistake learns it (wire-gossip.md 6.7). Owned by the pool's thread. */
+/**
+ * Sends pending broadcasts to a few random nodes at each interval. Recently dead nodes are included, so that a node
+ * wrongly declared dead can refute it (wire-gossip.md 6.7). Confined to the pool's thread.
+ */
 final class Gossiper {
 
     private final PoolContext context;
@@ -13,7 +16,7 @@ final class Gossiper {
 
     void tick() {
         long started = context.thread.nanoTime();
-        for (NodeRecord node : context.nodes.some(context.settings.tuning().gossipNodes(), this::isTold)) {
+        for (NodeRecord node : context.nodes.some(context.settings.tuning().gossipNodes(), this::isTarget)) {
             if (!sender.sendNews(node)) {
                 break;
             }
@@ -21,7 +24,7 @@ final class Gossiper {
         context.observer.sample(MemberlistObserver.Distribution.GOSSIP, (context.thread.nanoTime() - started) / 1e6);
     }
 
-    private boolean isTold(NodeRecord node) {
+    private boolean isTarget(NodeRecord node) {
         if (context.isSelf(node.name)) {
             return false;
         }

@@ -13,19 +13,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of packets on their way to the pool's thread: probes and their answers first, in order; then what says that nodes are alive, then all else, each
- * last in first out, as the newest is worth most when there is too much (wire-gossip.md section 3). Any thread may add; state is guarded by this object's lock,
- * which is never held while a message is handled.
+ * Hands messages from packets to the pool's thread. Pings and their responses come first, in order. Alive messages and
+ * then all others follow in LIFO order, because the newest are the most useful under load (wire-gossip.md section 3).
+ * Any thread may add. Guarded by this object's lock, which is never held while a message is handled.
  */
 final class Inbox {
 
-    /** As many messages wait in each queue. */
+    /** The capacity of each queue. */
     static final int MOST_WAITING = 1024;
 
-    /** After so many messages the pool's thread does other things first. */
-    private static final int AT_ONCE = 128;
+    /** The number of messages to handle before yielding to other tasks. */
+    private static final int BATCH_SIZE = 128;
 
-    /** A message with its sender and the pool's clock when it came. */
+    /** A message with its sender and its arrival time on the pool's clock. */
     record Arrived(Message message, InetSocketAddress from, long nanos) {}
 
     private final Executor thread;
@@ -36,16 +36,14 @@ final class Inbox {
     private boolean scheduled;
 
     /**
-     * Makes it.
-     *
-     * @param thread the pool's, on which the handler is called
+     * @param thread the pool's thread, which runs the handler
      */
     Inbox(Executor thread, Consumer<Arrived> handler) {
         this.thread = thread;
         this.handler = handler;
     }
 
-    /** Adds a message; false when its queue is full and it was dropped. */
+    /** Adds a message. Returns false if it was dropped because its queue is full. */
     boolean add(Arrived arrived) {
         synchronized (this) {
             Deque<Arrived> queue = queue(arrived.message());
@@ -74,7 +72,7 @@ final class Inbox {
 
     private void drain() {
         try {
-            for (int count = 0; count < AT_ONCE; count++) {
+            for (int count = 0; count < BATCH_SIZE; count++) {
                 Arrived next = next();
                 if (next == null) {
                     return;
@@ -82,12 +80,12 @@ final class Inbox {
                 handler.accept(next);
             }
         } finally {
-            again();
+            reschedule();
         }
     }
 
-    /** Goes on later when there is more; also after a message that could not be handled. */
-    private void again() {
+    /** Schedules another drain if messages may remain, even after the handler threw. */
+    private void reschedule() {
         synchronized (this) {
             if (!scheduled) {
                 return;

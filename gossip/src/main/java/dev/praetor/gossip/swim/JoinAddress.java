@@ -3,15 +3,15 @@ package dev.praetor.gossip.swim;
 /**
  * An address to join: {@code [name/]host[:port]}.
  *
- * @param host an IP address without brackets, or a name
+ * @param host a host name, or an IP address without brackets
  */
 record JoinAddress(String host, int port) {
 
     /**
-     * Reads one.
+     * Parses an address.
      *
-     * @param defaultPort where none is given
-     * @throws IllegalArgumentException with memberlist's or Go's text when it is none
+     * @param defaultPort used if the address has no port
+     * @throws IllegalArgumentException with memberlist's or Go's message if the address is invalid
      */
     static JoinAddress parse(String text, int defaultPort) {
         int slash = text.indexOf('/');
@@ -40,7 +40,7 @@ record JoinAddress(String host, int port) {
         if (withColon.charAt(0) != ':') {
             throw new IllegalArgumentException("address " + address + ": unexpected port");
         }
-        // Go takes no sign here.
+        // Go does not accept a sign here.
         if (digits.startsWith("-") || digits.startsWith("+")) {
             throw new IllegalArgumentException("strconv.ParseUint: parsing \"" + digits + "\": invalid syntax");
         }
@@ -49,8 +49,9 @@ record JoinAddress(String host, int port) {
             if (port <= 0xffff) {
                 return port;
             }
-        } catch (NumberFormatException notOne) {
-            throw new IllegalArgumentException("strconv.ParseUint: parsing \"" + digits + "\": invalid syntax", notOne);
+        } catch (NumberFormatException invalid) {
+            throw new IllegalArgumentException(
+                    "strconv.ParseUint: parsing \"" + digits + "\": invalid syntax", invalid);
         }
         throw new IllegalArgumentException("strconv.ParseUint: parsing \"" + digits + "\": value out of range");
     }

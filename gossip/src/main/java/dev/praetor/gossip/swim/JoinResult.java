@@ -3,9 +3,9 @@ package dev.praetor.gossip.swim;
 import java.util.List;
 
 /**
- * How a join went.
+ * The result of a join.
  *
- * @param reached how many nodes were reached; a host name may stand for several
- * @param failures why the others were not, in order, in Consul's words
+ * @param reached the number of nodes contacted; a host name may resolve to several
+ * @param failures Consul's error messages for the other nodes, in order
  */
 public record JoinResult(int reached, List<String> failures) {}

@@ -9,7 +9,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** One join: exchanges states with one address after the other, and with each address that a host name stands for (wire-gossip.md 5.9). Owned by the pool's thread. */
+/**
+ * Performs one join: a push/pull with each address in turn, including every address that a host name resolves to
+ * (wire-gossip.md 5.9). Confined to the pool's thread.
+ */
 final class Joiner {
 
     private final PoolContext context;

@@ -8,7 +8,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Makes metrics of the figures of one pool. Any thread. */
+/** Records the memberlist metrics of one pool. Thread-safe. */
 public final class MeasuredMemberlist implements MemberlistObserver {
 
     private final Map<Counter, Sample> counters = new EnumMap<>(Counter.class);
@@ -19,7 +19,7 @@ public final class MeasuredMemberlist implements MemberlistObserver {
     private final Gauge remoteSize;
 
     /**
-     * Asks for the metrics.
+     * Registers the metrics.
      *
      * @param network {@code lan} or {@code wan}
      */

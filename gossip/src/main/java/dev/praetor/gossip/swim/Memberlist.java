@@ -22,14 +22,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's part in a pool: knows the members, finds out who failed, and spreads messages. Made on any thread; from {@link #start} on owned by the pool's
- * thread, on which all methods are called but {@link #close}. What the delegate asks for from within a call takes effect after that call.
+ * The SWIM protocol for one node: tracks membership, detects failures and disseminates messages. May be created on any
+ * thread. After {@link #start}, all methods except {@link #close} must be called on the pool's thread. Calls that the
+ * delegate makes from a callback take effect after the callback returns.
  *
- * <p>It has no thread, socket, clock or randomness of its own: with a {@code SimulatedNetwork} the same seed gives the same run.
+ * <p>The thread, sockets, clock and randomness are all injected, so a run on a {@code SimulatedNetwork} is reproducible
+ * from its seed.
  */
 public final class Memberlist implements Carrier {
 
-    /** As long is waited for news of this node itself to be sent out. */
+    /** How long to wait for a broadcast about the local node to finish. */
     private static final Duration BROADCAST_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration QUEUE_CHECK = Duration.ofSeconds(30);
@@ -44,13 +46,13 @@ public final class Memberlist implements Carrier {
     private final List<Ticker> tickers = new ArrayList<>();
 
     /**
-     * Makes it; nothing is sent and nobody called before {@link #start}.
+     * Creates a memberlist. It sends nothing and makes no callbacks before {@link #start}.
      *
-     * @param delegate called on the pool's thread only
-     * @param keyring {@code null} for a pool without encryption
-     * @param thread the pool's; not closed by this
-     * @param transport closed with this
-     * @param random owned by the pool's thread from now on
+     * @param delegate called only on the pool's thread
+     * @param keyring {@code null} if encryption is disabled
+     * @param thread the pool's thread, which the caller closes
+     * @param transport closed when this object is closed
+     * @param random confined to the pool's thread from now on
      */
     public Memberlist(
             MemberlistSettings settings,
@@ -97,7 +99,7 @@ public final class Memberlist implements Carrier {
         tickers.add(new Ticker(context, () -> QUEUE_CHECK, this::checkQueue));
     }
 
-    /** Takes what the transport brings to where it is handled. */
+    /** Dispatches packets and streams from the transport. */
     private record Receiving(PacketReceiver packets, StreamReceiver streams) implements Transport.Receiver {
 
         @Override
@@ -116,7 +118,7 @@ public final class Memberlist implements Carrier {
         }
     }
 
-    /** Takes part: announces this node to the delegate ({@link Delegate#joined}, from within), and begins to listen and to probe. */
+    /** Announces the local node, calling {@link Delegate#joined} synchronously, then starts listening and probing. */
     @Override
     public void start() {
         announce(null);
@@ -198,17 +200,17 @@ public final class Memberlist implements Carrier {
         return told("timeout waiting for update broadcast", this::announce);
     }
 
-    /** Says something of this node; nobody is waited for when there is nobody. */
-    private Reply<Void> told(String timeoutText, Consumer<Runnable> saying) {
+    /** Broadcasts a message about the local node. Completes immediately if there are no other live nodes. */
+    private Reply<Void> told(String timeoutMessage, Consumer<Runnable> broadcast) {
         PendingReply<Void> reply = new PendingReply<>();
         later(() -> {
             Timers.Timeout timeout = context.thread.schedule(
-                    BROADCAST_TIMEOUT, () -> reply.fail(new IllegalStateException(timeoutText)));
+                    BROADCAST_TIMEOUT, () -> reply.fail(new IllegalStateException(timeoutMessage)));
             Runnable finished = () -> {
                 timeout.cancel();
                 later(() -> reply.complete(Outcome.done()));
             };
-            saying.accept(finished);
+            broadcast.accept(finished);
             if (!anyOther()) {
                 finished.run();
             }
@@ -235,7 +237,7 @@ public final class Memberlist implements Carrier {
         return context.awareness.score();
     }
 
-    /** What its parts share, for checks of what must always hold. */
+    /** Returns the shared state, so that tests can check invariants. */
     PoolContext context() {
         return context;
     }
@@ -248,7 +250,7 @@ public final class Memberlist implements Carrier {
         });
     }
 
-    /** Stops without a word, as a crash would. Any thread; blocks until the port is closed. Idempotent. */
+    /** Stops without notifying other nodes. Blocks until the port is closed. Thread-safe and idempotent. */
     @Override
     public void close() {
         context.close();

@@ -2,28 +2,27 @@ package dev.praetor.gossip.swim;
 
 import java.util.Map;
 
-/** Is told the figures of memberlist (metrics.md, {@code memberlist.*}). Any thread; must neither block nor throw. */
+/** Receives memberlist metrics (metrics.md, {@code memberlist.*}). Called from any thread; must not block or throw. */
 public interface MemberlistObserver {
 
-    /** Nobody is told. */
+    /** Discards all metrics. */
     MemberlistObserver NONE = new MemberlistObserver() {};
 
-    /** Something happened so many times, or to so many bytes. */
+    /** Adds a number of events or bytes to a counter. */
     default void count(Counter counter, long amount) {}
 
-    /** Something took so long, or was so large. */
+    /** Records a duration or size. */
     default void sample(Distribution distribution, double value) {}
 
-    /** How unwell this node is, 0 for well. */
+    /** Reports the local health score, where 0 is healthy. */
     default void healthScore(int score) {}
 
-    /** How large a whole state was that this node sent or got, in bytes. */
+    /** Reports the size in bytes of a push/pull state that was sent or received. */
     default void stateSize(boolean remote, long bytes) {}
 
-    /** How many nodes are in each state. */
+    /** Reports the number of nodes in each state. */
     default void instances(Map<Node.State, Integer> counts) {}
 
-    /** What is counted. */
     enum Counter {
         ALIVE_MESSAGES("msg.alive"),
         DEAD_MESSAGES("msg.dead"),
@@ -42,13 +41,12 @@ public interface MemberlistObserver {
             this.metric = metric;
         }
 
-        /** The metric's name behind {@code memberlist.}. */
+        /** Returns the metric name without the {@code memberlist.} prefix. */
         public String metric() {
             return metric;
         }
     }
 
-    /** What is measured. */
     enum Distribution {
         GOSSIP("gossip"),
         PROBE("probeNode"),
@@ -61,7 +59,7 @@ public interface MemberlistObserver {
             this.metric = metric;
         }
 
-        /** The metric's name behind {@code memberlist.}; times are in milliseconds. */
+        /** Returns the metric name without the {@code memberlist.} prefix. Durations are in milliseconds. */
         public String metric() {
             return metric;
         }

@@ -3,13 +3,13 @@ package dev.praetor.gossip.swim;
 import java.net.InetSocketAddress;
 
 /**
- * How memberlist runs in one pool.
+ * The memberlist settings of one pool.
  *
- * @param name this node's, unique in the pool
- * @param advertised where others reach this node, resolved
- * @param security what is demanded of packets and streams
- * @param compression whether what is sent is compressed; Consul always does
- * @param logger the logger's name, {@code agent.server.memberlist.lan}
+ * @param name the local node's name, unique in the pool
+ * @param advertised the resolved address at which other nodes reach this node
+ * @param security the requirements for packets and streams
+ * @param compression whether to compress outbound messages, as Consul always does
+ * @param logger the logger name, such as {@code agent.server.memberlist.lan}
  */
 public record MemberlistSettings(
         String name,
@@ -21,18 +21,18 @@ public record MemberlistSettings(
         String logger) {
 
     /**
-     * What is demanded of packets and streams.
+     * The security requirements for packets and streams.
      *
-     * @param verifyIncoming whether plain ones are refused, when there is a keyring
-     * @param verifyOutgoing whether all are encrypted, when there is a keyring
-     * @param allowed from where nodes may come
+     * @param verifyIncoming whether to reject unencrypted messages when there is a keyring
+     * @param verifyOutgoing whether to encrypt all messages when there is a keyring
+     * @param allowed the networks that nodes may be in
      */
     public record Security(boolean verifyIncoming, boolean verifyOutgoing, AllowedNetworks allowed) {
 
         public static final Security DEFAULT = new Security(true, true, AllowedNetworks.ALL);
     }
 
-    /** Settings of a LAN pool with all defaults. */
+    /** Returns the default settings for a LAN pool. */
     public static MemberlistSettings lan(String name, InetSocketAddress advertised, String logger) {
         return new MemberlistSettings(name, advertised, GossipTuning.LAN, PoolPace.LAN, Security.DEFAULT, true, logger);
     }

@@ -6,47 +6,50 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** memberlist as its {@link Delegate} uses it. Called on the pool's thread only; consumers and replies are completed there too. */
+/**
+ * The view of memberlist that its {@link Delegate} uses. Called only on the pool's thread, where callbacks also run and
+ * replies complete.
+ */
 public interface Membership {
 
-    /** This node. */
+    /** Returns the local node. */
     Node self();
 
-    /** All nodes that are not forgotten yet, in every state, this one included, in no order. */
+    /** Returns all nodes that have not been reaped, in any state and no particular order, including the local node. */
     List<Node> nodes();
 
-    /** A node by its name. */
+    /** Returns the named node, or {@code null} if it is unknown. */
     @Nullable
     Node node(String name);
 
-    /** How many nodes are neither dead nor left, this one included. */
+    /** Returns the number of nodes that are neither dead nor left, including the local node. */
     int aliveNodes();
 
     /**
-     * Exchanges state with nodes, as a joining one, one after the other.
+     * Performs a join push/pull with each address in turn.
      *
-     * @param addresses {@code [name/]host[:port]} each
+     * @param addresses addresses of the form {@code [name/]host[:port]}
      */
     void join(List<String> addresses, Consumer<JoinResult> done);
 
     /**
-     * Tells all that this node leaves; done when that was sent out. After a bounded time it fails with {@code timeout waiting for leave broadcast}, having
-     * left all the same.
+     * Broadcasts that the local node is leaving, and completes when the broadcast has finished. On timeout it fails
+     * with {@code timeout waiting for leave broadcast}, but the node has still left.
      */
     Reply<Void> leave();
 
-    /** Takes part again after {@link #leave}, whose outcome is known. */
+    /** Rejoins after a {@link #leave} has completed. */
     void comeBack();
 
     /**
-     * Tells all what {@link Delegate#meta} says now; done when that was sent out. After a bounded time it fails with {@code timeout waiting for update
-     * broadcast}, though it goes on being told.
+     * Broadcasts the current {@link Delegate#meta}, and completes when the broadcast has finished. On timeout it fails
+     * with {@code timeout waiting for update broadcast}, but the broadcast continues.
      */
     Reply<Void> updateMeta();
 
-    /** Sends a message of type {@code user}, best effort, as one packet, beside which news may ride. */
+    /** Sends a {@code user} message in one best-effort packet, which may also carry piggybacked broadcasts. */
     void send(InetSocketAddress address, byte[] message);
 
-    /** How unwell this node is by its own measure, 0 for well (Lifeguard). */
+    /** Returns Lifeguard's local health score, where 0 is healthy. */
     int healthScore();
 }

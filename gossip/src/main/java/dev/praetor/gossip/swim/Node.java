@@ -6,11 +6,11 @@ import java.net.InetSocketAddress;
 /**
  * A node as memberlist knows it.
  *
- * @param meta as it came over the wire: compared byte by byte, never encoded anew
+ * @param meta the metadata as received, which is compared byte by byte and never re-encoded
  */
 public record Node(String name, InetSocketAddress address, byte[] meta, State state, Member.Versions versions) {
 
-    /** The states, in the order of their numbers on the wire. */
+    /** The node states, in the order of their wire values. */
     public enum State {
         ALIVE(0),
         SUSPECT(1),
@@ -23,7 +23,7 @@ public record Node(String name, InetSocketAddress address, byte[] meta, State st
             this.number = number;
         }
 
-        /** The number on the wire. */
+        /** Returns the wire value. */
         public int number() {
             return number;
         }

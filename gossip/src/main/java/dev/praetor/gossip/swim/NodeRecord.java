@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of one node. Owned by the pool's thread. */
+/** The mutable state of one node. Confined to the pool's thread. */
 final class NodeRecord {
 
     final String name;
@@ -23,7 +23,7 @@ final class NodeRecord {
     private @Nullable Alive elsewhere;
     private long elsewhereNanos;
 
-    /** A node that is heard of for the first time: dead, of incarnation 0, until its message is taken. */
+    /** Creates the record of a new node, which is dead at incarnation 0 until its alive message is applied. */
     NodeRecord(String name, InetSocketAddress address, Bytes versions, long nowNanos) {
         this.name = name;
         this.address = address;
@@ -39,12 +39,12 @@ final class NodeRecord {
         return meta;
     }
 
-    /** The protocols it speaks, six bytes. */
+    /** Returns the six protocol version bytes. */
     Bytes versions() {
         return versions;
     }
 
-    /** The highest protocol of memberlist that it speaks. */
+    /** Returns the highest memberlist protocol version that the node supports. */
     int protocolMax() {
         return versions.at(1) & 0xff;
     }
@@ -61,12 +61,12 @@ final class NodeRecord {
         return state == Node.State.DEAD || state == Node.State.LEFT;
     }
 
-    /** When the state changed last, on the pool's clock. */
+    /** Returns the time of the last state change, on the pool's clock. */
     long changedNanos() {
         return changedNanos;
     }
 
-    /** Takes what an alive message says. */
+    /** Updates the record from an alive message. */
     void describe(InetSocketAddress where, Bytes what, Bytes protocols, long number) {
         address = where;
         meta = what;
@@ -75,13 +75,16 @@ final class NodeRecord {
         view = null;
     }
 
-    /** The agent says that it is alive at another address; nobody else may have the name while this node is alive. */
+    /** Saves an alive message from the same agent at another address. It cannot be applied while this node is alive. */
     void elsewhere(Alive message, long nowNanos) {
         elsewhere = message;
         elsewhereNanos = nowNanos;
     }
 
-    /** What {@link #elsewhere(Alive, long)} noted within a time, which is forgotten with this call. */
+    /**
+     * Clears and returns the message saved by {@link #elsewhere(Alive, long)}, or {@code null} if there is none or it
+     * is older than {@code within}.
+     */
     @Nullable
     Alive takeElsewhere(Duration within, long nowNanos) {
         Alive message = elsewhere;
@@ -104,7 +107,7 @@ final class NodeRecord {
         return suspicion;
     }
 
-    /** Begins a suspicion in place of the one that runs, if any; {@code null} ends it. */
+    /** Replaces the current suspicion, canceling its timer. {@code null} clears it. */
     void suspicion(@Nullable Suspicion changed) {
         if (suspicion != null) {
             suspicion.cancel();
@@ -112,7 +115,7 @@ final class NodeRecord {
         suspicion = changed;
     }
 
-    /** As it is now, for others. */
+    /** Returns an immutable view of the current state. */
     Node view() {
         Node current = view;
         if (current == null) {
@@ -122,13 +125,13 @@ final class NodeRecord {
         return current;
     }
 
-    /** As it goes into an exchange of states. */
+    /** Returns the state for a push/pull. */
     NodeState onTheWire() {
         return new NodeState(
                 name, Addresses.bytes(address), address.getPort(), meta, incarnation, state.number(), versions);
     }
 
-    /** Versions of the wire, of which at least six bytes are there. */
+    /** Decodes protocol versions from at least six bytes. */
     static Member.Versions versions(Bytes six) {
         return new Member.Versions(
                 six.at(0) & 0xff,

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** All nodes that are not forgotten, in the random order in which they are probed. Owned by the pool's thread. */
+/** All nodes that have not been reaped, in their random probe order. Confined to the pool's thread. */
 final class NodeTable {
 
     private final RandomGenerator random;
@@ -37,14 +37,14 @@ final class NodeTable {
         return Collections.unmodifiableList(list);
     }
 
-    /** Adds a node at a random place (wire-gossip.md 4.2). */
+    /** Inserts a node at a random position (wire-gossip.md 4.2). */
     void add(NodeRecord node) {
         byName.put(node.name, node);
         list.add(node);
         Collections.swap(list, random.nextInt(list.size()), list.size() - 1);
     }
 
-    /** Forgets nodes and shuffles the others. */
+    /** Removes the matching nodes and shuffles the rest. */
     void renew(Predicate<NodeRecord> forgotten) {
         list.removeIf(node -> {
             if (!forgotten.test(node)) {
@@ -59,7 +59,7 @@ final class NodeTable {
         }
     }
 
-    /** How many nodes are neither dead nor left. */
+    /** Returns the number of nodes that are neither dead nor left. */
     int alive() {
         int count = 0;
         for (NodeRecord node : list) {
@@ -70,7 +70,10 @@ final class NodeTable {
         return count;
     }
 
-    /** Up to so many different random nodes, found with at most three draws for each node there is (wire-gossip.md 6.10). */
+    /**
+     * Picks up to {@code count} distinct random nodes, with at most three draws per node in the table (wire-gossip.md
+     * 6.10).
+     */
     List<NodeRecord> some(int count, Predicate<NodeRecord> fit) {
         List<NodeRecord> chosen = new ArrayList<>(count);
         int size = list.size();

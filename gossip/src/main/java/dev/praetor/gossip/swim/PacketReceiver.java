@@ -16,10 +16,10 @@ import dev.praetor.gossip.codec.UserMessage;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-/** Reads packets on the thread that brings them and has their messages handled on the pool's. */
+/** Decodes packets on the transport's thread and handles their messages on the pool's thread. */
 final class PacketReceiver {
 
-    /** The rules of the messages that packets carry. */
+    /** The handlers for the messages that packets carry. */
     record Rules(PingRule ping, Awaited answers, AliveRule alive, SuspectRule suspect, DeadRule dead) {}
 
     private final PoolContext context;
@@ -34,7 +34,7 @@ final class PacketReceiver {
         this.inbox = new Inbox(context.thread, this::handle);
     }
 
-    /** Takes a packet. Any thread. */
+    /** Handles a packet. Thread-safe. */
     void receive(InetSocketAddress from, byte[] packet, long arrivedNanos) {
         context.observer.count(MemberlistObserver.Counter.PACKET_BYTES_RECEIVED, packet.length);
         reader.read(packet, PoolLog.from(from), new PacketReader.Sink() {
@@ -65,7 +65,10 @@ final class PacketReceiver {
         }
     }
 
-    /** Whether who says that a node is alive, or that node, is outside the allowed networks (wire-gossip.md 4.2). */
+    /**
+     * Returns whether the sender or the subject of an alive message is outside the allowed networks (wire-gossip.md
+     * 4.2).
+     */
     private boolean isBlocked(Alive alive, InetSocketAddress from) {
         AllowedNetworks allowed = context.settings.security().allowed();
         if (!allowed.allows(from.getAddress())) {
@@ -95,8 +98,8 @@ final class PacketReceiver {
             case Suspect suspect -> rules.suspect().apply(suspect);
             case Dead dead -> rules.dead().apply(dead);
             case UserMessage user -> context.delegate.message(user.content().array(), arrived.from());
-            case ErrorMessage ignored -> throw new IllegalStateException("packets carry no errors");
-            case PushPull ignored -> throw new IllegalStateException("packets carry no states");
+            case ErrorMessage ignored -> throw new IllegalStateException("unexpected error message in a packet");
+            case PushPull ignored -> throw new IllegalStateException("unexpected push/pull message in a packet");
         }
     }
 }

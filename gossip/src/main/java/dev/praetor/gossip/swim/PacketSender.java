@@ -9,16 +9,19 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sends packets, with news beside the message while there is room (wire-gossip.md section 2). Owned by the pool's thread. */
+/**
+ * Sends packets, filling spare room with piggybacked broadcasts (wire-gossip.md section 2). Confined to the pool's
+ * thread.
+ */
 final class PacketSender {
 
-    /** As large a packet should be at most, in bytes. */
+    /** The target maximum packet size, in bytes. */
     private static final int BUDGET = 1400;
 
-    /** The type byte of a message of the delegate. */
+    /** The size of the type byte of a delegate message. */
     private static final int USER_OVERHEAD = 1;
 
-    /** From this protocol of memberlist on a node knows checksums. */
+    /** The first memberlist protocol version that supports checksums. */
     private static final int CHECKSUM_PROTOCOL = 5;
 
     private final PoolContext context;
@@ -31,7 +34,7 @@ final class PacketSender {
         this.writer = writer;
     }
 
-    /** Sends a message and news. */
+    /** Sends a message with piggybacked broadcasts. */
     void send(InetSocketAddress address, Message message) {
         byte[] encoded = Messages.encode(message);
         List<byte[]> parts = new ArrayList<>();
@@ -46,12 +49,12 @@ final class PacketSender {
         }
     }
 
-    /** Sends messages to a node, and no news. */
+    /** Sends messages to a node without piggybacked broadcasts. */
     void send(NodeRecord node, List<Message> messages) {
         deliver(node, messages.stream().map(Messages::encode).toList());
     }
 
-    /** Sends a node only news; false when there are none. */
+    /** Sends only broadcasts to a node. Returns false if none are pending. */
     boolean sendNews(NodeRecord node) {
         List<byte[]> parts = news(BUDGET - Compound.HEADER - writer.overhead());
         if (parts.isEmpty()) {
@@ -72,7 +75,7 @@ final class PacketSender {
         }
     }
 
-    /** What should be told, of memberlist first, then of the delegate. */
+    /** Collects pending broadcasts, first from memberlist and then from the delegate. */
     private List<byte[]> news(int room) {
         List<byte[]> parts = context.news.take(Compound.PER_PART, room);
         int left = room;

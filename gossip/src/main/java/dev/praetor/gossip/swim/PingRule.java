@@ -11,7 +11,10 @@ import java.net.InetSocketAddress;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Answers pings, and pings on behalf of others (wire-gossip.md section 3). Owned by the pool's thread. */
+/**
+ * Responds to pings and performs indirect pings for other nodes (wire-gossip.md section 3). Confined to the pool's
+ * thread.
+ */
 final class PingRule {
 
     private final PoolContext context;
@@ -29,15 +32,15 @@ final class PingRule {
             context.log.warn("Got ping for unexpected node '" + ping.node() + "' " + PoolLog.from(from));
             return;
         }
-        InetSocketAddress asker = source(ping.sourceAddr(), ping.sourcePort(), from);
-        if (asker == null) {
+        InetSocketAddress replyTo = source(ping.sourceAddr(), ping.sourcePort(), from);
+        if (replyTo == null) {
             context.log.error("Failed to send ack: " + unknown(ping.sourceAddr()) + " " + PoolLog.from(from));
             return;
         }
-        sender.send(asker, new Ack(ping.seqNo(), Bytes.wrap(context.delegate.acknowledgement())));
+        sender.send(replyTo, new Ack(ping.seqNo(), Bytes.wrap(context.delegate.acknowledgement())));
     }
 
-    /** Where an answer goes, as a node may listen elsewhere than where it sends from; {@code null} when it says nonsense. */
+    /** Returns the reply address, which may differ from the packet's source, or {@code null} if it is malformed. */
     private static @Nullable InetSocketAddress source(@Nullable Bytes address, int port, InetSocketAddress from) {
         if (address == null || address.isEmpty() || port == 0) {
             return from;
@@ -46,7 +49,7 @@ final class PingRule {
         return host == null ? null : new InetSocketAddress(host, port);
     }
 
-    /** What Go says of bytes that are no address. */
+    /** Returns Go's error message for bytes that are not an IP address. */
     private static String unknown(@Nullable Bytes address) {
         return "lookup ?" + HexFormat.of().formatHex(address == null ? new byte[0] : address.array())
                 + ": no such host";
@@ -54,13 +57,13 @@ final class PingRule {
 
     void apply(IndirectPing request, InetSocketAddress from) {
         if (awaited.isFull()) {
-            context.log.warn("too many indirect pings at once " + PoolLog.from(from));
+            context.log.warn("too many concurrent indirect pings " + PoolLog.from(from));
             return;
         }
         InetSocketAddress advertised = context.settings.advertised();
         int port = request.port() == 0 ? advertised.getPort() : request.port();
-        InetSocketAddress asker = source(request.sourceAddr(), request.sourcePort(), from);
-        if (asker == null) {
+        InetSocketAddress replyTo = source(request.sourceAddr(), request.sourcePort(), from);
+        if (replyTo == null) {
             context.log.error(
                     "Failed to send indirect ping: " + unknown(request.sourceAddr()) + " " + PoolLog.from(from));
             return;
@@ -70,12 +73,12 @@ final class PingRule {
                 context.thread.schedule(context.settings.tuning().probeTimeout(), () -> {
                     awaited.remove(sequence);
                     if (request.nack() && !context.isClosed()) {
-                        sender.send(asker, new Nack(request.seqNo()));
+                        sender.send(replyTo, new Nack(request.seqNo()));
                     }
                 });
         awaited.add(sequence, (ack, arrivedNanos) -> {
             timeout.cancel();
-            sender.send(asker, new Ack(request.seqNo(), null));
+            sender.send(replyTo, new Ack(request.seqNo(), null));
         });
         InetAddress host = Addresses.address(request.target());
         if (host == null) {

@@ -3,13 +3,19 @@ package dev.praetor.gossip.swim;
 import dev.praetor.base.Bytes;
 import java.util.random.RandomGenerator;
 
-/** What the parts of one pool's memberlist share. The tables, counters and marks are owned by the pool's thread. */
+/**
+ * The state shared by the memberlist components of one pool. The tables, counters and flags are confined to the pool's
+ * thread.
+ */
 final class PoolContext {
 
-    /** What this node speaks: memberlist 1 to 5, speaking 2, and serf 2 to 5, speaking 4 (wire-gossip.md section 3). */
+    /**
+     * The supported protocol versions: memberlist 1 to 5, currently 2, and serf 2 to 5, currently 4 (wire-gossip.md
+     * section 3).
+     */
     static final Bytes VERSIONS = Bytes.wrap(new byte[] {1, 5, 2, 2, 5, 4});
 
-    /** What the delegate may say of a node, in bytes. */
+    /** The maximum size of node metadata, in bytes. */
     static final int MOST_META = 512;
 
     final MemberlistSettings settings;
@@ -47,7 +53,7 @@ final class PoolContext {
         return settings.name().equals(name);
     }
 
-    /** The record of this node, which is there from the start on. */
+    /** Returns the local node's record, which exists from startup. */
     NodeRecord self() {
         NodeRecord self = nodes.get(settings.name());
         if (self == null) {
@@ -56,19 +62,19 @@ final class PoolContext {
         return self;
     }
 
-    /** This node's next incarnation: beyond its last one and beyond another number; 0 after the largest, as 32 bits go. */
+    /** Advances the local incarnation past both its current value and {@code beyond}. Wraps around at 32 bits. */
     long nextIncarnation(long beyond) {
         incarnation = Math.max(incarnation, beyond) + 1 & 0xffff_ffffL;
         return incarnation;
     }
 
-    /** The next number of a probe, 32 bits. */
+    /** Returns the next 32-bit ping sequence number. */
     long nextSequence() {
         sequence = sequence + 1 & 0xffff_ffffL;
         return sequence;
     }
 
-    /** Whether this node has told that it leaves. */
+    /** Returns whether the local node has announced that it is leaving. */
     boolean isLeaving() {
         return leaving;
     }
@@ -81,7 +87,7 @@ final class PoolContext {
         leaving = false;
     }
 
-    /** Whether all is over. Any thread. */
+    /** Thread-safe. */
     boolean isClosed() {
         return closed;
     }

@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the lines of one pool's memberlist, in its words and under its name. Any thread. */
+/** Logs with memberlist's prefix to the pool's logger. Thread-safe. */
 final class PoolLog {
 
     private static final String PREFIX = "memberlist: ";
@@ -36,7 +36,7 @@ final class PoolLog {
         return logger.isDebugEnabled();
     }
 
-    /** A sender as lines end with it: {@code from=127.0.0.1:8301}. */
+    /** Formats a sender for the end of a log message, as in {@code from=127.0.0.1:8301}. */
     static String from(InetSocketAddress address) {
         return "from=" + GoAddress.text(address);
     }

@@ -3,11 +3,11 @@ package dev.praetor.gossip.swim;
 import java.time.Duration;
 
 /**
- * What differs between the pools and cannot be set (wire-gossip.md section 6).
+ * Timings that differ between the LAN and WAN pools and are not configurable (wire-gossip.md section 6).
  *
- * @param pushPullInterval between two exchanges of state with a random node, in pools of up to 32 nodes
- * @param gossipToTheDead how long a dead node is still told news, and kept at least
- * @param streamTimeout for connecting, and for each message of a stream
+ * @param pushPullInterval the time between push/pulls with a random node, in pools of up to 32 nodes
+ * @param gossipToTheDead how long a dead node still receives gossip, and the minimum time it is kept
+ * @param streamTimeout the timeout for connecting and for each stream message
  */
 public record PoolPace(Duration pushPullInterval, Duration gossipToTheDead, Duration streamTimeout) {
 

@@ -5,10 +5,10 @@ import dev.praetor.base.time.Timers;
 import java.util.concurrent.Executor;
 
 /**
- * The thread that owns all state of one pool: memberlist's, serf's and what is built on them. It runs one task at a time, in the order in which they were
- * handed over; timers run on it too, so a timer that was cancelled on this thread never runs. Tasks must not block. {@link #execute}, {@link #schedule} and
- * the clock are for any thread.
+ * The thread that owns all state of one pool, including memberlist, serf and the layers above them. It runs tasks one
+ * at a time in submission order. Timers also run on it, so a timer canceled on this thread never fires. Tasks must not
+ * block. {@link #execute}, {@link #schedule} and the clock are thread-safe.
  *
- * <p>{@link SingleThread} is a real one; a {@code SimulatedHost} has one in virtual time.
+ * <p>{@link SingleThread} is the production implementation; {@code SimulatedHost} provides one in virtual time.
  */
 public interface PoolThread extends Executor, Timers, Clock {}

@@ -13,16 +13,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One probe of one node: directly, then by others and over a stream, until any of them has an answer or the time is over, which is longer the unweller this node
- * is (wire-gossip.md 6.3 to 6.5). Owned by the pool's thread.
+ * One probe of one node: a direct ping, then indirect pings and a TCP ping, until one is acknowledged or the probe
+ * interval ends. The interval grows with the local health score (wire-gossip.md 6.3 to 6.5). Confined to the pool's
+ * thread.
  */
 final class Probe implements Awaited.Waiter {
 
-    private static final int HELPERS = 3;
+    private static final int INDIRECT_CHECKS = 3;
     private static final int STREAM_PROTOCOL = 3;
     private static final int NACK_PROTOCOL = 4;
 
-    /** What a probe works with. */
+    /** The dependencies of a probe. */
     record Tools(PacketSender sender, Awaited awaited, StreamPing streams) {}
 
     private final PoolContext context;
@@ -35,14 +36,12 @@ final class Probe implements Awaited.Waiter {
     private long sentNanos;
     private boolean finished;
     private boolean streamWorked;
-    private boolean helped;
+    private boolean indirect;
     private int expectedNacks;
     private int nacks;
 
     /**
-     * Makes it.
-     *
-     * @param done told once whether the node failed
+     * @param done called once, with true if the probe failed
      */
     Probe(PoolContext context, Tools tools, NodeRecord node, Consumer<Boolean> done) {
         this.context = context;
@@ -59,8 +58,8 @@ final class Probe implements Awaited.Waiter {
         }
         sentNanos = context.thread.nanoTime();
         tools.awaited().add(sequence, this);
-        timeouts.add(context.thread.schedule(context.settings.tuning().probeTimeout(), this::seekHelp));
-        timeouts.add(context.thread.schedule(interval, this::timeUp));
+        timeouts.add(context.thread.schedule(context.settings.tuning().probeTimeout(), this::probeIndirectly));
+        timeouts.add(context.thread.schedule(interval, this::onDeadline));
         Ping ping = ping();
         if (node.state() == Node.State.ALIVE) {
             tools.sender().send(node.address(), ping);
@@ -79,7 +78,7 @@ final class Probe implements Awaited.Waiter {
         Duration roundTrip = Duration.ofNanos(arrivedNanos - sentNanos);
         boolean inTime = roundTrip.compareTo(context.settings.tuning().probeTimeout()) <= 0;
         finish(-1, false);
-        if (inTime && !helped) {
+        if (inTime && !indirect) {
             Bytes payload = ack.payload();
             context.delegate.probed(node.view(), roundTrip, payload == null ? new byte[0] : payload.array());
         }
@@ -90,15 +89,15 @@ final class Probe implements Awaited.Waiter {
         nacks++;
     }
 
-    /** The node did not answer at once: others try, and a stream. */
-    private void seekHelp() {
+    /** Falls back to indirect pings and a TCP ping after the direct ping times out. */
+    private void probeIndirectly() {
         if (finished || context.isClosed()) {
             return;
         }
-        helped = true;
+        indirect = true;
         context.log.debug("Failed UDP ping: " + node.name + " (timeout reached)");
         InetSocketAddress own = context.settings.advertised();
-        for (NodeRecord helper : context.nodes.some(HELPERS, this::canHelp)) {
+        for (NodeRecord helper : context.nodes.some(INDIRECT_CHECKS, this::canHelp)) {
             boolean nack = helper.protocolMax() >= NACK_PROTOCOL;
             if (nack) {
                 expectedNacks++;
@@ -126,13 +125,14 @@ final class Probe implements Awaited.Waiter {
         return other.state() == Node.State.ALIVE && !other.name.equals(node.name) && !context.isSelf(other.name);
     }
 
-    private void timeUp() {
+    private void onDeadline() {
         if (finished || context.isClosed()) {
             return;
         }
-        if (!helped) {
-            // Only with a timeout as long as the interval: help comes too late, but the number of nacks is right.
-            seekHelp();
+        if (!indirect) {
+            // Reached only if the probe timeout is as long as the interval. The indirect pings are too late, but they
+            // set the expected nack count.
+            probeIndirectly();
         }
         if (streamWorked) {
             context.log.warn("Was able to connect to " + node.name
@@ -143,14 +143,14 @@ final class Probe implements Awaited.Waiter {
         finish(expectedNacks > 0 ? Math.max(0, expectedNacks - nacks) : 1, true);
     }
 
-    private void finish(int worse, boolean failed) {
+    private void finish(int scoreDelta, boolean failed) {
         if (finished) {
             return;
         }
         finished = true;
         tools.awaited().remove(sequence);
         timeouts.forEach(Timers.Timeout::cancel);
-        context.awareness.change(worse);
+        context.awareness.change(scoreDelta);
         done.accept(failed);
     }
 }

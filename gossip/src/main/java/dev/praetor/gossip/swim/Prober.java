@@ -3,13 +3,13 @@ package dev.praetor.gossip.swim;
 import dev.praetor.gossip.codec.Suspect;
 import org.jspecify.annotations.Nullable;
 
-/** Probes one node after the other, all before any again (wire-gossip.md 6.2). Owned by the pool's thread. */
+/** Probes the nodes in round-robin order (wire-gossip.md 6.2). Confined to the pool's thread. */
 final class Prober {
 
     private final PoolContext context;
     private final Probe.Tools tools;
     private final SuspectRule suspicions;
-    private int place;
+    private int position;
     private @Nullable Probe running;
 
     Prober(PoolContext context, Probe.Tools tools, SuspectRule suspicions) {
@@ -18,7 +18,7 @@ final class Prober {
         this.suspicions = suspicions;
     }
 
-    /** Begins a probe, unless one runs. */
+    /** Starts a probe unless one is running. */
     void tick() {
         if (running != null) {
             return;
@@ -40,17 +40,17 @@ final class Prober {
         probe.start();
     }
 
-    /** The next node that is to be probed; at the end of the list what died long ago is forgotten. */
+    /** Returns the next node to probe. At the end of each round, reaps the nodes that have been dead long enough. */
     private @Nullable NodeRecord next() {
         for (int checked = 0; checked <= context.nodes.size(); checked++) {
-            if (place >= context.nodes.size()) {
-                forget();
-                place = 0;
+            if (position >= context.nodes.size()) {
+                reap();
+                position = 0;
                 if (context.nodes.size() == 0) {
                     return null;
                 }
             }
-            NodeRecord node = context.nodes.at(place++);
+            NodeRecord node = context.nodes.at(position++);
             if (!context.isSelf(node.name) && !node.isDeadOrLeft()) {
                 return node;
             }
@@ -58,7 +58,7 @@ final class Prober {
         return null;
     }
 
-    private void forget() {
+    private void reap() {
         long now = context.thread.nanoTime();
         long kept = context.settings.pace().gossipToTheDead().toNanos();
         context.nodes.renew(

@@ -4,7 +4,10 @@ import dev.praetor.base.go.GoAddress;
 import dev.praetor.gossip.codec.Alive;
 import dev.praetor.gossip.codec.Messages;
 
-/** Contradicts what others say of this node (wire-gossip.md 4.9): alive, with an incarnation beyond the one accused. Owned by the pool's thread. */
+/**
+ * Refutes a claim about the local node by broadcasting an alive message with a higher incarnation (wire-gossip.md 4.9).
+ * Confined to the pool's thread.
+ */
 final class Refutation {
 
     private final PoolContext context;
@@ -20,7 +23,7 @@ final class Refutation {
         context.news.add(GoAddress.text(self.address().getAddress()), Messages.encode(current()), null);
     }
 
-    /** The message that says this node is alive at its current incarnation. */
+    /** Returns an alive message for the local node's current incarnation. */
     Alive current() {
         NodeRecord self = context.self();
         return new Alive(

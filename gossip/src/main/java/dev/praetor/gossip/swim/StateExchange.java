@@ -8,11 +8,14 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Exchanges of whole states with other nodes, begun here or there (wire-gossip.md 5.2, 5.7, 5.8 and 6.9). Owned by the pool's thread. */
+/**
+ * Performs push/pull state exchanges, as initiator or responder (wire-gossip.md 5.2, 5.7, 5.8 and 6.9). Confined to the
+ * pool's thread.
+ */
 final class StateExchange {
 
-    /** So many exchanges that others began may be under way. */
-    private static final int MOST_PENDING = 127;
+    /** The limit on concurrent inbound push/pulls. */
+    private static final int MAX_PENDING = 127;
 
     private final PoolContext context;
     private final Streams streams;
@@ -27,12 +30,12 @@ final class StateExchange {
         this.sendAlive = sendAlive;
     }
 
-    /** How long until the next exchange with a random node. */
+    /** Returns the time until the next periodic push/pull. */
     Duration interval() {
         return Formulas.pushPullInterval(context.settings.pace().pushPullInterval(), context.nodes.size());
     }
 
-    /** Exchanges with a random alive node. */
+    /** Performs a push/pull with a random alive node. */
     void tick() {
         List<NodeRecord> chosen =
                 context.nodes.some(1, node -> node.state() == Node.State.ALIVE && !context.isSelf(node.name));
@@ -52,15 +55,15 @@ final class StateExchange {
     }
 
     /**
-     * Exchanges with whoever listens at an address.
+     * Performs a push/pull with the node at an address.
      *
-     * @param done told why it failed, {@code null} when it did not
+     * @param done receives the error, or {@code null} on success
      */
     void exchange(InetSocketAddress address, boolean join, Consumer<@Nullable String> done) {
         PushPull local = merge.local(join);
         streams.ask(address, local, context.settings.pace().streamTimeout(), answer -> {
             if (answer.message() instanceof PushPull remote) {
-                done.accept(take(remote, address, join));
+                done.accept(mergeResponse(remote, address, join));
                 return;
             }
             done.accept(
@@ -76,7 +79,7 @@ final class StateExchange {
      * too old to change that. The peer gets the refutation at once instead of by gossip: until it arrives the node is
      * usable but unmonitored, and if it crashed it would never be marked as failed.
      */
-    private @Nullable String take(PushPull remote, InetSocketAddress peer, boolean join) {
+    private @Nullable String mergeResponse(PushPull remote, InetSocketAddress peer, boolean join) {
         long incarnation = context.self().incarnation();
         String failure = merge.merge(remote, join ? peer : null);
         if (context.self().incarnation() != incarnation) {
@@ -85,9 +88,9 @@ final class StateExchange {
         return failure;
     }
 
-    /** Answers an exchange that another node began, then takes what it said. */
+    /** Responds to an inbound push/pull, then merges the remote state. */
     void answer(Transport.IncomingStream stream, PushPull remote) {
-        if (pending >= MOST_PENDING) {
+        if (pending >= MAX_PENDING) {
             context.log.error("Too many pending push/pull requests");
             stream.close();
             return;

@@ -14,12 +14,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The states that nodes exchange: what this one says, and what another's changes (wire-gossip.md 4.12 and 4.13). Owned by the pool's thread. */
+/**
+ * Builds the local push/pull state and merges remote state (wire-gossip.md 4.12 and 4.13). Confined to the pool's
+ * thread.
+ */
 final class StateMerge {
 
     private static final int BYTES = 6;
 
-    /** The rules that single messages follow. */
+    /** The handlers for individual messages. */
     record Rules(AliveRule alive, SuspectRule suspect, DeadRule dead) {}
 
     private final PoolContext context;
@@ -32,7 +35,7 @@ final class StateMerge {
         this.versions = new VersionRule(context.nodes);
     }
 
-    /** All that this node knows. */
+    /** Returns the local node's full state. */
     PushPull local(boolean join) {
         List<NodeState> states = new ArrayList<>(context.nodes.size());
         Map<Node.State, Integer> counts = new EnumMap<>(Node.State.class);
@@ -45,7 +48,7 @@ final class StateMerge {
     }
 
     /**
-     * Takes what another node knows; answers why not, {@code null} when it was taken.
+     * Merges another node's state. Returns the reason it was rejected, or {@code null} on success.
      *
      * @param dialed the other node's address if this node is joining it, otherwise {@code null}
      */
@@ -109,10 +112,10 @@ final class StateMerge {
                 }
             }
             case 3 -> rules.dead().apply(new Dead(node.incarnation(), node.name(), node.name()));
-            // What another thinks dead is only suspected here, so that it gets a chance to refute.
+            // Only suspect a node that the peer considers dead, so that it has a chance to refute.
             case 1, 2 -> rules.suspect().apply(new Suspect(node.incarnation(), node.name(), context.settings.name()));
             default -> {
-                // A state of versions to come.
+                // Ignore states from future protocol versions.
             }
         }
     }

@@ -6,7 +6,7 @@ import dev.praetor.gossip.codec.Ping;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Pings a node over a stream, for networks that let only those through. Any thread. */
+/** Pings a node over TCP, as a fallback for networks that block UDP. Thread-safe. */
 final class StreamPing {
 
     private final PoolContext context;
@@ -18,11 +18,11 @@ final class StreamPing {
     }
 
     /**
-     * Pings once.
+     * Sends one ping.
      *
-     * @param interval of the probe
-     * @param timeout what is left of the probe's interval
-     * @param done told on the pool's thread whether the node answered
+     * @param interval the probe interval
+     * @param timeout the remainder of the probe interval
+     * @param done called on the pool's thread with whether the node responded
      */
     void ping(NodeRecord node, Ping ping, Duration interval, Duration timeout, Consumer<Boolean> done) {
         String name = node.name;

@@ -8,7 +8,10 @@ import dev.praetor.gossip.codec.Ping;
 import dev.praetor.gossip.codec.PushPull;
 import dev.praetor.gossip.codec.UserMessage;
 
-/** Handles the streams that others open (wire-gossip.md section 5). Reads on the thread that brings them, changes state on the pool's. */
+/**
+ * Handles inbound streams (wire-gossip.md section 5). Decodes on the transport's thread and changes state on the pool's
+ * thread.
+ */
 final class StreamReceiver {
 
     private final PoolContext context;
@@ -21,7 +24,7 @@ final class StreamReceiver {
         this.exchanges = exchanges;
     }
 
-    /** Takes the message of a stream. Any thread. */
+    /** Handles the message of a stream. Thread-safe. */
     void receive(Transport.IncomingStream stream, byte[] bytes) {
         context.observer.count(MemberlistObserver.Counter.STREAMS_ACCEPTED, 1);
         context.observer.stateSize(true, bytes.length);
@@ -67,7 +70,7 @@ final class StreamReceiver {
         stream.answer(() -> streams.write(new Ack(ping.seqNo(), null)), StreamReceiver::nothing);
     }
 
-    /** Tells the other side why its message is refused, if that may be told. */
+    /** Rejects a message, sending the reason to the peer unless the error is only to be logged. */
     void refuse(Transport.IncomingStream stream, CodecException cause) {
         String logged = cause.logged();
         if (logged != null) {

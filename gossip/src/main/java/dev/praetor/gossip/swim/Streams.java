@@ -10,15 +10,18 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Messages over streams that this node opens. Bytes are made and read off the pool's thread, answers are told on it. Any thread. */
+/**
+ * Sends messages over outbound streams. Encoding and decoding run off the pool's thread, and responses are delivered on
+ * it. Thread-safe.
+ */
 final class Streams {
 
     /**
-     * What came of a stream.
+     * The result of a stream request.
      *
-     * @param message {@code null} when none came
-     * @param connected whether at least the connection was made
-     * @param reason why no message came, empty when one did
+     * @param message the response, or {@code null} if there was none
+     * @param connected whether the connection was established
+     * @param reason the error if there was no response, otherwise empty
      */
     record Answer(@Nullable Message message, boolean connected, String reason) {}
 
@@ -34,14 +37,14 @@ final class Streams {
         this.reader = reader;
     }
 
-    /** The bytes of a message. */
+    /** Encodes a message. */
     byte[] write(Message message) {
         byte[] bytes = writer.write(message);
         context.observer.count(MemberlistObserver.Counter.STREAM_BYTES_SENT, bytes.length);
         return bytes;
     }
 
-    /** The message of bytes. */
+    /** Decodes a message. */
     Message read(byte[] bytes) throws CodecException {
         if (bytes.length > StreamReader.MOST / 10 * 6) {
             context.log.warn("Remote node state size is (" + bytes.length + ") limit is (" + StreamReader.MOST + ")");
@@ -49,7 +52,7 @@ final class Streams {
         return reader.read(bytes);
     }
 
-    /** Sends a message and waits for the answer. */
+    /** Sends a message and passes the response to {@code done}. */
     void ask(InetSocketAddress address, Message message, Duration timeout, Consumer<Answer> done) {
         context.observer.count(MemberlistObserver.Counter.STREAMS_OPENED, 1);
         transport.exchange(address, () -> write(message), true, timeout, result -> {

@@ -5,10 +5,13 @@ import dev.praetor.gossip.codec.Messages;
 import dev.praetor.gossip.codec.Suspect;
 import java.time.Duration;
 
-/** What a suspicion changes (wire-gossip.md 4.7 and 4.11): an alive node becomes a suspect, which is dead when it does not refute. Owned by the pool's thread. */
+/**
+ * Handles suspect messages (wire-gossip.md 4.7 and 4.11). An alive node becomes suspect, and is declared dead unless it
+ * refutes in time. Confined to the pool's thread.
+ */
 final class SuspectRule {
 
-    private static final int LONGEST_TO_SHORTEST = 6;
+    private static final int MAX_TIMEOUT_MULTIPLIER = 6;
 
     private final PoolContext context;
     private final Refutation refutation;
@@ -57,7 +60,7 @@ final class SuspectRule {
             wanted = 0;
         }
         Duration shortest = Formulas.suspicionTimeout(tuning.suspicionMultiplier(), nodes, tuning.probeInterval());
-        return new Suspicion.Limits(Math.max(0, wanted), shortest, shortest.multipliedBy(LONGEST_TO_SHORTEST));
+        return new Suspicion.Limits(Math.max(0, wanted), shortest, shortest.multipliedBy(MAX_TIMEOUT_MULTIPLIER));
     }
 
     private void expired(NodeRecord node, Suspicion.Limits limits, int confirmations) {

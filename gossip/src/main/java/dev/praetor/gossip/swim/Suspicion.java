@@ -7,15 +7,16 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 
 /**
- * The time that a suspect has to refute: long at first, shorter with each other node that suspects it too (Lifeguard, wire-gossip.md 6.6). Owned by the pool's
- * thread.
+ * The timer within which a suspect must refute. It starts long and shrinks with each independent confirmation
+ * (Lifeguard, wire-gossip.md 6.6). Confined to the pool's thread.
  */
 final class Suspicion {
 
     /**
-     * How long it may last.
+     * The bounds of the timeout.
      *
-     * @param wanted how many confirmations make it as short as possible; 0 when none are to be had, so that it is short from the beginning
+     * @param wanted the number of confirmations that reduce the timeout to the minimum; 0 if none can be expected, in
+     *     which case it starts at the minimum
      */
     record Limits(int wanted, Duration shortest, Duration longest) {}
 
@@ -28,9 +29,9 @@ final class Suspicion {
     private Timers.Timeout timeout;
 
     /**
-     * Begins it.
+     * Starts the timer.
      *
-     * @param expired told the number of confirmations when the time is over
+     * @param expired called with the number of confirmations when the timer expires
      */
     Suspicion(PoolThread thread, String accuser, Limits limits, IntConsumer expired) {
         this.thread = thread;
@@ -45,7 +46,7 @@ final class Suspicion {
         expired.accept(confirmations);
     }
 
-    /** Another node suspects it: whether that is news. */
+    /** Records a confirmation from another node and returns whether it counted as new. */
     boolean confirm(String accuser) {
         if (confirmations >= limits.wanted() || !accusers.add(accuser)) {
             return false;

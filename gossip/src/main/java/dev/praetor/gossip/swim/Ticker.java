@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a task again and again, first after a random part of the interval; what was missed is not made up for (wire-gossip.md 6.1). Owned by the pool's thread. */
+/**
+ * Runs a task periodically, after a random initial stagger. Missed ticks are skipped (wire-gossip.md 6.1). Confined to
+ * the pool's thread.
+ */
 final class Ticker {
 
     private final PoolContext context;
@@ -20,7 +23,6 @@ final class Ticker {
         this.task = task;
     }
 
-    /** Begins. */
     void start() {
         long nanos = Math.max(1, interval.get().toNanos());
         schedule(Duration.ofNanos(context.random.nextLong(nanos)).plus(interval.get()));
@@ -46,7 +48,6 @@ final class Ticker {
         }
     }
 
-    /** Ends. */
     void stop() {
         stopped = true;
         if (next != null) {

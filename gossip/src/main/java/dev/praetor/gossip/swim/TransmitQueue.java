@@ -10,8 +10,8 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that are sent on a limited number of times, beside others in packets (wire-gossip.md 4.10 and 6.8): of those sent least often the longest that
- * still fits goes first, of equal ones the newest. Owned by the pool's thread.
+ * A queue of broadcasts that are piggybacked on packets a limited number of times (wire-gossip.md 4.10 and 6.8). The
+ * least transmitted message goes first, then the longest that fits, then the newest. Confined to the pool's thread.
  */
 public final class TransmitQueue {
 
@@ -47,9 +47,7 @@ public final class TransmitQueue {
     private long numbers;
 
     /**
-     * An empty queue.
-     *
-     * @param nodes how many nodes the pool has, on which it depends how often a message is sent
+     * @param nodes supplies the pool size, which determines the retransmit limit
      */
     public TransmitQueue(IntSupplier nodes, int multiplier) {
         this.nodes = nodes;
@@ -59,8 +57,8 @@ public final class TransmitQueue {
     /**
      * Adds a message.
      *
-     * @param key a queued message of the same key is replaced; {@code null} replaces none
-     * @param finished run once, when it was sent as often as it should be, or was replaced or cut off
+     * @param key replaces any queued message with the same key; {@code null} replaces nothing
+     * @param finished runs once, when the message reaches its retransmit limit or is replaced or pruned
      */
     public void add(@Nullable String key, byte[] message, @Nullable Runnable finished) {
         Entry entry = new Entry(0, message.length, numbers++, message, key, finished);
@@ -75,17 +73,17 @@ public final class TransmitQueue {
     }
 
     /**
-     * The messages for one packet; each counts as sent once.
+     * Returns the messages for one packet. Each counts as one transmission.
      *
-     * @param overhead the bytes that each costs besides its own
-     * @param limit the bytes that all may cost
+     * @param overhead the extra bytes per message
+     * @param limit the total bytes available
      */
     public List<byte[]> take(int overhead, int limit) {
         List<byte[]> taken = new ArrayList<>();
         if (entries.isEmpty()) {
             return taken;
         }
-        int sendings = Formulas.retransmitLimit(multiplier, nodes.getAsInt());
+        int transmitLimit = Formulas.retransmitLimit(multiplier, nodes.getAsInt());
         List<Entry> again = new ArrayList<>();
         List<Entry> finished = new ArrayList<>();
         int used = 0;
@@ -104,7 +102,7 @@ public final class TransmitQueue {
             entries.remove(found);
             used += overhead + found.length();
             taken.add(found.message());
-            if (found.transmits() + 1 >= sendings) {
+            if (found.transmits() + 1 >= transmitLimit) {
                 forget(found);
                 finished.add(found);
             } else {
@@ -116,9 +114,9 @@ public final class TransmitQueue {
         return taken;
     }
 
-    /** The longest message sent so often that has at most so many bytes. */
-    private @Nullable Entry longest(int transmits, int most) {
-        Entry found = entries.ceiling(new Entry(transmits, most, Long.MAX_VALUE, NOTHING, null, null));
+    /** Returns the longest message with the given transmit count that fits in {@code maxLength} bytes. */
+    private @Nullable Entry longest(int transmits, int maxLength) {
+        Entry found = entries.ceiling(new Entry(transmits, maxLength, Long.MAX_VALUE, NOTHING, null, null));
         return found == null || found.transmits() != transmits ? null : found;
     }
 
@@ -135,12 +133,11 @@ public final class TransmitQueue {
         }
     }
 
-    /** How many messages wait. */
     public int size() {
         return entries.size();
     }
 
-    /** Drops those sent most often until only so many are left. */
+    /** Drops the most transmitted messages until {@code keep} remain. */
     public void prune(int keep) {
         while (entries.size() > keep) {
             Entry dropped = entries.pollLast();

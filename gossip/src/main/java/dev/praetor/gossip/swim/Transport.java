@@ -9,26 +9,26 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What carries packets and streams between the members of a pool: bytes, of which it knows nothing but where a message in a stream ends. All methods may be
- * called on any thread and none but {@link #close} blocks.
+ * Carries packets and streams between the members of a pool. It treats them as opaque bytes, apart from finding where a
+ * stream message ends. Thread-safe. Only {@link #close} blocks.
  */
 public interface Transport extends AutoCloseable {
 
-    /** Where it listens, for packets and streams alike. */
+    /** Returns the listen address for both packets and streams. */
     InetSocketAddress address();
 
-    /** Begins to deliver; called once. What comes before is lost or waits. */
+    /** Starts delivering to the receiver. Call once. Earlier traffic may be lost or delayed. */
     void start(Receiver receiver);
 
     /** Sends a packet, best effort. */
     void send(InetSocketAddress address, byte[] packet);
 
     /**
-     * Sends one message over a stream of its own and, when an answer is wanted, waits for it.
+     * Sends one message over a new stream and, if {@code answered} is true, reads the response.
      *
-     * @param message is asked for the bytes on a thread that may take its time
-     * @param timeout for connecting, and then again for the message and its answer
-     * @param done told once, on any thread, in Go's words when it failed
+     * @param message supplies the bytes, on a thread that may block
+     * @param timeout applies to connecting, and again to the request and response
+     * @param done called once, on any thread; errors use Go's wording
      */
     void exchange(
             InetSocketAddress address,
@@ -38,57 +38,57 @@ public interface Transport extends AutoCloseable {
             Consumer<ExchangeResult> done);
 
     /**
-     * Finds the addresses of a host.
+     * Resolves a host name.
      *
-     * @param done told once, on any thread; an empty list of addresses comes with a reason
+     * @param done called once, on any thread; an empty address list comes with a reason
      */
     void resolve(String host, Consumer<Resolved> done);
 
-    /** Stops listening and forgets what is under way. Idempotent. */
+    /** Stops listening and abandons operations in progress. Idempotent. */
     @Override
     void close();
 
-    /** How an exchange ended. */
+    /** The result of an exchange. */
     sealed interface ExchangeResult {
 
-        /** The bytes of the answer, empty when none was wanted. */
+        /** The response bytes, which are empty if no response was expected. */
         record Answered(byte[] answer) implements ExchangeResult {}
 
-        /** It failed; {@code connected} tells whether at least the connection was made. */
+        /** A failed exchange. {@code connected} is true if the connection was established. */
         record Failed(boolean connected, String reason) implements ExchangeResult {}
     }
 
-    /** The addresses of a host; without any, why. */
+    /** The addresses of a host, or the reason there are none. */
     record Resolved(List<InetAddress> addresses, String reason) {}
 
-    /** Who is told of what comes in. Called on any thread; must neither block nor throw. */
+    /** Receives inbound traffic. Called from any thread; must not block or throw. */
     interface Receiver {
 
         /**
-         * A packet came.
+         * Handles a packet.
          *
-         * @param packet the receiver's own
-         * @param arrivedNanos the pool's clock when it came
+         * @param packet owned by the receiver
+         * @param arrivedNanos the arrival time on the pool's clock
          */
         void packet(InetSocketAddress from, byte[] packet, long arrivedNanos);
 
-        /** A stream brought one whole message, or has ended before it was whole. */
+        /** Handles a complete stream message, or a partial one if the stream ended early. */
         void stream(IncomingStream stream, byte[] message);
 
-        /** A stream brought something that is no message. */
+        /** Handles a stream whose content is not a valid message. */
         void damaged(IncomingStream stream, CodecException cause);
     }
 
-    /** A stream that another member opened; closed by exactly one of {@link #answer} and {@link #close}. Any thread. */
+    /** An inbound stream. Close it by calling exactly one of {@link #answer} and {@link #close}. Thread-safe. */
     interface IncomingStream {
 
         InetSocketAddress from();
 
         /**
-         * Sends the answer and closes the stream.
+         * Sends the response and closes the stream.
          *
-         * @param message is asked for the bytes on a thread that may take its time
-         * @param closed run when all is over, on any thread
+         * @param message supplies the bytes, on a thread that may block
+         * @param closed runs on any thread once the stream is closed
          */
         void answer(Supplier<byte[]> message, Runnable closed);
 

@@ -5,7 +5,10 @@ import dev.praetor.gossip.codec.NodeState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Whether all nodes of an exchange can speak with each other (wire-gossip.md 4.13). Owned by the pool's thread. */
+/**
+ * Checks that all nodes in a push/pull use compatible protocol versions (wire-gossip.md 4.13). Confined to the pool's
+ * thread.
+ */
 final class VersionRule {
 
     private static final int ALIVE = 0;
@@ -17,31 +20,31 @@ final class VersionRule {
         this.nodes = nodes;
     }
 
-    /** The versions that all alive nodes understand. */
+    /** The version ranges that all alive nodes support. */
     private static final class Bounds {
-        int protocolLeast;
-        int protocolMost = 255;
-        int delegateLeast;
-        int delegateMost = 255;
+        int protocolMin;
+        int protocolMax = 255;
+        int delegateMin;
+        int delegateMax = 255;
 
         void add(Bytes versions) {
-            protocolLeast = Math.max(protocolLeast, versions.at(0) & 0xff);
-            protocolMost = Math.min(protocolMost, versions.at(1) & 0xff);
-            delegateLeast = Math.max(delegateLeast, versions.at(3) & 0xff);
-            delegateMost = Math.min(delegateMost, versions.at(4) & 0xff);
+            protocolMin = Math.max(protocolMin, versions.at(0) & 0xff);
+            protocolMax = Math.min(protocolMax, versions.at(1) & 0xff);
+            delegateMin = Math.max(delegateMin, versions.at(3) & 0xff);
+            delegateMax = Math.min(delegateMax, versions.at(4) & 0xff);
         }
 
         @Nullable
         String refusal(String name, @Nullable Bytes versions) {
             int protocol = current(versions, 2);
             int delegate = current(versions, 5);
-            if (protocol < protocolLeast || protocol > protocolMost) {
-                return "Node '" + name + "' protocol version (" + protocol + ") is incompatible: [" + protocolLeast
-                        + ", " + protocolMost + "]";
+            if (protocol < protocolMin || protocol > protocolMax) {
+                return "Node '" + name + "' protocol version (" + protocol + ") is incompatible: [" + protocolMin + ", "
+                        + protocolMax + "]";
             }
-            if (delegate < delegateLeast || delegate > delegateMost) {
+            if (delegate < delegateMin || delegate > delegateMax) {
                 return "Node '" + name + "' delegate protocol version (" + delegate + ") is incompatible: ["
-                        + delegateLeast + ", " + delegateMost + "]";
+                        + delegateMin + ", " + delegateMax + "]";
             }
             return null;
         }
@@ -51,7 +54,7 @@ final class VersionRule {
         }
     }
 
-    /** Why a state is refused; {@code null} when it is not. */
+    /** Returns the reason to reject the remote state, or {@code null} if it is compatible. */
     @Nullable
     String refusal(List<NodeState> remote) {
         Bounds bounds = new Bounds();

@@ -1,4 +1,4 @@
-/** memberlist's protocol: probes, suspicion, gossip and exchanges of state (wire-gossip.md sections 2 to 6). */
+/** Memberlist's SWIM protocol: probing, suspicion, gossip and push/pull (wire-gossip.md sections 2 to 6). */
 @NullMarked
 package dev.praetor.gossip.swim;
 

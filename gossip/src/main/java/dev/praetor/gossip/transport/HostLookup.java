@@ -5,7 +5,7 @@ import dev.praetor.gossip.swim.Transport.Resolved;
 import java.net.UnknownHostException;
 import java.util.List;
 
-/** Finds the addresses of hosts by the system's resolver. Blocks. */
+/** Resolves host names with the system resolver. Blocks. */
 final class HostLookup {
 
     private HostLookup() {}

@@ -18,8 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A stream that another member opened: brings one message, gets one answer or none. Its fields are owned by the transport's thread. */
-@SuppressWarnings("FutureReturnValueIgnored") // closing a stream has no outcome worth waiting for
+/**
+ * Handles an inbound stream, which carries one message and at most one response. Its fields are confined to the
+ * transport's thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing a stream
 final class IncomingHandler extends ChannelInboundHandlerAdapter implements IncomingStream {
 
     private final Receiver receiver;
@@ -46,10 +49,10 @@ final class IncomingHandler extends ChannelInboundHandlerAdapter implements Inco
         remote = added.channel().remoteAddress() instanceof InetSocketAddress address
                 ? address
                 : new InetSocketAddress(0);
-        watch(added);
+        resetDeadline(added);
     }
 
-    private void watch(ChannelHandlerContext watched) {
+    private void resetDeadline(ChannelHandlerContext watched) {
         if (deadline != null) {
             deadline.cancel(false);
         }
@@ -73,11 +76,11 @@ final class IncomingHandler extends ChannelInboundHandlerAdapter implements Inco
             byte[] whole = collector.add(bytes);
             if (whole != null) {
                 taken(read);
-                hand(() -> receiver.stream(this, whole));
+                dispatch(() -> receiver.stream(this, whole));
             }
         } catch (CodecException cause) {
             taken(read);
-            hand(() -> receiver.damaged(this, cause));
+            dispatch(() -> receiver.damaged(this, cause));
         }
     }
 
@@ -86,7 +89,7 @@ final class IncomingHandler extends ChannelInboundHandlerAdapter implements Inco
         read.channel().config().setAutoRead(false);
     }
 
-    private void hand(Runnable task) {
+    private void dispatch(Runnable task) {
         try {
             workers.execute(task);
         } catch (RejectedExecutionException stopped) {
@@ -95,21 +98,21 @@ final class IncomingHandler extends ChannelInboundHandlerAdapter implements Inco
     }
 
     @Override
-    public void userEventTriggered(ChannelHandlerContext told, Object event) {
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof ChannelInputShutdownEvent && !taken) {
-            ended(told);
+            ended(ctx);
         }
     }
 
-    /** The other side has no more to say: what is no whole message is refused by who reads it. */
-    private void ended(ChannelHandlerContext told) {
+    /** Handles end of input. A partial message is passed on, and the decoder rejects it. */
+    private void ended(ChannelHandlerContext ctx) {
         if (collector.isEmpty()) {
-            told.close();
+            ctx.close();
             return;
         }
         taken = true;
         byte[] part = collector.soFar();
-        hand(() -> receiver.stream(this, part));
+        dispatch(() -> receiver.stream(this, part));
     }
 
     @Override
@@ -139,10 +142,10 @@ final class IncomingHandler extends ChannelInboundHandlerAdapter implements Inco
             return;
         }
         open.channel().closeFuture().addListener(ignored -> closed.run());
-        hand(() -> {
+        dispatch(() -> {
             byte[] bytes = message.get();
             open.executor().execute(() -> {
-                watch(open);
+                resetDeadline(open);
                 open.writeAndFlush(Unpooled.wrappedBuffer(bytes)).addListener(ChannelFutureListener.CLOSE);
             });
         });

@@ -45,33 +45,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gossip over sockets: UDP for packets and TCP for streams on one address and port. One thread does all input and output; what takes its time, such as compressing
- * a large state or looking up a host name, is done on threads of its own. Any thread.
+ * The socket transport: UDP for packets and TCP for streams, on the same address and port. One thread does all I/O.
+ * Slow work, such as compressing a large state or resolving a host name, runs on other threads. Thread-safe.
  */
 public final class NettyTransport implements Transport {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.gossip");
 
-    /** So many host names are looked up at once. */
-    private static final int MOST_LOOKUPS = 4;
+    /** The limit on concurrent host name lookups. */
+    private static final int MAX_LOOKUPS = 4;
 
-    /** The largest datagram. */
-    private static final int LARGEST_PACKET = 65_536;
+    /** The maximum datagram size. */
+    private static final int MAX_PACKET_SIZE = 65_536;
 
-    /** Asked of the kernel for what waits to be read; it gives as much as it allows. */
+    /** The requested receive buffer size. The kernel may grant less. */
     private static final int SOCKET_BUFFER = 2 * 1024 * 1024;
 
-    /** Packets beyond so many bytes that wait to be written are dropped. */
-    private static final int MOST_UNSENT = 1024 * 1024;
+    /** Packets are dropped while more than this many bytes are waiting to be written. */
+    private static final int MAX_UNSENT_BYTES = 1024 * 1024;
 
-    /** How often another port is tried, when any will do and that for packets is not free. */
+    /** The number of attempts to find an ephemeral port that is free for both TCP and UDP. */
     private static final int PORT_TRIES = 10;
 
     private final EventLoopGroup group;
     private final boolean epoll = Epoll.isAvailable();
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
-    /** The system's resolver blocks in native code, where a virtual thread would hold up all others. */
+    /** The system resolver blocks in native code, which would pin a virtual thread's carrier. */
     private final ThreadPoolExecutor lookups;
 
     private final StreamBudget budget = new StreamBudget();
@@ -86,8 +86,8 @@ public final class NettyTransport implements Transport {
         this.streamTimeout = streamTimeout;
         this.clock = clock;
         lookups = new ThreadPoolExecutor(
-                MOST_LOOKUPS,
-                MOST_LOOKUPS,
+                MAX_LOOKUPS,
+                MAX_LOOKUPS,
                 10,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
@@ -105,13 +105,13 @@ public final class NettyTransport implements Transport {
     }
 
     /**
-     * Listens; delivers from {@link #start} on.
+     * Binds the sockets. Delivery begins with {@link #start}.
      *
-     * @param name of its thread
-     * @param address with port 0, any port that is free for packets and streams is taken
-     * @param streamTimeout how long a stream that another member opens may take to bring its message, and then to take the answer
-     * @param clock by which packets are stamped
-     * @throws IOException with memberlist's text when the address cannot be had
+     * @param name the thread name
+     * @param address port 0 picks a port that is free for both TCP and UDP
+     * @param streamTimeout how long an inbound stream may take to send its message, and again to read the response
+     * @param clock timestamps inbound packets
+     * @throws IOException with memberlist's message if the address cannot be bound
      */
     public static NettyTransport listen(String name, InetSocketAddress address, Duration streamTimeout, Clock clock)
             throws IOException {
@@ -160,13 +160,15 @@ public final class NettyTransport implements Transport {
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(LARGEST_PACKET))
-                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(MOST_UNSENT / 2, MOST_UNSENT))
+                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(MAX_PACKET_SIZE))
+                .option(
+                        ChannelOption.WRITE_BUFFER_WATER_MARK,
+                        new WriteBufferWaterMark(MAX_UNSENT_BYTES / 2, MAX_UNSENT_BYTES))
                 .handler(new PacketHandler(clock, this::deliver));
         return await(() -> bootstrap.bind(wanted).sync().channel(), "UDP", wanted);
     }
 
-    /** A bind that waits. */
+    /** A blocking bind. */
     private interface Binding {
         Channel bind() throws InterruptedException;
     }
@@ -212,7 +214,7 @@ public final class NettyTransport implements Transport {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // what becomes of a packet nobody waits for
+    @SuppressWarnings("FutureReturnValueIgnored") // packets are best effort
     public void send(InetSocketAddress to, byte[] packet) {
         if (packets.isWritable()) {
             packets.writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(packet), to), packets.voidPromise());
@@ -249,12 +251,12 @@ public final class NettyTransport implements Transport {
         execute(lookups, () -> done.accept(HostLookup.resolve(host)));
     }
 
-    /** After the end nothing is done any more. */
+    /** Runs a task, or drops it if the transport is closed. */
     private static void execute(ExecutorService executor, Runnable task) {
         try {
             executor.execute(task);
         } catch (RejectedExecutionException stopped) {
-            LOG.trace("a task came after the end of the transport", stopped);
+            LOG.trace("dropped a task because the transport is closed", stopped);
         }
     }
 

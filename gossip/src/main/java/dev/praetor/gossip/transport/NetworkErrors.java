@@ -7,12 +7,12 @@ import io.netty.channel.ConnectTimeoutException;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 
-/** What went wrong on the network, in Go's words. */
+/** Formats network errors as Go does. */
 final class NetworkErrors {
 
     private NetworkErrors() {}
 
-    /** Why an address cannot be listened on, as memberlist says it. */
+    /** Returns memberlist's message for a failed bind. */
     static String listen(String network, InetSocketAddress wanted, Throwable cause) {
         String host = wanted.getAddress().getHostAddress();
         return "Failed to start " + network + " listener on \"" + host + "\" port " + wanted.getPort() + ": listen "
@@ -20,14 +20,14 @@ final class NetworkErrors {
                 + SocketErrors.reason(cause);
     }
 
-    /** Why a connection was not made. */
+    /** Returns the message for a failed connect. */
     static String dial(InetSocketAddress to, Throwable cause) {
         String reason =
                 cause instanceof ConnectTimeoutException ? "i/o timeout" : "connect: " + SocketErrors.reason(cause);
         return "dial tcp " + GoAddress.text(to) + ": " + reason;
     }
 
-    /** Why nothing was read. */
+    /** Returns the message for a failed read. */
     static String read(Channel channel, InetSocketAddress to, String reason) {
         String local = channel.localAddress() instanceof InetSocketAddress address ? GoAddress.text(address) : "";
         return "read tcp " + local + "->" + GoAddress.text(to) + ": " + reason;

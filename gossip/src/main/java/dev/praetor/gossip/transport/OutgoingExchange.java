@@ -21,8 +21,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One message to another member over a stream of its own, and its answer. Its fields are owned by the transport's thread; told its outcome once. */
-@SuppressWarnings("FutureReturnValueIgnored") // closing a stream has no outcome worth waiting for
+/**
+ * One request and its response over an outbound stream. Reports its result exactly once. Its fields are confined to the
+ * transport's thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing a stream
 final class OutgoingExchange extends ChannelInboundHandlerAdapter {
 
     private final InetSocketAddress to;
@@ -111,7 +114,7 @@ final class OutgoingExchange extends ChannelInboundHandlerAdapter {
         end(context.channel(), NetworkErrors.read(context.channel(), to, "read: " + SocketErrors.reason(cause)));
     }
 
-    /** Ends it without an answer, unless it has ended. Any thread. */
+    /** Fails the exchange unless it has already finished. Thread-safe. */
     void fail(boolean connected, String reason) {
         finish(new ExchangeResult.Failed(connected, reason));
     }

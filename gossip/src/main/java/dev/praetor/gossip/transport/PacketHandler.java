@@ -9,12 +9,12 @@ import java.net.InetSocketAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hands packets over. Owned by the transport's thread. */
+/** Passes inbound packets to a sink. Confined to the transport's thread. */
 final class PacketHandler extends SimpleChannelInboundHandler<DatagramPacket> {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.gossip");
 
-    /** Takes a packet; must neither block nor throw. */
+    /** Receives packets. Must not block or throw. */
     interface Sink {
         void packet(InetSocketAddress from, byte[] packet, long arrivedNanos);
     }
@@ -35,7 +35,7 @@ final class PacketHandler extends SimpleChannelInboundHandler<DatagramPacket> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // A port that nobody listens on any more is reported here too: no reason to stop.
-        LOG.debug("a packet could not be read or sent", cause);
+        // "Port unreachable" errors also arrive here, so keep the channel open.
+        LOG.debug("failed to read or send a packet", cause);
     }
 }

@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One stream of a {@link SimulatedNetwork}: refused where nobody runs, never ending where the way is cut. Owned by the network's thread. */
+/**
+ * A stream on a {@link SimulatedNetwork}. It is refused if no host is listening, and times out if the link is cut.
+ * Confined to the network's thread.
+ */
 final class SimulatedExchange implements Transport.IncomingStream {
 
     private final SimulatedNetwork network;

@@ -17,12 +17,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One host of a {@link SimulatedNetwork}: the thread of a pool and its transport. A paused host does nothing and forgets nothing, as a stopped process; what
- * was due meanwhile happens at once when it goes on. Owned by the network's thread.
+ * A host on a {@link SimulatedNetwork}, serving as both the thread and the transport of a pool. A paused host behaves
+ * like a stopped process: it keeps its state and runs all overdue tasks when it resumes. Confined to the network's
+ * thread.
  */
 public final class SimulatedHost implements Transport, PoolThread {
 
-    /** As many packets wait for a paused host; the kernel drops the rest. */
+    /** The number of packets buffered for a paused host. The rest are dropped, as the kernel would drop them. */
     private static final int SOCKET_BUFFER = 256;
 
     private final SimulatedNetwork network;
@@ -48,12 +49,10 @@ public final class SimulatedHost implements Transport, PoolThread {
         receiver = receives;
     }
 
-    /** Stops the host's time. */
     public void pause() {
         paused = true;
     }
 
-    /** Has a paused host go on. */
     public void resume() {
         paused = false;
         heldPackets = 0;
@@ -66,7 +65,7 @@ public final class SimulatedHost implements Transport, PoolThread {
         return paused;
     }
 
-    /** Ends the host: nothing of it ever runs again, and its address is free. */
+    /** Stops the host permanently and frees its address. */
     public void crash() {
         crashed = true;
         held.clear();
@@ -83,7 +82,7 @@ public final class SimulatedHost implements Transport, PoolThread {
         crash();
     }
 
-    /** Runs a task of this host, at once or when its pause is over. */
+    /** Runs a task now, or when the host resumes if it is paused. */
     private void run(Runnable task) {
         if (crashed) {
             return;
@@ -167,7 +166,7 @@ public final class SimulatedHost implements Transport, PoolThread {
         new SimulatedExchange(network, this, to, timeout, done).start(message.get(), answered);
     }
 
-    /** Hands a stream's message to this host; false when it refuses connections. */
+    /** Delivers a stream message to this host. Returns false if the connection is refused. */
     boolean accept(IncomingStream stream, byte[] message) {
         if (receiver == null) {
             return false;
@@ -180,7 +179,7 @@ public final class SimulatedHost implements Transport, PoolThread {
         return true;
     }
 
-    /** What is seen to be no message while it comes in is told as such, as over sockets. */
+    /** Reports invalid framing in the same way as the socket transport. */
     private static void deliver(Receiver receiver, IncomingStream stream, byte[] message) {
         try {
             StreamExtent extent = new StreamExtent();

@@ -13,27 +13,27 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network of hosts in virtual time, for simulations and tests: nothing happens unless {@link #advance} or {@link #step} is called, and then on the calling
- * thread, in the same order for the same seed. Packets are delayed, lost, doubled and cut off as {@link #conditions} and {@link #cut} say; streams are delayed
- * and cut off. Owned by one thread.
+ * A deterministic network in virtual time, for simulations and tests. Events run only inside {@link #advance} or
+ * {@link #step}, on the calling thread, in the same order for the same seed. Packets are delayed, lost, duplicated and
+ * blocked according to {@link #conditions} and {@link #cut}; streams are only delayed and blocked. Not thread-safe.
  */
 public final class SimulatedNetwork {
 
     /**
-     * How packets fare, on every way.
+     * The conditions on all links.
      *
-     * @param loss the share that is lost, 0 to 1
-     * @param doubled the share that arrives twice, 0 to 1
-     * @param leastDelay of packets and of each direction of a stream
-     * @param mostDelay at least {@code leastDelay}
+     * @param loss the fraction of packets that are lost, from 0 to 1
+     * @param doubled the fraction of packets that are duplicated, from 0 to 1
+     * @param leastDelay the minimum delay of a packet and of each direction of a stream
+     * @param mostDelay the maximum delay, at least {@code leastDelay}
      */
     public record Conditions(double loss, double doubled, Duration leastDelay, Duration mostDelay) {
 
-        /** Nothing is lost; half a millisecond to two. */
+        /** No loss, and a delay of 0.5 to 2 ms. */
         public static final Conditions GOOD = new Conditions(0, 0, Duration.ofNanos(500_000), Duration.ofMillis(2));
     }
 
-    /** Something that will happen. */
+    /** A scheduled action. */
     static final class Event {
         final long dueNanos;
         final long number;
@@ -48,14 +48,14 @@ public final class SimulatedNetwork {
         }
     }
 
-    private record Way(InetAddress from, InetAddress to) {}
+    private record Link(InetAddress from, InetAddress to) {}
 
     private final SplittableRandom random;
     private final PriorityQueue<Event> events = new PriorityQueue<>(
             Comparator.comparingLong((Event event) -> event.dueNanos).thenComparingLong(event -> event.number));
     private final Map<InetSocketAddress, SimulatedHost> hosts = new HashMap<>();
     private final Map<String, List<InetAddress>> names = new HashMap<>();
-    private final Map<Way, Boolean> cuts = new HashMap<>();
+    private final Map<Link, Boolean> cuts = new HashMap<>();
     private Conditions conditions = Conditions.GOOD;
     private long nanos;
     private long numbers;
@@ -66,7 +66,10 @@ public final class SimulatedNetwork {
         random = new SplittableRandom(seed);
     }
 
-    /** A host at an address that no running host has; what is made of its thread and transport dies with {@link SimulatedHost#crash}. */
+    /**
+     * Creates a host at an unused address. Everything that runs on its thread or transport stops with
+     * {@link SimulatedHost#crash}.
+     */
     public SimulatedHost host(InetSocketAddress address) {
         SimulatedHost host = new SimulatedHost(this, address);
         if (hosts.putIfAbsent(address, host) != null) {
@@ -79,13 +82,13 @@ public final class SimulatedNetwork {
         hosts.remove(host.address(), host);
     }
 
-    /** The running host at an address. */
+    /** Returns the running host at an address, or {@code null}. */
     @Nullable
     SimulatedHost at(InetSocketAddress address) {
         return hosts.get(address);
     }
 
-    /** Makes a host name known. */
+    /** Registers the addresses of a host name. */
     public void name(String host, List<InetAddress> addresses) {
         names.put(host, List.copyOf(addresses));
     }
@@ -94,7 +97,7 @@ public final class SimulatedNetwork {
         return names.getOrDefault(host, List.of());
     }
 
-    /** Changes how packets fare from now on. */
+    /** Sets the conditions for subsequent traffic. */
     public void conditions(Conditions changed) {
         conditions = changed;
     }
@@ -103,25 +106,25 @@ public final class SimulatedNetwork {
         return conditions;
     }
 
-    /** Cuts the way from one address to another, in that direction only. */
+    /** Cuts the link from one address to another, in that direction only. */
     public void cut(InetAddress from, InetAddress to) {
-        cuts.put(new Way(from, to), true);
+        cuts.put(new Link(from, to), true);
     }
 
-    /** Heals all ways. */
+    /** Restores all links. */
     public void heal() {
         cuts.clear();
     }
 
     boolean isCut(InetAddress from, InetAddress to) {
-        return cuts.containsKey(new Way(from, to));
+        return cuts.containsKey(new Link(from, to));
     }
 
     SplittableRandom random() {
         return random;
     }
 
-    /** The delay of one message. */
+    /** Returns a random delay for one message. */
     Duration delay() {
         long least = conditions.leastDelay().toNanos();
         long most = conditions.mostDelay().toNanos();
@@ -136,34 +139,33 @@ public final class SimulatedNetwork {
         lastActive = host;
     }
 
-    /** The host that something happened on last; {@code null} when the last step was of none. */
+    /** Returns the host that ran in the last step, or {@code null} if none did. */
     public @Nullable SimulatedHost lastActive() {
         return lastActive;
     }
 
-    /** How many packets were sent so far. */
+    /** Returns the number of packets sent so far. */
     public long packets() {
         return packets;
     }
 
-    /** Nanoseconds since the beginning. */
+    /** Returns the elapsed virtual time in nanoseconds. */
     public long nanoTime() {
         return nanos;
     }
 
-    /** Has something happen later. */
     Event schedule(Duration delay, Runnable action) {
         Event event = new Event(nanos + Math.max(0, delay.toNanos()), numbers++, action);
         events.add(event);
         return event;
     }
 
-    /** Has a task of the test run at its time. */
+    /** Schedules a test action. */
     public void later(Duration delay, Runnable action) {
         schedule(delay, action);
     }
 
-    /** Moves time on, with all that happens on the way. */
+    /** Advances time, running every event that becomes due. */
     public void advance(Duration time) {
         long end = nanos + time.toNanos();
         while (nextDue() <= end) {
@@ -172,7 +174,7 @@ public final class SimulatedNetwork {
         nanos = end;
     }
 
-    /** Has the next thing happen, and moves time on to it; false when nothing ever will. */
+    /** Advances time to the next event and runs it. Returns false if there are no events. */
     public boolean step() {
         Event event = events.poll();
         while (event != null && event.action == null) {
@@ -187,7 +189,7 @@ public final class SimulatedNetwork {
         return true;
     }
 
-    /** When the next thing happens; {@link Long#MAX_VALUE} for never. */
+    /** Returns the time of the next event, or {@link Long#MAX_VALUE} if there is none. */
     public long nextDue() {
         Event event = events.peek();
         while (event != null && event.action == null) {
@@ -197,7 +199,7 @@ public final class SimulatedNetwork {
         return event == null ? Long.MAX_VALUE : event.dueNanos;
     }
 
-    /** All running hosts. */
+    /** Returns all running hosts. */
     public List<SimulatedHost> hosts() {
         return new ArrayList<>(hosts.values());
     }

@@ -3,29 +3,29 @@ package dev.praetor.gossip.transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many streams others may have open and how many bytes those may have brought, so that nobody takes the memory of this process. Any thread; guarded by this
- * object's lock.
+ * Limits the number of inbound streams and the bytes they buffer, so that peers cannot exhaust the heap. Thread-safe;
+ * guarded by this object's lock.
  */
 final class StreamBudget {
 
-    /** Above the exchanges of state that memberlist takes at once, so that its own refusal is told. */
-    private static final int MOST_STREAMS = 512;
+    /** Higher than memberlist's limit on concurrent push/pulls, so that memberlist reports that limit itself. */
+    private static final int MAX_STREAMS = 512;
 
-    private static final long MOST_BYTES = 64L * 1024 * 1024;
+    private static final long MAX_BYTES = 64L * 1024 * 1024;
 
     private int streams;
     private long bytes;
 
-    /** One stream's part of it; ended once. */
+    /** One stream's share of the budget. */
     final class Share {
 
         private long held;
         private boolean ended;
 
-        /** Asks for more bytes; false when there are none to be had. */
+        /** Reserves more bytes. Returns false if the budget is exhausted. */
         boolean take(long more) {
             synchronized (StreamBudget.this) {
-                if (ended || bytes + more > MOST_BYTES) {
+                if (ended || bytes + more > MAX_BYTES) {
                     return false;
                 }
                 bytes += more;
@@ -34,7 +34,7 @@ final class StreamBudget {
             }
         }
 
-        /** Gives all back. Idempotent. */
+        /** Releases the share. Idempotent. */
         void end() {
             synchronized (StreamBudget.this) {
                 if (!ended) {
@@ -46,9 +46,9 @@ final class StreamBudget {
         }
     }
 
-    /** A stream more; {@code null} when there are too many. */
+    /** Admits another stream, or returns {@code null} if there are too many. */
     synchronized @Nullable Share open() {
-        if (streams >= MOST_STREAMS) {
+        if (streams >= MAX_STREAMS) {
             return null;
         }
         streams++;

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers the bytes of a stream until a message is whole. Owned by the transport's thread. */
+/** Buffers the bytes of a stream until a message is complete. Confined to the transport's thread. */
 final class StreamCollector {
 
     private static final int FIRST_SIZE = 2048;
@@ -18,36 +18,34 @@ final class StreamCollector {
     private int length;
 
     /**
-     * An empty one.
-     *
-     * @param room whether so many bytes more may be held
+     * @param room tests whether the buffer may grow by the given number of bytes
      */
     StreamCollector(LongPredicate room) {
         this.room = room;
     }
 
-    /** Whether nothing came yet. */
     boolean isEmpty() {
         return length == 0;
     }
 
-    /** What came so far. */
+    /** Returns the bytes received so far. */
     byte[] soFar() {
         return Arrays.copyOf(bytes, length);
     }
 
     /**
-     * Takes what came, all of it.
+     * Consumes all readable bytes.
      *
-     * @return the message when it is whole, else {@code null}
-     * @throws CodecException when it will be no message
+     * @return the message if it is complete, otherwise {@code null}
+     * @throws CodecException if the bytes cannot form a valid message
      */
     byte @Nullable [] add(ByteBuf more) throws CodecException {
         int size = more.readableBytes();
         if (bytes.length - length < size) {
             int larger = Math.max(bytes.length * 2, length + size);
             if (!room.test((long) larger - bytes.length)) {
-                throw new CodecException("too many bytes wait in streams", "too many bytes wait in streams");
+                throw new CodecException(
+                        "inbound stream buffer limit exceeded", "inbound stream buffer limit exceeded");
             }
             bytes = Arrays.copyOf(bytes, larger);
         }

@@ -1,4 +1,4 @@
-/** What carries gossip: sockets, and a network in virtual time for simulations and tests. */
+/** Gossip transports: real sockets, and a simulated network in virtual time for tests. */
 @NullMarked
 package dev.praetor.gossip.transport;
 

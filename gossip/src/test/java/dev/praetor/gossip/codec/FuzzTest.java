@@ -13,7 +13,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** No bytes crash a decoder, and none makes it use more than its limits: seeded, longer with {@code -Dpraetor.fuzz.rounds}. */
+/**
+ * Checks that no input crashes a decoder or makes it exceed its limits. Seeded; use {@code -Dpraetor.fuzz.rounds} for
+ * longer runs.
+ */
 final class FuzzTest {
 
     private static final long SEED = Long.getLong("praetor.seed", 1);
@@ -34,10 +37,10 @@ final class FuzzTest {
 
     private final SplittableRandom random = new SplittableRandom(SEED);
 
-    /** Counts what it is given. */
+    /** Counts messages and errors. */
     private static final class Counter implements PacketReader.Sink {
         int messages;
-        int complaints;
+        int errors;
 
         @Override
         public void message(Message message) {
@@ -49,12 +52,12 @@ final class FuzzTest {
 
         @Override
         public void refused(String text) {
-            complaints++;
+            errors++;
         }
 
         @Override
         public void odd(String text) {
-            complaints++;
+            errors++;
         }
     }
 
@@ -96,7 +99,7 @@ final class FuzzTest {
     }
 
     @Test
-    void damagedPacketsCrashNothing() throws Exception {
+    void survivesCorruptPackets() throws Exception {
         List<byte[]> packets = load(PACKETS, null);
         Keyring keyring =
                 new Keyring(Bytes.of("0123456789abcdef"), List.of(Bytes.of("0123456789abcdef0123456789abcdef")));
@@ -110,13 +113,13 @@ final class FuzzTest {
             lenient.read(packet, "", counter);
             lenient.read(sealing.write(packet, random.nextBoolean()), "", counter);
         }
-        System.out.println(counter.messages + " messages, " + counter.complaints + " complaints");
+        System.out.println(counter.messages + " messages, " + counter.errors + " complaints");
         assertThat(counter.messages).isPositive();
-        assertThat(counter.complaints).isPositive();
+        assertThat(counter.errors).isPositive();
     }
 
     @Test
-    void sealedPacketsThatAreDamagedAreAllRefused() throws Exception {
+    void rejectsCorruptEncryptedPackets() throws Exception {
         Keyring keyring = new Keyring(Bytes.of("0123456789abcdef"), List.of());
         PacketReader reader = new PacketReader(keyring, true);
         PacketWriter writer = new PacketWriter(keyring, true);
@@ -128,11 +131,11 @@ final class FuzzTest {
             reader.read(packet, "", counter);
         }
         assertThat(counter.messages).isZero();
-        assertThat(counter.complaints).isEqualTo(ROUNDS / 10);
+        assertThat(counter.errors).isEqualTo(ROUNDS / 10);
     }
 
     @Test
-    void damagedStreamsCrashNothingAndEndInTime() {
+    void survivesCorruptStreams() {
         List<byte[]> streams = load(STREAMS, "request");
         StreamReader reader = new StreamReader(null, true);
         int messages = 0;
@@ -154,7 +157,7 @@ final class FuzzTest {
     }
 
     @Test
-    void extentIsTheSameWhereverTheBytesAreCut() throws Exception {
+    void findsMessageEndRegardlessOfChunking() throws Exception {
         for (byte[] stream : load(STREAMS, "request")) {
             StreamExtent extent = new StreamExtent();
             for (int length = 0; length < stream.length; length += random.nextInt(1, 40)) {
@@ -166,7 +169,7 @@ final class FuzzTest {
     }
 
     @Test
-    void compressionGoesBothWaysForAllKindsOfText() throws Exception {
+    void compressionRoundTripsRandomInput() throws Exception {
         for (int round = 0; round < ROUNDS / 40; round++) {
             byte[] text = new byte[random.nextInt(random.nextInt(1, 20_000))];
             int letters = random.nextInt(1, 257);
@@ -179,14 +182,14 @@ final class FuzzTest {
     }
 
     @Test
-    void textsBeyondTheLimitAreRefusedBeforeTheyTakeRoom() {
+    void rejectsDecompressionBomb() {
         byte[] bomb = LzwWriter.compress(new byte[10_000_000]);
         assertThat(bomb.length).isLessThan(20_000);
-        assertThat(thrown(() -> LzwReader.decompress(bomb, 65_536))).isEqualTo("lzw: text longer than 65536 bytes");
+        assertThat(thrown(() -> LzwReader.decompress(bomb, 65_536))).isEqualTo("lzw: output longer than 65536 bytes");
     }
 
     @Test
-    void nestingHasAnEnd() {
+    void limitsNestingDepth() {
         byte[] message = Messages.encode(new Nack(1));
         for (int depth = 0; depth < 40; depth++) {
             message = Compound.pack(List.of(message)).getFirst();
@@ -194,7 +197,7 @@ final class FuzzTest {
         Counter counter = new Counter();
         new PacketReader(null, true).read(message, "", counter);
         assertThat(counter.messages).isZero();
-        assertThat(counter.complaints).isOne();
+        assertThat(counter.errors).isOne();
     }
 
     private interface Attempt {

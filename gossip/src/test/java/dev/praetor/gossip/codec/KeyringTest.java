@@ -7,7 +7,7 @@ import dev.praetor.base.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The keys of a pool (wire-gossip.md section 9). */
+/** Tests the gossip keyring (wire-gossip.md section 9). */
 final class KeyringTest {
 
     private static final Bytes FIRST = Bytes.of("0123456789abcdef");
@@ -15,7 +15,7 @@ final class KeyringTest {
     private static final Bytes THIRD = Bytes.of("0123456789abcdef0123456789abcdef");
 
     @Test
-    void primaryKeyStandsFirst() throws Exception {
+    void primaryKeyComesFirst() throws Exception {
         Keyring keyring = new Keyring(FIRST, List.of(SECOND, FIRST));
         assertThat(keyring.keys()).containsExactly(FIRST, SECOND);
         keyring.add(THIRD);
@@ -29,7 +29,7 @@ final class KeyringTest {
     }
 
     @Test
-    void refusalsAreMemberlists() throws Exception {
+    void errorsMatchMemberlist() throws Exception {
         Keyring keyring = new Keyring(FIRST, List.of());
         assertThatThrownBy(() -> keyring.add(Bytes.of("short"))).hasMessage("key size must be 16, 24 or 32 bytes");
         assertThatThrownBy(() -> new Keyring(Bytes.of("short"), List.of()))
@@ -40,7 +40,7 @@ final class KeyringTest {
     }
 
     @Test
-    void packetsOfAnyKeyAreReadWhileOneEncrypts() throws Exception {
+    void decryptsWithAnyInstalledKey() throws Exception {
         for (Bytes key : List.of(FIRST, SECOND, THIRD)) {
             byte[] packet =
                     new PacketWriter(new Keyring(key, List.of()), true).write(Messages.encode(new Nack(7)), false);

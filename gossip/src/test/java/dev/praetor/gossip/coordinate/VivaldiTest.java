@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Coordinates against those of the Go library (wire-gossip.md section 8). */
+/** Compares coordinates with those of the Go library (wire-gossip.md section 8). */
 class VivaldiTest {
 
     @Test
@@ -37,7 +37,7 @@ class VivaldiTest {
     }
 
     @Test
-    void refusesWhatCannotBe() {
+    void rejectsInvalidSamples() {
         Vivaldi vivaldi = new Vivaldi(new Random(1));
         Coord origin = Coordinates.origin();
         assertThat(vivaldi.update("a", new Coord(List.of(1.0), 1, 0, 1), Duration.ZERO))
@@ -50,7 +50,7 @@ class VivaldiTest {
     }
 
     @Test
-    void beginsAnewWhenItsPlaceIsNoNumber() {
+    void resetsWhenCoordinateIsNotFinite() {
         Vivaldi vivaldi = new Vivaldi(new Random(1));
         Coord far = new Coord(Collections.nCopies(8, Double.MAX_VALUE), 1, 0, 1e-5);
         assertThat(vivaldi.update("a", far, Duration.ofMillis(1))).isEmpty();
@@ -59,7 +59,7 @@ class VivaldiTest {
     }
 
     @Test
-    void findsTheDistancesOfANetwork() {
+    void convergesToNetworkDistances() {
         long seed = Long.getLong("praetor.seed", 1);
         System.out.println("seed " + seed);
         Random random = new Random(seed);
@@ -82,7 +82,7 @@ class VivaldiTest {
     }
 
     @Test
-    void theFormIsARealAgents() {
+    void encodingMatchesConsul() {
         Map<String, Object> vector = Vectors.load("ack-coordinate");
         byte[] packet = HexFormat.of().parseHex((String) vector.get("hex"));
         String hex = HexFormat.of().formatHex(packet);

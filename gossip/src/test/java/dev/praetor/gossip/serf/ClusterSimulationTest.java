@@ -22,7 +22,10 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Whole clusters in virtual time: who sees what after joins, leaves, failures and partitions (wire-gossip.md section 7). */
+/**
+ * Simulates whole clusters in virtual time and checks each member's view after joins, leaves, failures and partitions
+ * (wire-gossip.md section 7).
+ */
 class ClusterSimulationTest {
 
     private final long seed = Long.getLong("praetor.seed", 1);
@@ -44,7 +47,7 @@ class ClusterSimulationTest {
         return member;
     }
 
-    /** A cluster in which all know each other. */
+    /** Starts a cluster and waits until all members see each other. */
     private void cluster(int size) {
         System.out.println("seed " + seed);
         for (int number = 0; number < size; number++) {
@@ -53,7 +56,7 @@ class ClusterSimulationTest {
                 join(member, members.get("n0"));
             }
         }
-        // What gossip missed comes with an exchange of state.
+        // Push/pull delivers anything that gossip missed.
         until(Duration.ofMinutes(3), () -> allSee(allAlive()));
     }
 
@@ -98,7 +101,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void everybodySeesEverybody() {
+    void allMembersSeeEachOther() {
         cluster(20);
         members.values()
                 .forEach(member -> assertThat(member.story)
@@ -109,7 +112,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void aMemberThatCrashesFailsAndOneThatLeavesLeft() {
+    void distinguishesCrashFromGracefulLeave() {
         cluster(8);
         members.get("n3").host.crash();
         List<Outcome<Void>> left = new ArrayList<>();
@@ -125,7 +128,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void aMemberThatIsNotPresentHasLeftAndIsBackWhenItIsPresentAgain() {
+    void hiddenMemberAppearsLeftUntilVisibleAgain() {
         cluster(5);
         SimulatedMember away = members.get("n4");
         away.pool.present(false);
@@ -144,7 +147,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void aMemberThatIsWantedBackWhileItGoesIsBackWhenItIsGone() {
+    void memberUnhiddenWhileLeavingRejoinsAfterTheLeave() {
         cluster(3);
         members.get("n2").pool.present(false);
         members.get("n2").pool.present(true);
@@ -162,7 +165,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void aMemberThatLeftComesBackUnderItsOldName() {
+    void leftMemberRejoinsWithSameName() {
         cluster(5);
         members.get("n4").pool.leave();
         until(Duration.ofSeconds(20), () -> members.get("n0").statuses().get("n4") == MemberStatus.LEFT);
@@ -175,7 +178,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void aMemberThatRejoinsAfterAForcedLeaveAndCrashesAtOnceIsFailed() {
+    void detectsCrashRightAfterRejoinFromForceLeave() {
         cluster(2);
         SimulatedMember observer = members.get("n0");
         members.get("n1").host.crash();
@@ -196,7 +199,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void joiningAReplacementTakesItForTheFailedMemberOfThatName() {
+    void joinedReplacementReclaimsFailedMembersName() {
         cluster(2);
         SimulatedMember client = members.get("n0");
         members.get("n1").host.crash();
@@ -215,7 +218,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void aCrashedMemberComesBackByReconnectionOrJoin() {
+    void reconnectsToRestartedMember() {
         cluster(5);
         members.get("n4").host.crash();
         Map<String, MemberStatus> expected = allAlive();
@@ -226,7 +229,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void aForcedLeaveMakesAFailedMemberLeftEverywhere() {
+    void forceLeavePropagatesToAllMembers() {
         cluster(5);
         members.get("n4").host.crash();
         until(Duration.ofSeconds(60), () -> members.get("n0").statuses().get("n4") == MemberStatus.FAILED);
@@ -270,7 +273,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void everyEventReachesEverybodyOnceThoughPacketsAreLost() {
+    void deliversEachEventOnceDespitePacketLoss() {
         cluster(16);
         network.conditions(new SimulatedNetwork.Conditions(0.1, 0.1, Duration.ofMillis(1), Duration.ofMillis(30)));
         SplittableRandom random = new SplittableRandom(seed);
@@ -288,7 +291,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void joiningMembersDoNotHearOldEvents() {
+    void joiningMembersIgnoreOldEvents() {
         cluster(3);
         members.get("n0").pool.event("old", new byte[0], false);
         advance(Duration.ofSeconds(2));
@@ -324,7 +327,7 @@ class ClusterSimulationTest {
         assertThat(allSee(allAlive())).isTrue();
     }
 
-    /** A query may miss a member, as gossip does: then it is asked again, as an operator would. */
+    /** A gossiped query can miss a member, so retry as an operator would. */
     private KeyringAnswer answer(Supplier<Reply<KeyringAnswer>> question) {
         for (int attempt = 0; ; attempt++) {
             List<Outcome<KeyringAnswer>> outcomes = new ArrayList<>();
@@ -339,19 +342,19 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void theOneWhoTakesAnothersNameGoes() {
+    void memberWithDuplicateNameShutsDown() {
         cluster(5);
         UnaryOperator<SerfSettings> voting = settings -> settings.withConflictResolution(true);
-        SimulatedMember thief =
+        SimulatedMember duplicate =
                 new SimulatedMember(network, "n2", new InetSocketAddress("10.0.9.9", 8301), null, voting, seed + 77);
-        thief.join(members.get("n0"), new ArrayList<>());
+        duplicate.join(members.get("n0"), new ArrayList<>());
         advance(Duration.ofSeconds(30));
-        assertThat(thief.host.isCrashed()).isTrue();
+        assertThat(duplicate.host.isCrashed()).isTrue();
         assertThat(members.get("n0").statuses()).isEqualTo(allAlive());
     }
 
     @Test
-    void anAgentThatComesBackAtAnotherAddressIsTakenAsSoonAsItsOldSelfIsDead() {
+    void acceptsNewAddressOnceOldRecordIsDead() {
         UnaryOperator<SerfSettings> withId = settings -> SerfSettings.of(
                 settings.name(), Map.of("role", "node", "id", "some-id"), settings.tuning(), settings.logger());
         cluster(4);
@@ -375,7 +378,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void tagsThatChangeAreSeenByAll() {
+    void tagUpdatesPropagate() {
         cluster(6);
         List<Outcome<Void>> outcomes = new ArrayList<>();
         members.get("n2").pool.tags(Map.of("role", "consul", "dc", "dc1")).whenDone(outcomes::add);
@@ -392,7 +395,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void randomStormsEndInAgreement() {
+    void convergesAfterRandomFaults() {
         cluster(12);
         SplittableRandom random = new SplittableRandom(seed + 5);
         int rounds = Integer.getInteger("praetor.rounds", 40);

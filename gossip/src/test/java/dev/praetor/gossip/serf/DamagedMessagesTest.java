@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Whatever comes in, nothing is thrown and the member goes on. */
+/** Checks that a member survives corrupt messages without throwing. */
 class DamagedMessagesTest {
 
     @Test
-    void damagedMessagesStopNothing() {
+    void survivesCorruptMessages() {
         long seed = Long.getLong("praetor.seed", 1);
         System.out.println("seed " + seed);
         Random random = new Random(seed);

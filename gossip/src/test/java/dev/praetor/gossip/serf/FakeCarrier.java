@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** memberlist for tests: knows what it is told, and keeps what is sent. */
+/** A fake memberlist whose nodes are set by the test. Records the messages it is asked to send. */
 final class FakeCarrier implements Carrier {
 
     static final Member.Versions VERSIONS = new Member.Versions(1, 5, 2, 2, 5, 4);

@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Who joins, leaves, fails and is forgotten (wire-gossip.md 7.2 to 7.9, 11.8 to 11.10). */
+/** Tests joining, leaving, failing and reaping (wire-gossip.md 7.2 to 7.9, 11.8 to 11.10). */
 class IntentsTest {
 
     private final TestMember me = new TestMember();
 
     @Test
-    void memberThatGoesWithoutAWordFailed() {
+    void memberLostWithoutLeaveIntentIsFailed() {
         me.join("a", 7001);
         me.lose("a");
         assertThat(me.status("a")).isEqualTo(MemberStatus.FAILED);
@@ -34,7 +34,7 @@ class IntentsTest {
     }
 
     @Test
-    void memberThatSaidSoLeft() {
+    void memberLostAfterLeaveIntentIsLeft() {
         me.join("a", 7001);
         me.leaveIntent("a", 5, false);
         assertThat(me.status("a")).isEqualTo(MemberStatus.LEAVING);
@@ -44,7 +44,7 @@ class IntentsTest {
     }
 
     @Test
-    void newsIsPassedOnOnceAndOldNewsIsNot() {
+    void rebroadcastsOnlyNewIntents() {
         me.join("a", 7001);
         me.leaveIntent("a", 5, false);
         assertThat(me.drain()).hasSize(1);
@@ -57,7 +57,7 @@ class IntentsTest {
     }
 
     @Test
-    void intentAboutAnUnknownMemberWaitsForIt() {
+    void buffersIntentForUnknownMember() {
         me.leaveIntent("a", 5, false);
         assertThat(me.drain()).hasSize(1);
         me.join("a", 7001);
@@ -69,7 +69,7 @@ class IntentsTest {
     }
 
     @Test
-    void intentAboutAnUnknownMemberIsForgotten() {
+    void bufferedIntentExpires() {
         me.leaveIntent("a", 5, false);
         me.advance(Duration.ofMinutes(5).plusSeconds(20));
         me.join("a", 7001);
@@ -77,7 +77,7 @@ class IntentsTest {
     }
 
     @Test
-    void refutesThatItLeaves() {
+    void refutesLeaveIntentAboutItself() {
         me.leaveIntent("me", 41, false);
         assertThat(me.status("me")).isEqualTo(MemberStatus.ALIVE);
         assertThat(me.drain())
@@ -85,7 +85,7 @@ class IntentsTest {
     }
 
     @Test
-    void refutesAtTheTimeAtWhichARealAgentDoes() {
+    void refutesWithSameLamportTimeAsConsul() {
         List<byte[]> recorded = Vectors.serfMessages("leave-intent-refuted");
         LeaveIntent leave = Messages.decode(recorded.getFirst(), LeaveIntentCodec.INSTANCE);
         JoinIntent refutation = Messages.decode(recorded.getLast(), JoinIntentCodec.INSTANCE);
@@ -96,7 +96,7 @@ class IntentsTest {
     }
 
     @Test
-    void forcedLeaveOfAFailedMemberMakesItLeft() {
+    void forceLeaveMarksFailedMemberAsLeft() {
         me.join("a", 7001);
         me.lose("a");
         me.leaveIntent("a", 5, false);
@@ -105,7 +105,7 @@ class IntentsTest {
     }
 
     @Test
-    void pruneForgetsAtOnceButGivesALeavingOneTime() {
+    void pruneReapsImmediatelyUnlessMemberIsLeaving() {
         me.join("a", 7001);
         me.lose("a");
         me.leaveIntent("a", 5, true);
@@ -119,7 +119,7 @@ class IntentsTest {
     }
 
     @Test
-    void secondCopyOfAPruneIsTakenForARecentIntent() {
+    void duplicatePruneIsBufferedAsRecentIntent() {
         me.join("a", 7001);
         me.lose("a");
         me.leaveIntent("a", 5, true);
@@ -129,7 +129,7 @@ class IntentsTest {
     }
 
     @Test
-    void forceLeaveKnowsWhoIsAMember() {
+    void forceLeaveReportsWhetherMemberExists() {
         List<Object> outcomes = new ArrayList<>();
         me.pool.forceLeave("ghost", false).whenDone(outcomes::add);
         me.thread.run();
@@ -149,7 +149,7 @@ class IntentsTest {
     }
 
     @Test
-    void forceLeaveThatCannotBeToldFails() {
+    void forceLeaveFailsWhenBroadcastTimesOut() {
         me.join("a", 7001);
         me.join("b", 7002);
         List<Object> outcomes = new ArrayList<>();
@@ -177,7 +177,7 @@ class IntentsTest {
     }
 
     @Test
-    void leaveIsGivenUpToWaitFor() {
+    void leaveContinuesAfterBroadcastTimeout() {
         me.join("a", 7001);
         me.pool.leave();
         me.thread.run();
@@ -186,14 +186,14 @@ class IntentsTest {
     }
 
     @Test
-    void leavesAloneWithoutWaitingForAnybody() {
+    void onlyMemberLeavesWithoutWaiting() {
         me.pool.leave();
         me.thread.run();
         assertThat(me.carrier.left).isEqualTo(1);
     }
 
     @Test
-    void failedAndLeftMembersAreForgottenInTime() {
+    void reapsFailedAndLeftMembersAfterTimeout() {
         me.join("a", 7001);
         me.join("b", 7002);
         me.join("quick", 7003, Map.of("rc_tm", "1h"));
@@ -215,7 +215,7 @@ class IntentsTest {
     }
 
     @Test
-    void triesAFailedMemberAgain() {
+    void reconnectsToFailedMember() {
         me.join("a", 7001);
         me.lose("a");
         me.advance(Duration.ofSeconds(31));
@@ -224,7 +224,7 @@ class IntentsTest {
     }
 
     @Test
-    void joinTellsOfItself() {
+    void joinBroadcastsJoinIntent() {
         List<Object> outcomes = new ArrayList<>();
         me.pool.join(List.of("127.0.0.1:7001"), false).whenDone(outcomes::add);
         me.thread.run();
@@ -234,7 +234,7 @@ class IntentsTest {
     }
 
     @Test
-    void joinThatReachesNobodySaysWhy() {
+    void failedJoinListsAllErrors() {
         me.carrier.joinFailures = address -> "Failed to join " + address + ": no";
         assertThat(failure(me.pool.join(List.of("x"), true)))
                 .isEqualTo("1 error occurred:\n\t* Failed to join x: no\n\n");
@@ -243,7 +243,7 @@ class IntentsTest {
     }
 
     @Test
-    void tellsAndLearnsTheWholeState() {
+    void exchangesFullState() {
         me.join("a", 7001);
         me.join("b", 7002);
         me.leaveIntent("b", 5, false);
@@ -272,7 +272,7 @@ class IntentsTest {
     }
 
     @Test
-    void damagedStateChangesNothing() {
+    void ignoresMalformedState() {
         me.delegate.remoteState(new byte[0], true);
         me.delegate.remoteState(new byte[] {2, 3}, true);
         me.delegate.remoteState(new byte[] {9}, true);
@@ -280,7 +280,7 @@ class IntentsTest {
     }
 
     @Test
-    void largestTimeDoesNotTurnTheClockBack() {
+    void maximumTimeDoesNotWrapTheClock() {
         me.joinIntent("a", -1L);
         assertThat(me.pool.stats()).containsEntry("member_time", "1");
         me.joinIntent("a", 77);

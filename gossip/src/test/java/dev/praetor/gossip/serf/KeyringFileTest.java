@@ -21,14 +21,14 @@ class KeyringFileTest {
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private KeyringFile file(String text) throws IOException {
-        return new KeyringFile(Files.write(folder.resolve("local.keyring"), text.getBytes(StandardCharsets.UTF_8)));
+        return new KeyringFile(Files.write(directory.resolve("local.keyring"), text.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test
-    void readsAFileThatAnEditorGaveAByteOrderMark() throws Exception {
+    void readsFileWithByteOrderMark() throws Exception {
         assertThat(file("\ufeff[\"" + KEY + "\"]").load().keys())
                 .extracting(KeyringFile::base64)
                 .containsExactly(KEY);
@@ -36,7 +36,7 @@ class KeyringFileTest {
 
     @Test
     void warnsWithTheFileToDeleteWhenItLacksTheConfiguredKey() throws Exception {
-        Path path = folder.resolve("local.keyring");
+        Path path = directory.resolve("local.keyring");
         String corrected = "ZmVkY2JhOTg3NjU0MzIxMA==";
         List<String> lines = new ArrayList<>();
         LogSystem logs = new LogSystem();
@@ -59,7 +59,7 @@ class KeyringFileTest {
 
     @Test
     void namesADamagedFileAndTheFix() throws IOException {
-        Path path = folder.resolve("local.keyring");
+        Path path = directory.resolve("local.keyring");
         String whole = "[\"" + KEY + "\"]";
         for (String damaged : List.of("", whole.substring(0, 10), whole + whole, "[]")) {
             file(damaged);
@@ -71,7 +71,7 @@ class KeyringFileTest {
     }
 
     @Test
-    void tellsWhereAFaultIs() {
+    void reportsLocationOfSyntaxError() {
         assertThatThrownBy(() -> file("[\n  \"" + KEY + "\",\n]").load())
                 .isInstanceOf(KeyringException.class)
                 .hasMessageStartingWith("invalid character ']' looking for beginning of value (line 3, column 1): ");

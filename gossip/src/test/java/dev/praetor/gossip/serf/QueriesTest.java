@@ -33,17 +33,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Questions, answers, keyrings and votes (wire-gossip.md section 7 Queries, 7.12, section 9 Keyring). */
+/**
+ * Tests queries, keyring operations and name conflict votes (wire-gossip.md section 7 Queries, 7.12, section 9
+ * Keyring).
+ */
 class QueriesTest {
 
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=";
     private static final String OTHER = "ZmVkY2JhOTg3NjU0MzIxMA==";
-    private static final InetSocketAddress ASKER = new InetSocketAddress("127.0.0.1", 9001);
+    private static final InetSocketAddress SOURCE = new InetSocketAddress("127.0.0.1", 9001);
 
     private final TestMember me = new TestMember();
 
     @Test
-    void answersARecordedListAsARealAgentWithoutKeys() {
+    void respondsToListKeysLikeConsulWithoutKeyring() {
         byte[] query = Vectors.serfMessages("query-list-keys").getFirst();
         me.receive(query);
         QueryMessage asked = Messages.decode(query, QueryMessageCodec.INSTANCE);
@@ -62,7 +65,7 @@ class QueriesTest {
     }
 
     @Test
-    void acknowledgesAsARealAgentDoes() {
+    void acknowledgesLikeConsul() {
         TestMember client = new TestMember();
         client.receive(Vectors.serfMessages("query-ack-filter-tag").getFirst());
         assertThat(client.carrier.sent).singleElement().satisfies(sent -> {
@@ -75,7 +78,7 @@ class QueriesTest {
     }
 
     @Test
-    void filtersAreAllHeld() {
+    void allFiltersMustMatch() {
         List<Bytes> both = List.of(QueryFilters.names(List.of("x", "me")), QueryFilters.tag("role", "^no"));
         me.receive(query("_serf_ping", 1, both, QueryMessage.ACKNOWLEDGE, 0));
         assertThat(me.carrier.sent).hasSize(1);
@@ -89,14 +92,14 @@ class QueriesTest {
     }
 
     @Test
-    void filtersHaveARealAgentsForm() {
+    void filterEncodingMatchesConsul() {
         QueryMessage tag =
                 Messages.decode(Vectors.serfMessages("query-ack-filter-tag").getFirst(), QueryMessageCodec.INSTANCE);
         assertThat(tag.filters()).containsExactly(QueryFilters.tag("role", "^node$"));
     }
 
     @Test
-    void answersAlsoGoThroughOthersWhenThereAreEnough() {
+    void relaysResponsesWhenEnoughMembersExist() {
         me.receive(query("_serf_ping", 1, List.of(), QueryMessage.ACKNOWLEDGE, 2));
         assertThat(me.carrier.sent).hasSize(1);
         me.join("a", 7001);
@@ -109,11 +112,11 @@ class QueriesTest {
                 Messages.decodeRelay(me.carrier.sent.getLast().message());
         assertThat(relayed.message()).isEqualTo(direct);
         assertThat(relayed.header().name()).isEqualTo("asker");
-        assertThat(relayed.header().address().port()).isEqualTo(ASKER.getPort());
+        assertThat(relayed.header().address().port()).isEqualTo(SOURCE.getPort());
     }
 
     @Test
-    void forwardsWhatIsForAnother() {
+    void forwardsRelayMessages() {
         byte[] relay = Vectors.serfMessages("query-relay").getFirst();
         me.receive(relay);
         assertThat(me.carrier.sent).singleElement().satisfies(sent -> {
@@ -123,13 +126,13 @@ class QueriesTest {
     }
 
     @Test
-    void answersToNothingAreDropped() {
+    void dropsResponsesToUnknownQueries() {
         me.receive(Vectors.serfMessages("query-response-unknown").getFirst());
         assertThat(me.carrier.sent).isEmpty();
     }
 
     @Test
-    void sumsUpWhatMembersSayOfTheirKeyrings() throws KeyringException {
+    void aggregatesKeyringResponses() throws KeyringException {
         TestMember encrypted = new TestMember(settings -> settings, keyring());
         encrypted.join("a", 7001);
         encrypted.join("b", 7002);
@@ -150,7 +153,7 @@ class QueriesTest {
     }
 
     @Test
-    void saysHowManyDidNotAnswer() throws KeyringException {
+    void reportsMissingResponses() throws KeyringException {
         TestMember encrypted = new TestMember(settings -> settings, keyring());
         encrypted.join("a", 7001);
         List<KeyringAnswer> answers = new ArrayList<>();
@@ -163,7 +166,7 @@ class QueriesTest {
     }
 
     @Test
-    void refusesInConsulsWords() throws KeyringException {
+    void keyringErrorsMatchConsul() throws KeyringException {
         assertThat(run(me, "list", "").messages()).containsEntry("me", "Keyring is empty (encryption not enabled)");
         assertThat(run(me, "list", "").error()).isEqualTo("1/1 nodes reported failure");
         assertThat(run(me, "install", KEY).messages())
@@ -179,8 +182,8 @@ class QueriesTest {
     }
 
     @Test
-    void changesItsKeyringAndItsFile(@TempDir Path folder) throws Exception {
-        Path file = folder.resolve("serf/local.keyring");
+    void updatesKeyringAndFile(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("serf/local.keyring");
         Keyring keyring = KeyringSetup.of(KEY, file, "LAN", LoggerFactory.getLogger("agent"));
         assertThat(Files.readString(file))
                 .isEqualTo(Vectors.load("file-keyring-initial").get("text"));
@@ -197,16 +200,16 @@ class QueriesTest {
     }
 
     @Test
-    void damagedKeyringFilesAreRefusedByName(@TempDir Path folder) throws Exception {
+    void errorNamesMalformedKeyringFile(@TempDir Path directory) throws Exception {
         for (String text : List.of("", "{}", "[]", "[1]", "[\"short\"]", "[\"AAAA\"]")) {
-            Path file = Files.writeString(folder.resolve("local.keyring"), text);
+            Path file = Files.writeString(directory.resolve("local.keyring"), text);
             KeyringFile keys = new KeyringFile(file);
             assertThatThrownBy(keys::load).isInstanceOf(KeyringException.class).hasMessageEndingWith(": " + file);
         }
     }
 
     @Test
-    void aListThatIsTooLongIsCut() throws KeyringException {
+    void truncatesLongKeyList() throws KeyringException {
         List<Bytes> keys = IntStream.range(0, 30)
                 .mapToObj(number -> {
                     byte[] key = new byte[32];
@@ -224,7 +227,7 @@ class QueriesTest {
     }
 
     @Test
-    void votesAsARealAgentDoes() {
+    void votesLikeConsul() {
         me.join("c2", 18301);
         me.receive(Vectors.serfMessages("conflict-vote-query").getFirst());
         QueryAnswer answer = answer(me.carrier.sent.getFirst().message());
@@ -240,7 +243,7 @@ class QueriesTest {
     }
 
     @Test
-    void minorityGoes() {
+    void minorityShutsDown() {
         TestMember client = new TestMember(settings -> settings.withConflictResolution(true), null);
         client.join("a", 7001);
         client.delegate.conflict(client.carrier.self(), FakeCarrier.node("me", 7777, new byte[0]));
@@ -270,7 +273,7 @@ class QueriesTest {
     }
 
     @Test
-    void serversOnlyComplain() {
+    void serversOnlyLogNameConflicts() {
         me.delegate.conflict(me.carrier.self(), FakeCarrier.node("me", 7777, new byte[0]));
         me.advance(Duration.ofSeconds(10));
         assertThat(me.carrier.closed).isFalse();
@@ -324,7 +327,7 @@ class QueriesTest {
                             time,
                             77,
                             address,
-                            ASKER.getPort(),
+                            SOURCE.getPort(),
                             "asker",
                             filters.isEmpty() ? null : filters,
                             flags,

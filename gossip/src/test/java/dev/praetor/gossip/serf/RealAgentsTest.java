@@ -44,18 +44,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /**
- * Our pool with real agents: the Consul of {@code CONSUL_BINARY}, as server and as client, and Debian's {@code serf} program. Each test is skipped, loudly, without
- * its program.
+ * Tests interoperability with the Consul binary in {@code CONSUL_BINARY}, as server and as client, and with Debian's
+ * {@code serf}. A test is skipped with a message if its binary is missing.
  */
 final class RealAgentsTest {
 
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=";
     private static final String OTHER = "ZmVkY2JhOTg3NjU0MzIxMA==";
     private static final String ID = "11111111-1111-4111-8111-111111111111";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final RealPrograms programs = new RealPrograms();
     private final List<Pool> pools = new ArrayList<>();
@@ -72,7 +72,7 @@ final class RealAgentsTest {
         timers.close();
     }
 
-    /** A real agent on its own address. */
+    /** A Consul agent on its own address. */
     private final class RealAgent {
         final String host;
         final int lan;
@@ -88,7 +88,7 @@ final class RealAgentsTest {
             List<String> command = RealPrograms.agent(host, http);
             command.addAll(List.of("-serf-lan-port=" + lan, "-serf-wan-port=" + wan, "-server-port=" + freePort(host)));
             command.addAll(more);
-            process = programs.run(folder, command);
+            process = programs.run(directory, command);
             until(() -> assertThat(cli("members")).containsPattern("peer\\s.*alive"));
         }
 
@@ -111,7 +111,7 @@ final class RealAgentsTest {
                 address,
                 MemberlistSettings.lan("praetor", address, "agent.client.memberlist.lan"),
                 SerfSettings.of("praetor", tags, GossipTuning.LAN, "agent.client.serf.lan")
-                        .withSnapshot(folder.resolve("serf/local.snapshot"), false),
+                        .withSnapshot(directory.resolve("serf/local.snapshot"), false),
                 keyring);
         Pool pool = SerfPools.open(
                 settings,
@@ -159,7 +159,7 @@ final class RealAgentsTest {
         BlockingQueue<Outcome<T>> outcomes = new LinkedBlockingQueue<>();
         reply.whenDone(outcomes::add);
         try {
-            Outcome<T> outcome = outcomes.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            Outcome<T> outcome = outcomes.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             assertThat(outcome).isInstanceOf(Outcome.Success.class);
             return ((Outcome.Success<T>) outcome).value();
         } catch (InterruptedException cause) {
@@ -168,7 +168,7 @@ final class RealAgentsTest {
     }
 
     private static void until(ThrowingRunnable condition) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(300)).untilAsserted(condition);
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(300)).untilAsserted(condition);
     }
 
     private static @Nullable MemberStatus status(Pool pool, String name) {
@@ -180,7 +180,7 @@ final class RealAgentsTest {
     }
 
     @Test
-    void realServerTakesOurClient() throws Exception {
+    void consulServerAcceptsOurClient() throws Exception {
         RealAgent server = new RealAgent("127.0.0.81", List.of("-dev"));
         Pool ours = open("127.0.0.82", client(), null);
         assertThat(value(ours.join(List.of(server.address()), true))).isEqualTo(1);
@@ -210,7 +210,7 @@ final class RealAgentsTest {
     }
 
     @Test
-    void realServerSeesOurCrashAndWeSeeIts() throws Exception {
+    void bothSidesDetectACrash() throws Exception {
         RealAgent server = new RealAgent("127.0.0.83", List.of("-dev"));
         Pool ours = open("127.0.0.84", client(), null);
         value(ours.join(List.of(server.address()), true));
@@ -218,7 +218,7 @@ final class RealAgentsTest {
         ours.close();
         until(() -> assertThat(server.cli("members")).containsPattern("praetor\\s.*failed"));
         Pool again = open("127.0.0.84", client(), null);
-        // From its snapshot it knows where to go.
+        // It finds the server through its snapshot.
         until(() -> assertThat(status(again, "peer")).isEqualTo(MemberStatus.ALIVE));
         until(() -> assertThat(server.cli("members")).containsPattern("praetor\\s.*alive"));
         server.process.destroyForcibly();
@@ -226,12 +226,12 @@ final class RealAgentsTest {
     }
 
     @Test
-    void realClientTakesOurServer() throws Exception {
+    void consulClientAcceptsOurServer() throws Exception {
         Pool ours = open("127.0.0.85", server(), null);
         RealAgent client = new RealAgent(
                 "127.0.0.86",
                 List.of(
-                        "-data-dir=" + folder.resolve("client"),
+                        "-data-dir=" + directory.resolve("client"),
                         "-retry-join=127.0.0.85:" + ours.self().address().getPort()));
         until(() -> assertThat(client.cli("members")).containsPattern("praetor\\s.*alive\\s+server\\s+1\\.21\\.4"));
         until(() -> assertThat(status(ours, "peer")).isEqualTo(MemberStatus.ALIVE));
@@ -239,9 +239,12 @@ final class RealAgentsTest {
         until(() -> assertThat(status(ours, "peer")).isEqualTo(MemberStatus.LEFT));
     }
 
-    /** A real server passes over news of a member that says to be no server, so that leaving is the way not to be seen as one. */
+    /**
+     * A Consul server ignores updates from a member whose tags say it is not a server, so a member must leave to stop
+     * being seen as a server.
+     */
     @Test
-    void realServerOfTheWidePoolSeesUsLeaveAndComeBack() throws Exception {
+    void consulServerSeesUsLeaveAndRejoinWanPool() throws Exception {
         RealAgent server = new RealAgent("127.0.0.91", List.of("-dev"));
         Pool ours = open("127.0.0.92", server(), null);
         value(ours.join(List.of(server.host + ":" + server.wan), true));
@@ -258,9 +261,9 @@ final class RealAgentsTest {
     }
 
     @Test
-    void realServerSharesItsKeyring() throws Exception {
+    void keyringOperationsWorkWithConsulServer() throws Exception {
         RealAgent server = new RealAgent("127.0.0.87", List.of("-dev", "-encrypt=" + KEY));
-        Path file = folder.resolve("serf/local.keyring");
+        Path file = directory.resolve("serf/local.keyring");
         Keyring keyring = KeyringSetup.of(KEY, file, "LAN", LoggerFactory.getLogger("agent"));
         Pool ours = open("127.0.0.88", client(), keyring);
         assertThat(value(ours.join(List.of(server.address()), true))).isEqualTo(1);
@@ -281,13 +284,13 @@ final class RealAgentsTest {
     }
 
     @Test
-    void serfProgramSendsAndTakesEvents() throws Exception {
+    void exchangesEventsWithSerf() throws Exception {
         String serf = RealPrograms.serf();
         String host = "127.0.0.89";
         int port = freePort(host);
         int rpc = freePort(host);
         programs.run(
-                folder,
+                directory,
                 List.of(
                         serf,
                         "agent",

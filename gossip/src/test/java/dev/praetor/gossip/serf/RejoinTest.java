@@ -11,14 +11,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a member remembers from one run to the next (wire-gossip.md section 7, Snapshot). */
+/** Tests the state that survives a restart (wire-gossip.md section 7, Snapshot). */
 class RejoinTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void readsARealAgentsFile() {
+    void readsConsulSnapshot() {
         String text = (String) Vectors.load("file-snapshot").get("text");
         Remembered remembered = Remembered.replay(text, false);
         assertThat(remembered.alive())
@@ -31,7 +31,7 @@ class RejoinTest {
     }
 
     @Test
-    void whatIsNoLineIsPassedOver() {
+    void skipsMalformedLines() {
         Remembered remembered = Remembered.replay(
                 "alive: a b 1.2.3.4:5\n"
                         + "# x\n"
@@ -48,7 +48,7 @@ class RejoinTest {
     }
 
     @Test
-    void aLeaveForgetsUnlessItRejoins() {
+    void leaveClearsStateUnlessRejoinIsEnabled() {
         String text = "alive: a 1.2.3.4:5\nclock: 7\nleave\nclock: 8\n";
         assertThat(Remembered.replay(text, false).alive()).isEmpty();
         assertThat(Remembered.replay(text, true).alive()).hasSize(1);
@@ -56,7 +56,7 @@ class RejoinTest {
     }
 
     @Test
-    void joinsThoseItKnewWithItsClocks() throws IOException {
+    void restoresClocksAndRejoinsKnownMembers() throws IOException {
         TestMember first = start(false);
         first.join("a", 7001);
         first.join("b", 7002);
@@ -78,7 +78,7 @@ class RejoinTest {
     }
 
     @Test
-    void joinsOneOfThoseItKnew() throws IOException {
+    void rejoinsOnlyOneKnownMember() throws IOException {
         Files.createDirectories(file().getParent());
         Files.writeString(file(), "alive: a 127.0.0.1:1\nalive: b 127.0.0.1:2\nalive: me 127.0.0.1:7000\n");
         TestMember member = new TestMember(settings -> settings.withSnapshot(file(), false), null);
@@ -100,7 +100,7 @@ class RejoinTest {
     }
 
     @Test
-    void isWrittenAnewWhenItHasGrown() throws IOException {
+    void compactsLargeFile() throws IOException {
         TestMember member = start(false);
         for (int round = 0; round < 4_000; round++) {
             member.join("a", 7001);
@@ -116,7 +116,7 @@ class RejoinTest {
     }
 
     @Test
-    void nobodyWritesLinesThroughItsName() throws IOException {
+    void memberNameCannotInjectLines() throws IOException {
         TestMember member = start(false);
         member.join("x\nleave\nalive: evil", 7001);
         member.advance(Duration.ofSeconds(1));
@@ -124,7 +124,7 @@ class RejoinTest {
     }
 
     @Test
-    void aDiskThatRefusesIsTriedAgainWithEverything() throws IOException {
+    void rewritesFullStateAfterWriteFailure() throws IOException {
         TestMember member = start(false);
         member.advance(Duration.ofSeconds(1));
         Files.delete(file());
@@ -142,11 +142,11 @@ class RejoinTest {
     }
 
     private Path file() {
-        return folder.resolve("serf/local.snapshot");
+        return directory.resolve("serf/local.snapshot");
     }
 
     @Test
-    void addressesOfTheNewerKindKeepTheirBrackets() {
+    void ipv6AddressesKeepTheirBrackets() {
         assertThat(List.of(Remembered.replay("alive: a [::1]:8301\n", false)
                         .alive()
                         .get("a")))

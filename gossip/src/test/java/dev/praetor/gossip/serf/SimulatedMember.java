@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** One member on a {@link SimulatedNetwork}, with all that it was told. Owned by the network's thread. */
+/** A member on a {@link SimulatedNetwork} that records the events it receives. Confined to the network's thread. */
 final class SimulatedMember implements PoolListener {
 
     final String name;
@@ -79,21 +79,21 @@ final class SimulatedMember implements PoolListener {
         events.merge(event.name() + "@" + event.time(), 1, Integer::sum);
     }
 
-    /** Joins another member; what came of it is added to the list. */
+    /** Joins another member and adds the outcome to the list. */
     void join(SimulatedMember other, List<Outcome<Integer>> outcomes) {
         InetSocketAddress address = other.host.address();
         pool.join(List.of(address.getAddress().getHostAddress() + ":" + address.getPort()), true)
                 .whenDone(outcomes::add);
     }
 
-    /** The status of each member that it knows. */
+    /** Returns the status of each known member. */
     Map<String, MemberStatus> statuses() {
         Map<String, MemberStatus> statuses = new TreeMap<>();
         pool.members().forEach(member -> statuses.put(member.name(), member.status()));
         return statuses;
     }
 
-    /** What must hold at any moment: no event twice, no clock back. */
+    /** Checks the invariants: no event is delivered twice, and no clock goes backward. */
     void check() {
         events.forEach((event, count) -> {
             if (count > 1) {

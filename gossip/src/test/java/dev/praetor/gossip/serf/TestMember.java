@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
-/** One member, {@code me} at 127.0.0.1:7000, on a memberlist that the test plays. */
+/** A member named {@code me} at 127.0.0.1:7000, on a fake memberlist that the test controls. */
 final class TestMember {
 
     static final InetSocketAddress ADDRESS = new InetSocketAddress("127.0.0.1", 7000);
@@ -83,7 +83,7 @@ final class TestMember {
         };
     }
 
-    /** Has memberlist find a node. */
+    /** Simulates memberlist discovering a node. */
     void join(String name, int port) {
         join(name, port, Map.of());
     }
@@ -94,7 +94,7 @@ final class TestMember {
         delegate.joined(node);
     }
 
-    /** Has memberlist lose a node. */
+    /** Simulates memberlist declaring a node dead. */
     void lose(String name) {
         Node node = carrier.nodes.get(name);
         Node dead = new Node(name, node.address(), node.meta(), Node.State.DEAD, node.versions());
@@ -114,12 +114,12 @@ final class TestMember {
         receive(Messages.encode(MessageType.LEAVE, new LeaveIntent(time, name, prune), LeaveIntentCodec.INSTANCE));
     }
 
-    /** What is to be gossiped now. */
+    /** Returns the broadcasts for one packet. */
     List<byte[]> gossip() {
         return delegate.broadcasts(3, 1400);
     }
 
-    /** Takes all that is to be gossiped, as often as it is, so that none is left. */
+    /** Empties the broadcast queues and returns the distinct messages. */
     List<byte[]> drain() {
         List<byte[]> all = new ArrayList<>();
         for (List<byte[]> some = gossip(); !some.isEmpty(); some = gossip()) {

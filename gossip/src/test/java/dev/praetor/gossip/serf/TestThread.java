@@ -5,7 +5,7 @@ import dev.praetor.base.time.ManualTimers;
 import dev.praetor.gossip.swim.PoolThread;
 import java.time.Duration;
 
-/** A pool's thread in virtual time: tasks run when the test moves time on, or asks to. */
+/** A pool thread in virtual time. Tasks run only when the test advances time or calls {@link #run}. */
 final class TestThread implements PoolThread {
 
     private final ManualClock clock = new ManualClock();
@@ -35,7 +35,7 @@ final class TestThread implements PoolThread {
         timers.advance(step);
     }
 
-    /** Runs what was handed over. */
+    /** Runs the submitted tasks. */
     void run() {
         timers.advance(Duration.ZERO);
     }

@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Messages to all members (wire-gossip.md 7.10, 7.11, 11.11, 11.13). */
+/** Tests user events (wire-gossip.md 7.10, 7.11, 11.11, 11.13). */
 class UserEventsTest {
 
     private final TestMember me = new TestMember();
 
     @Test
-    void deliversARecordedEventOnceAndPassesItOn() {
+    void deliversAndRebroadcastsRecordedEventOnce() {
         byte[] message = Vectors.serfMessages("user-event").getFirst();
         me.receive(message);
         me.receive(message.clone());
@@ -37,7 +37,7 @@ class UserEventsTest {
     }
 
     @Test
-    void sendsToItselfToo() {
+    void deliversOwnEventsLocally() {
         me.pool.event("consul:new-leader", new byte[] {'s', '1'}, false);
         me.thread.run();
         assertThat(me.events).extracting(UserEvent::name).containsExactly("consul:new-leader");
@@ -45,7 +45,7 @@ class UserEventsTest {
     }
 
     @Test
-    void refusesWhatIsTooLongInConsulsWords() {
+    void rejectsOversizedEventsWithConsulsMessage() {
         assertThat(refusal("x".repeat(13), 500))
                 .isEqualTo("user event exceeds configured limit of 512 bytes before encoding");
         assertThat(refusal("x", 490))
@@ -65,7 +65,7 @@ class UserEventsTest {
     }
 
     @Test
-    void differentEventsOfOneTimeAreAllDelivered() {
+    void deliversDistinctEventsWithSameLamportTime() {
         me.receive(event("a", 5, "x"));
         me.receive(event("a", 5, "y"));
         me.receive(event("b", 5, "x"));
@@ -83,7 +83,7 @@ class UserEventsTest {
     }
 
     @Test
-    void eventsOfAnExchangeAreDeliveredUnlessTheJoinIgnoresThem() {
+    void deliversPushPullEventsUnlessJoinIgnoresThem() {
         SharedState state = new SharedState(
                 1, Map.of(), List.of(), 4, Arrays.asList(null, new TimedEvents(3, List.of(named("a")))), 1);
         me.delegate.remoteState(state.encode(), true);
@@ -102,7 +102,7 @@ class UserEventsTest {
     }
 
     @Test
-    void tellsItsWholeBuffer() {
+    void pushPullIncludesWholeEventBuffer() {
         me.receive(event("a", 513, ""));
         SharedState state = SharedState.decode(me.delegate.localState(false));
         assertThat(state.events()).hasSize(512);
@@ -111,7 +111,7 @@ class UserEventsTest {
     }
 
     @Test
-    void freshStateIsAsLongAsARealAgents() {
+    void initialStateHasSameSizeAsConsuls() {
         SharedState fresh = SharedState.decode(
                 Vectors.serfMessages("tcp-pushpull-rejoin-left").getFirst());
         assertThat(fresh.encode()).hasSize(586);

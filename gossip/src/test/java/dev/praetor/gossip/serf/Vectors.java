@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Recorded packets and files of a real agent (src/test/resources/vectors), and the serf messages within them. */
+/** Packets and files recorded from Consul (src/test/resources/vectors), and the serf messages inside them. */
 public final class Vectors {
 
     private static final MsgpackFields HEADER =
@@ -23,8 +23,8 @@ public final class Vectors {
 
     private Vectors() {}
 
-    /** The JSON of a case. */
-    @SuppressWarnings("unchecked") // the top of each file is an object
+    /** Loads a vector's JSON. */
+    @SuppressWarnings("unchecked") // each file holds a JSON object
     public static Map<String, Object> load(String name) {
         try (InputStream in = Vectors.class.getResourceAsStream("/vectors/" + name + ".json")) {
             return (Map<String, Object>) Objects.requireNonNull(
@@ -34,7 +34,7 @@ public final class Vectors {
         }
     }
 
-    /** All serf messages in a case, from the innermost layer that is given in plain. */
+    /** Returns all serf messages in a vector, taken from the innermost layer that is recorded in plaintext. */
     public static List<byte[]> serfMessages(String name) {
         List<byte[]> found = new ArrayList<>();
         collect(load(name), found);
@@ -98,7 +98,7 @@ public final class Vectors {
         }
     }
 
-    /** On a stream a length stands before the message, a map of one field. */
+    /** On a stream the message is preceded by its length, as a map with one field. */
     private static byte[] userMessage(byte[] message) {
         if ((message[1] & 0xff) != 0x81) {
             return Arrays.copyOfRange(message, 1, message.length);

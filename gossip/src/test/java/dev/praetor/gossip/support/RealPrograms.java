@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * The Go programs that tests meet, those that still run killed when it is closed: the Consul of {@code CONSUL_BINARY}, of any release, and Debian's
- * {@code serf}.
+ * Runs the Go binaries that tests interoperate with: any Consul release in {@code CONSUL_BINARY}, and Debian's
+ * {@code serf}. Closing it kills the processes that are still running.
  */
 public final class RealPrograms implements AutoCloseable {
 
@@ -26,12 +26,12 @@ public final class RealPrograms implements AutoCloseable {
 
     private final List<Process> started = new ArrayList<>();
 
-    /** The path of Consul; the test is skipped, loudly, without it. */
+    /** Returns the path of Consul, or skips the test with a message if it is missing. */
     public static String consul() {
         return needed(System.getenv("CONSUL_BINARY"), "Consul (CONSUL_BINARY)");
     }
 
-    /** The path of {@code serf}; the test is skipped, loudly, without it. */
+    /** Returns the path of {@code serf}, or skips the test with a message if it is missing. */
     public static String serf() {
         for (String part : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
             Path candidate = Path.of(part, "serf");
@@ -50,7 +50,7 @@ public final class RealPrograms implements AutoCloseable {
         return program;
     }
 
-    /** A port that is free for packets and streams. */
+    /** Returns a port that is free for both TCP and UDP. */
     public static int freePort(String host) throws IOException {
         InetAddress address = InetAddress.ofLiteral(host);
         for (int tries = 0; tries < 20; tries++) {
@@ -58,23 +58,26 @@ public final class RealPrograms implements AutoCloseable {
                     DatagramSocket packets = new DatagramSocket(streams.getLocalPort(), address)) {
                 return packets.getLocalPort();
             } catch (IOException taken) {
-                // Another one, then.
+                // Try another port.
             }
         }
         throw new IOException("no free port on " + host);
     }
 
-    /** Starts one, whose output goes to a file in a folder. */
-    public Process run(Path folder, List<String> command) throws IOException {
+    /** Starts a process and redirects its output to a file in {@code directory}. */
+    public Process run(Path directory, List<String> command) throws IOException {
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("output-" + started.size()).toFile())
+                .redirectOutput(directory.resolve("output-" + started.size()).toFile())
                 .start();
         started.add(process);
         return process;
     }
 
-    /** What begins the command of a Consul agent of the name {@code peer} on a host, with HTTP there and neither DNS nor gRPC. */
+    /**
+     * Returns the start of the command line for a Consul agent named {@code peer}, with HTTP enabled and DNS and gRPC
+     * disabled.
+     */
     public static List<String> agent(String host, int http) {
         String consul = consul();
         List<String> command = new ArrayList<>(
@@ -85,14 +88,14 @@ public final class RealPrograms implements AutoCloseable {
         if (minor < 10) {
             needed(null, "Consul of 1.10 or later, older ones lack flags that are used here,");
         }
-        // The flag came with 1.14.
+        // This flag was added in 1.14.
         if (minor >= 14) {
             command.add("-grpc-tls-port=-1");
         }
         return command;
     }
 
-    /** What a command prints; empty when it cannot be run. */
+    /** Returns the output of a command, or an empty string if it cannot be run. */
     public static String output(String... command) {
         try {
             Process process =

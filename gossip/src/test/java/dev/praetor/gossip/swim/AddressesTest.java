@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Addresses as memberlist writes and reads them; the refusals are those of a real agent's join. */
+/** Tests that addresses are formatted and parsed as in memberlist, with the errors of Consul's join. */
 final class AddressesTest {
 
     @ParameterizedTest
@@ -22,7 +22,7 @@ final class AddressesTest {
         "2001:db8:0:1:1:1:1:1, [2001:db8:0:1:1:1:1:1]:1",
         "1:0:0:0:0:0:0:0, [1::]:1",
     })
-    void textIsGos(String address, String text) {
+    void formatsLikeGo(String address, String text) {
         assertThat(GoAddress.text(new InetSocketAddress(InetAddress.ofLiteral(address), 1)))
                 .isEqualTo(text);
     }
@@ -38,12 +38,12 @@ final class AddressesTest {
         "[::1]:9, ::1, 9",
         "x:y:z, x:y:z, 8301",
     })
-    void addressToJoinIsTakenApart(String text, String host, int port) {
+    void parsesJoinAddress(String text, String host, int port) {
         assertThat(JoinAddress.parse(text, 8301)).isEqualTo(new JoinAddress(host, port));
     }
 
     @Test
-    void addressThatIsNoneIsRefused() {
+    void rejectsInvalidAddress() {
         assertThatThrownBy(() -> JoinAddress.parse("/x", 1)).hasMessage("empty node name provided");
         assertThatThrownBy(() -> JoinAddress.parse("a:99999", 1))
                 .hasMessage("strconv.ParseUint: parsing \"99999\": value out of range");

@@ -32,7 +32,7 @@ final class AllowedNetworksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x", "10.0.0.0", "10.0.0.0/33", "10.0.0.0/-1", "10.0.0.0/x", "host.example/8", "/8", ""})
-    void whatIsNoNetworkIsRefused(String text) {
+    void rejectsInvalidCidr(String text) {
         assertThatThrownBy(() -> AllowedNetworks.of(List.of(text))).hasMessage("invalid cidr: " + text);
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The numbers of memberlist 0.5.0 itself (vector {@code calc-timers}). */
+/** Compares the formulas with values from memberlist 0.5.0 (vector {@code calc-timers}). */
 final class FormulasTest {
 
     private static long number(Object value) {

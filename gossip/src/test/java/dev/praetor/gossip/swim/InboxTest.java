@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
-/** What is handled first when there is much (wire-gossip.md section 3). */
+/** Tests message priority under load (wire-gossip.md section 3). */
 final class InboxTest {
 
     private final Queue<Runnable> thread = new ArrayDeque<>();
@@ -39,7 +39,7 @@ final class InboxTest {
     }
 
     @Test
-    void answersGoFirstThenTheNewestAliveThenTheNewestOfTheRest() {
+    void handlesAcksFirstThenNewestAliveThenNewestOthers() {
         List<Message> added = List.of(suspect(1), alive(1), new Nack(1), suspect(2), alive(2), new Nack(2));
         added.forEach(this::add);
         run();
@@ -47,7 +47,7 @@ final class InboxTest {
     }
 
     @Test
-    void queueBeyondItsBoundDropsAndTheOthersStayOpen() {
+    void fullQueueDropsMessagesWithoutAffectingOtherQueues() {
         for (int index = 0; index < Inbox.MOST_WAITING; index++) {
             assertThat(add(suspect(index))).isTrue();
         }
@@ -62,7 +62,7 @@ final class InboxTest {
     }
 
     @Test
-    void messageThatFailsHoldsUpNoOther() {
+    void handlerFailureDoesNotBlockOtherMessages() {
         List<Message> reached = new ArrayList<>();
         Inbox failing = new Inbox(thread::add, arrived -> {
             reached.add(arrived.message());

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The names under which memberlist's figures are found (metrics.md, {@code memberlist.*}). */
+/** Tests the names of the memberlist metrics (metrics.md, {@code memberlist.*}). */
 final class MeasuredMemberlistTest {
 
     @Test
-    void figuresHaveConsulsNames() {
+    void metricNamesMatchConsul() {
         ManualClock clock = new ManualClock();
         Metrics metrics = new Metrics(new MetricNames("consul", "", List.of(), true), clock, new ManualTimers(clock));
         MeasuredMemberlist measured = new MeasuredMemberlist(metrics, "lan");

@@ -29,12 +29,12 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What pools of a few nodes do, in virtual time (wire-gossip.md sections 4 to 6). */
+/** Tests small pools in virtual time (wire-gossip.md sections 4 to 6). */
 final class MemberlistTest {
 
     private final SimulatedNetwork network = new SimulatedNetwork(1);
 
-    /** One node with all its parts. */
+    /** A node with its host and delegate. */
     private final class Member {
         final SimulatedHost host;
         final RecordingDelegate delegate = new RecordingDelegate();
@@ -142,7 +142,7 @@ final class MemberlistTest {
     }
 
     @Test
-    void newMetaIsToldToAll() {
+    void metaUpdatePropagates() {
         List<Member> members = pool(4);
         members.get(1).delegate.meta = "new".getBytes(StandardCharsets.UTF_8);
         List<String> outcomes = new ArrayList<>();
@@ -160,7 +160,7 @@ final class MemberlistTest {
     }
 
     @Test
-    void messagesOfTheDelegateReachAllBesideOthersAndAlone() {
+    void deliversPiggybackedAndDirectDelegateMessages() {
         List<Member> members = pool(3);
         members.get(0).delegate.queued.add("news".getBytes(StandardCharsets.UTF_8));
         members.get(0).memberlist.send(members.get(1).host.address(), "direct".getBytes(StandardCharsets.UTF_8));
@@ -173,7 +173,7 @@ final class MemberlistTest {
 
     /** wire-gossip.md 4.3. */
     @Test
-    void nameOfALiveNodeIsNotGivenToAnotherAddress() {
+    void liveNodesNameCannotBeClaimed() {
         List<Member> members = pool(2);
         Member impostor = new Member("n2", 9, null);
         impostor.join(members.getFirst());
@@ -183,7 +183,7 @@ final class MemberlistTest {
 
     /** wire-gossip.md 4.3: 30 seconds for a dead node, at once for one that left. */
     @Test
-    void nameOfADeadNodeIsFreeAfterHalfAMinute() {
+    void deadNodesNameIsReclaimableAfter30Seconds() {
         List<Member> members = pool(3);
         members.get(2).host.crash();
         network.advance(Duration.ofSeconds(20));
@@ -204,7 +204,7 @@ final class MemberlistTest {
 
     /** wire-gossip.md 4.6 and 11.9. */
     @Test
-    void restartedNodeRefutesWhatIsSaidOfItsOldSelf() {
+    void restartedNodeRefutesStaleState() {
         List<Member> members = pool(3);
         members.get(2).memberlist.leave();
         network.advance(Duration.ofSeconds(3));
@@ -219,7 +219,7 @@ final class MemberlistTest {
     }
 
     @Test
-    void refusedNodeIsNotTaken() {
+    void delegateCanRejectNode() {
         Member first = new Member("n1", 1, null);
         first.delegate.refusal =
                 node -> node.name().equals("bad") ? "Member 'bad' part of wrong datacenter 'dc9'" : null;
@@ -233,7 +233,7 @@ final class MemberlistTest {
     }
 
     @Test
-    void failedJoinsSayWhy() {
+    void failedJoinsReportReasons() {
         Member first = new Member("n1", 1, null);
         List<JoinResult> results = new ArrayList<>();
         first.memberlist.join(List.of("10.0.0.99", "nohost:9", "/x", "10.0.0.1:99999"), results::add);
@@ -249,7 +249,7 @@ final class MemberlistTest {
     }
 
     @Test
-    void networksThatAreNotAllowedStayOutside() {
+    void rejectsNodesOutsideAllowedNetworks() {
         MemberlistSettings strict = MemberlistSettings.lan("n1", address(1), "test.memberlist")
                 .withSecurity(new MemberlistSettings.Security(true, true, AllowedNetworks.of(List.of("10.0.0.0/29"))));
         Member first = new Member(1, null, strict);
@@ -262,9 +262,9 @@ final class MemberlistTest {
         assertThat(first.sees("n9")).isNull();
     }
 
-    /** wire-gossip.md 6.3: streams get through where packets do not. */
+    /** wire-gossip.md 6.3: TCP works but UDP is blocked. */
     @Test
-    void nodeThatOnlyStreamsReachIsNoSuspect() {
+    void tcpFallbackPreventsSuspicion() {
         List<Member> members = pool(3);
         network.conditions(new SimulatedNetwork.Conditions(1, 0, Duration.ofMillis(1), Duration.ofMillis(2)));
         network.advance(Duration.ofSeconds(60));
@@ -275,9 +275,9 @@ final class MemberlistTest {
         }
     }
 
-    /** wire-gossip.md 6.5: who hears nothing from anybody mistrusts itself and takes its time. */
+    /** wire-gossip.md 6.5: a node that receives no responses raises its health score and probes more slowly. */
     @Test
-    void nodeThatIsCutOffGrowsUnwellAndRecovers() {
+    void isolatedNodeDegradesAndRecovers() {
         List<Member> members = pool(5);
         InetAddress alone = members.getFirst().host.address().getAddress();
         for (Member other : members.subList(1, 5)) {
@@ -295,7 +295,7 @@ final class MemberlistTest {
         }
     }
 
-    /** wire-gossip.md 6.7 and 11.15: one that is taken for dead by mistake hears of it and contradicts. */
+    /** wire-gossip.md 6.7 and 11.15: a node wrongly declared dead learns of it and refutes it. */
     @Test
     void pausedNodeRefutesItsDeath() {
         List<Member> members = pool(4);
@@ -348,7 +348,7 @@ final class MemberlistTest {
                         + " configured");
     }
 
-    /** wire-gossip.md 11.14: a pool is encrypted step by step. */
+    /** wire-gossip.md 11.14. */
     @Test
     void encryptionIsRolledOutStepByStep() throws Exception {
         Keyring keyring = new Keyring(Bytes.of("0123456789abcdef"), List.of());
@@ -380,9 +380,12 @@ final class MemberlistTest {
                 .isEqualTo("Node 'odd' delegate protocol version (9) is incompatible: [2, 5]");
     }
 
-    /** No answer beats the largest incarnation; what is said stays within 32 bits, so that others can read it. */
+    /**
+     * The maximum incarnation cannot be refuted. The refutation wraps around at 32 bits, so that peers can still decode
+     * it.
+     */
     @Test
-    void incarnationStaysWithinItsBits() {
+    void incarnationWrapsAt32Bits() {
         Member first = new Member("n1", 1, null);
         SimulatedHost outside = network.host(address(66));
         outside.send(address(1), Messages.encode(new Dead(0xffff_ffffL, "n1", "x")));
@@ -391,9 +394,9 @@ final class MemberlistTest {
         assertThat(first.memberlist.context().self().incarnation()).isZero();
     }
 
-    /** Malformed, replayed and forged packets crash nothing; damaged ones of an encrypted pool change nothing. */
+    /** Malformed, replayed and forged packets have no effect on an encrypted pool. */
     @Test
-    void noiseFromOutsideChangesNothingInAnEncryptedPool() throws Exception {
+    void encryptedPoolIgnoresForgedPackets() throws Exception {
         Keyring keyring = new Keyring(Bytes.of("0123456789abcdef"), List.of());
         Keyring other = new Keyring(Bytes.of("fedcba9876543210"), List.of());
         Member first = new Member("n1", 1, keyring);
@@ -439,9 +442,9 @@ final class MemberlistTest {
         }
     }
 
-    /** In a plain pool anybody may say anything, but nothing breaks, and what was said wrongly is contradicted. */
+    /** An unencrypted pool accepts messages from anyone, but it keeps working and refutes false claims. */
     @Test
-    void noiseInAPlainPoolBreaksNothing() {
+    void unencryptedPoolSurvivesForgedPackets() {
         List<Member> members = pool(3);
         SimulatedHost outside = network.host(address(66));
         SplittableRandom random = new SplittableRandom(Long.getLong("praetor.seed", 1));
@@ -484,7 +487,7 @@ final class MemberlistTest {
 
     /** wire-gossip.md 5.8. */
     @Test
-    void exchangesBeyondTheBoundAreClosed() {
+    void closesPushPullsOverTheLimit() {
         Member first = new Member("n1", 1, null);
         PushPull joining = new PushPull(false, List.of(), Bytes.EMPTY);
         List<String> outcomes = new ArrayList<>();
@@ -504,7 +507,7 @@ final class MemberlistTest {
         assertThat(new Member("n2", 2, null).join(first).reached()).isOne();
     }
 
-    /** A node that is asked for help by a crowd helps as many as it can bear. */
+    /** A node flooded with indirect ping requests serves only up to its limit. */
     @Test
     void floodOfIndirectPingsIsBounded() {
         Member first = new Member("n1", 1, null);

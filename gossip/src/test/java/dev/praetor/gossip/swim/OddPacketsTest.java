@@ -29,7 +29,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
-/** Some 160 odd packets and streams are answered, refused and logged as a real agent did ({@code odd-packets.txt}). */
+/**
+ * Checks that about 160 unusual packets and streams get the same responses and log lines as from Consul
+ * ({@code odd-packets.txt}).
+ */
 final class OddPacketsTest {
 
     private static final String LOGGER = "agent.odd.memberlist.lan";
@@ -40,7 +43,7 @@ final class OddPacketsTest {
     private final List<String> lines = new ArrayList<>();
     private final List<byte[]> packets = new ArrayList<>();
 
-    /** One case of the file. */
+    /** One test case from the file. */
     private record Odd(String kind, String name, byte[] bytes, String reply, List<String> log) {}
 
     private static List<Odd> cases() throws IOException {
@@ -62,7 +65,7 @@ final class OddPacketsTest {
     }
 
     @Test
-    void oddPacketsMeetTheSameReactions() throws Exception {
+    void handlesUnusualPacketsLikeConsul() throws Exception {
         SimulatedHost agent = network.host(AGENT);
         Memberlist memberlist = new Memberlist(
                 MemberlistSettings.lan("x1", AGENT, LOGGER)
@@ -135,7 +138,7 @@ final class OddPacketsTest {
                 case PushPull _ -> kinds.add("pp");
                 case ErrorMessage _ -> kinds.add("err");
                 default -> {
-                    // News and probes of the agent.
+                    // The agent's own broadcasts and probes.
                 }
             }
         }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
-/** A script's packets, recorded with what a real agent answered and logged: ours answers the same bytes and logs the same lines. */
+/** Replays scripted packets and checks that the responses and log lines match those recorded from Consul. */
 final class RecordedReactionTest {
 
     private static final HexFormat HEX = HexFormat.of();
@@ -42,7 +42,7 @@ final class RecordedReactionTest {
         return new InetSocketAddress(InetAddress.ofLiteral("127.0.71." + number), 18301);
     }
 
-    /** A delegate that says what the recorded agent said. */
+    /** A delegate that returns the recorded agent's ack payload. */
     private static final class Recorded extends RecordingDelegate {
         byte[] acknowledgement = {};
 
@@ -124,7 +124,7 @@ final class RecordedReactionTest {
                 "suspect-self-refuted",
                 "unknown-type"
             })
-    void reactsAsARealAgent(String vectorName) throws Exception {
+    void reactsLikeConsul(String vectorName) throws Exception {
         Map<String, Object> vector = Vectors.load(vectorName);
         String name = ((String) vector.get("to")).replaceAll(":.*", "");
         int number = Map.of("s1", 1, "c2", 2, "e1", 5, "t2", 8).get(name);
@@ -160,7 +160,7 @@ final class RecordedReactionTest {
             network.advance(Duration.ofSeconds(3));
         }
         for (String line : lines) {
-            // The script of the record answered probes, this one does not.
+            // The recording script acknowledged probes, but this one does not.
             if (line.contains("agent." + kind + ".memberlist") && !line.contains("fallback TCP ping")) {
                 log.add(line.substring(line.indexOf('[')).strip());
             }

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A delegate that notes what it is told and has little to say. */
+/** A delegate that records its callbacks. */
 class RecordingDelegate implements Delegate {
 
-    /** What happened, {@code joined a}, in order. */
+    /** The node events in order, such as {@code joined a}. */
     final List<String> events = new ArrayList<>();
 
     final List<String> messages = new ArrayList<>();

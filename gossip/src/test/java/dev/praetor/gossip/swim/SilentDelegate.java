@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A delegate without anything to say, as a node without tags; counts the probes that were answered. */
+/** A delegate with no metadata or broadcasts that counts acknowledged probes. */
 public final class SilentDelegate implements Delegate {
 
     private final AtomicInteger probes = new AtomicInteger();
 
-    /** How many probes were answered directly. */
+    /** Returns the number of directly acknowledged probes. */
     public int probes() {
         return probes.get();
     }

@@ -20,13 +20,13 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool in virtual time whose nodes fail in every way, with what must always hold checked after each step on the node that did something. The same seed gives
- * the same run. Owned by the test's thread.
+ * Simulates a pool with failing nodes in virtual time. After each step it checks the invariants of the node that ran.
+ * The same seed gives the same run. Confined to the test's thread.
  */
 final class Simulation {
 
-    /** For so long after a node was hindered it may be taken for dead. */
-    private static final Duration AFTERMATH = Duration.ofSeconds(60);
+    /** How long after a fault a node may still be declared dead. */
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(60);
 
     final SimulatedNetwork network;
     final SplittableRandom random;
@@ -42,14 +42,14 @@ final class Simulation {
     private int excusedDeaths;
     private int rightDeaths;
 
-    /** What an observer last knew of a node. */
+    /** An observer's last known state of a node. */
     private record Known(NodeRecord record, long incarnation, Node.State state, InetSocketAddress address) {
 
         static Known of(NodeRecord record) {
             return new Known(record, record.incarnation(), record.state(), record.address());
         }
 
-        /** Whether that is still so; quick, as it is asked for each node after each step. */
+        /** Returns whether the state is unchanged. Must be fast, because it runs for every node after every step. */
         @SuppressWarnings("ReferenceEquality") // an equal address only costs one more check
         boolean holds(NodeRecord now) {
             return now == record
@@ -64,7 +64,7 @@ final class Simulation {
         }
     }
 
-    /** A node by its name, through all its restarts. */
+    /** A named node that persists across restarts. */
     final class SimulatedNode extends RecordingDelegate {
         final String name;
         SimulatedHost host;
@@ -107,7 +107,10 @@ final class Simulation {
         }
 
         boolean isHindered() {
-            return !running || leaving || host.isPaused() || network.nanoTime() - hinderedNanos < AFTERMATH.toNanos();
+            return !running
+                    || leaving
+                    || host.isPaused()
+                    || network.nanoTime() - hinderedNanos < GRACE_PERIOD.toNanos();
         }
 
         void join(SimulatedNode other) {
@@ -153,7 +156,7 @@ final class Simulation {
             trace = trace * 31 + (what + name + node.name() + node.state() + network.nanoTime()).hashCode();
         }
 
-        /** What must hold in this node's table. */
+        /** Checks the invariants of this node's table. */
         private void check() {
             PoolContext context = memberlist.context();
             int alive = 0;
@@ -207,7 +210,7 @@ final class Simulation {
                         .as("%s of %s: from %s to %s", name, record.name, before, now)
                         .isGreaterThan(before.incarnation());
             }
-            // Several messages may be handled in one step, so that a node is seen to rise and to fall again at once.
+            // One step may handle several messages, so a node can become alive and fail again between two checks.
             if (gone && now.state() != before.state()) {
                 assertThat(now.incarnation())
                         .as("%s of %s: from %s to %s", name, record.name, before, now)
@@ -237,7 +240,7 @@ final class Simulation {
         }
     }
 
-    /** Starts nodes that all join the first one, a few at a time. */
+    /** Starts nodes a few at a time, each joining a random earlier node. */
     void grow(int count) {
         for (int index = 0; index < count; index++) {
             SimulatedNode node = new SimulatedNode("n" + nodes.size());
@@ -262,7 +265,7 @@ final class Simulation {
         return running.get(random.nextInt(running.size()));
     }
 
-    /** Lets time pass, with all checks. */
+    /** Advances time, checking the invariants after each step. */
     void run(Duration time) {
         long end = network.nanoTime() + time.toNanos();
         while (network.nextDue() <= end) {
@@ -276,7 +279,7 @@ final class Simulation {
         network.advance(Duration.ofNanos(end - network.nanoTime()));
     }
 
-    /** Heals everything and has all nodes find each other again, as serf's reconnection would. */
+    /** Removes all faults and rejoins the nodes, as serf's reconnect would. */
     void heal() {
         network.heal();
         network.conditions(SimulatedNetwork.Conditions.GOOD);
@@ -296,14 +299,14 @@ final class Simulation {
     }
 
     /**
-     * Runs until all running nodes know the same, which must be soon; answers how long that took. Gossip alone leaves a few out; what it missed comes with one of
-     * the next exchanges of states.
+     * Runs until all running nodes agree and returns the time taken. Fails if that exceeds {@code timeout}. Gossip
+     * misses a few nodes, which catch up with a later push/pull.
      */
-    Duration converge(Duration most) {
+    Duration converge(Duration timeout) {
         long start = network.nanoTime();
         while (!isConverged()) {
             Duration took = Duration.ofNanos(network.nanoTime() - start);
-            assertThat(took).as(() -> "converged: " + difference()).isLessThan(most);
+            assertThat(took).as(() -> "converged: " + difference()).isLessThan(timeout);
             run(Duration.ofMillis(200));
         }
         return Duration.ofNanos(network.nanoTime() - start);
@@ -313,7 +316,7 @@ final class Simulation {
         return difference().isEmpty();
     }
 
-    /** The first thing in which a node's table differs from what is. */
+    /** Describes the first difference between a node's table and the true state. */
     private String difference() {
         List<SimulatedNode> running = running();
         for (SimulatedNode observer : running) {
@@ -344,7 +347,7 @@ final class Simulation {
         return rightDeaths;
     }
 
-    /** A number that differs when anything happened in another order or at another time. */
+    /** Returns a hash of the order and timing of all events. */
     long trace() {
         return trace * 31 + network.packets();
     }

@@ -13,8 +13,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pools of many nodes in virtual time under loss, delay, doubling, partitions, pauses and restarts. {@code -Dpraetor.seed} gives another run and {@code
- * -Dpraetor.simulation.rounds} more of them, each with the next seed; {@code -Dpraetor.simulation.nodes} a larger pool.
+ * Simulates large pools under packet loss, delay, duplication, partitions, pauses and restarts. Use
+ * {@code -Dpraetor.seed} for a different run, {@code -Dpraetor.simulation.rounds} for more runs with consecutive seeds,
+ * and {@code -Dpraetor.simulation.nodes} for a larger pool.
  */
 final class SimulationTest {
 
@@ -27,7 +28,7 @@ final class SimulationTest {
     }
 
     @Test
-    void quietPoolTakesNobodyForDeadAndFindsAllThatDied() {
+    void healthyNetworkDetectsAllFailuresWithoutFalsePositives() {
         Simulation simulation = new Simulation(SEED, null, false);
         simulation.grow(100);
         Duration joined = simulation.converge(Duration.ofMinutes(4));
@@ -44,7 +45,7 @@ final class SimulationTest {
     }
 
     @Test
-    void lossDelayAndDoublingAloneKillNobody() {
+    void lossDelayAndDuplicationCauseNoFalsePositives() {
         Simulation simulation = new Simulation(SEED, null, false);
         simulation.grow(60);
         simulation.converge(Duration.ofMinutes(4));
@@ -66,7 +67,7 @@ final class SimulationTest {
     }
 
     @Test
-    void layersChangeNothing() throws Exception {
+    void worksWithEncryptionAndCompression() throws Exception {
         Simulation simulation = new Simulation(SEED, new Keyring(Bytes.of("0123456789abcdef"), List.of()), true);
         simulation.grow(12);
         simulation.converge(Duration.ofMinutes(4));
@@ -84,7 +85,7 @@ final class SimulationTest {
     }
 
     @Test
-    void everyFaultTogetherBreaksNoRuleAndHeals() {
+    void keepsInvariantsAndRecoversFromCombinedFaults() {
         for (long seed = SEED; seed < SEED + 2L * ROUNDS; seed++) {
             Simulation simulation = chaos(seed, 40, 25);
             simulation.heal();
@@ -115,7 +116,7 @@ final class SimulationTest {
             case 5 -> partition(simulation, true);
             case 6 -> partition(simulation, false);
             case 7 -> leave(simulation);
-            case 8 -> weather(simulation);
+            case 8 -> degradeNetwork(simulation);
             default -> update(simulation);
         }
         if (simulation.random.nextInt(4) == 0) {
@@ -129,7 +130,7 @@ final class SimulationTest {
         }
     }
 
-    /** A node that does not run comes back, sometimes elsewhere. */
+    /** Restarts a stopped node, sometimes at a new address. */
     private static void restart(Simulation simulation) {
         List<SimulatedNode> stopped = new ArrayList<>(simulation.nodes.stream()
                 .filter(node -> !node.running || node.leaving)
@@ -162,7 +163,7 @@ final class SimulationTest {
         }
     }
 
-    /** Cuts some nodes off from the others. */
+    /** Partitions some nodes from the others. */
     private static void partition(Simulation simulation, boolean bothWays) {
         List<SimulatedNode> some = simulation.running().stream()
                 .filter(node -> simulation.random.nextInt(4) == 0)
@@ -195,7 +196,7 @@ final class SimulationTest {
         }
     }
 
-    private static void weather(Simulation simulation) {
+    private static void degradeNetwork(Simulation simulation) {
         double loss = simulation.random.nextDouble(0.5);
         long most = simulation.random.nextLong(2, 400);
         simulation.running().forEach(SimulatedNode::hindered);

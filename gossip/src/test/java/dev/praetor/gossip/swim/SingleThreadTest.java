@@ -10,7 +10,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The real thread of a pool. */
 final class SingleThreadTest {
 
     private final BlockingQueue<String> ran = new LinkedBlockingQueue<>();
@@ -33,7 +32,7 @@ final class SingleThreadTest {
     }
 
     @Test
-    void taskThatFailsHarmsNoOther() throws Exception {
+    void failingTaskDoesNotAffectOthers() throws Exception {
         try (SingleThread thread = new SingleThread("pool")) {
             thread.execute(() -> {
                 throw new IllegalStateException("expected");
@@ -57,7 +56,7 @@ final class SingleThreadTest {
     }
 
     @Test
-    void whatComesAfterTheEndIsDropped() {
+    void dropsTasksAfterClose() {
         SingleThread thread = new SingleThread("pool");
         thread.execute(() -> ran.add("before"));
         thread.close();

@@ -37,7 +37,7 @@ final class SuspicionTest {
     }
 
     @Test
-    void eachNewAccuserShortensIt() {
+    void eachNewConfirmationShortensTimeout() {
         Suspicion suspicion = suspicion(LIMITS);
         network.advance(Duration.ofSeconds(2));
         assertThat(suspicion.confirm("first")).isFalse();
@@ -48,7 +48,7 @@ final class SuspicionTest {
     }
 
     @Test
-    void enoughAccusersEndItAsSoonAsItMay() {
+    void enoughConfirmationsReduceTimeoutToMinimum() {
         Suspicion suspicion = suspicion(LIMITS);
         network.advance(Duration.ofSeconds(10));
         assertThat(suspicion.confirm("second")).isTrue();
@@ -59,7 +59,7 @@ final class SuspicionTest {
     }
 
     @Test
-    void isShortWhereNobodyCanConfirm() {
+    void usesMinimumWhenNoConfirmationsAreExpected() {
         Suspicion suspicion = suspicion(new Suspicion.Limits(0, Duration.ofSeconds(4), Duration.ofSeconds(24)));
         assertThat(suspicion.confirm("second")).isFalse();
         network.advance(Duration.ofMinutes(1));
@@ -67,7 +67,7 @@ final class SuspicionTest {
     }
 
     @Test
-    void cancelledOneNeverExpires() {
+    void cancelledSuspicionNeverExpires() {
         suspicion(LIMITS).cancel();
         network.advance(Duration.ofMinutes(1));
         assertThat(expired).isEmpty();

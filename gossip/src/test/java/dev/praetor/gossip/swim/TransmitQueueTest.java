@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The order in which news goes out (wire-gossip.md 4.10 and 6.8). */
+/** Tests the order of broadcasts (wire-gossip.md 4.10 and 6.8). */
 final class TransmitQueueTest {
 
     private static final long SEED = Long.getLong("praetor.seed", 1);
@@ -37,7 +37,7 @@ final class TransmitQueueTest {
     }
 
     @Test
-    void whatDoesNotFitWaitsWhileShorterOnesGo() {
+    void skipsMessagesThatDoNotFit() {
         TransmitQueue queue = new TransmitQueue(() -> 1, 4);
         queue.add(null, bytes("long message"), null);
         queue.add(null, bytes("x"), null);
@@ -48,7 +48,7 @@ final class TransmitQueueTest {
     }
 
     @Test
-    void messageEndsWhenItWasSentOftenEnough() {
+    void messageFinishesAtRetransmitLimit() {
         List<String> finished = new ArrayList<>();
         TransmitQueue queue = new TransmitQueue(() -> 1, 3);
         queue.add("a", bytes("a"), () -> finished.add("a"));
@@ -73,7 +73,7 @@ final class TransmitQueueTest {
     }
 
     @Test
-    void pruningDropsWhatWasSentMost() {
+    void pruneDropsMostTransmittedMessages() {
         List<String> finished = new ArrayList<>();
         TransmitQueue queue = new TransmitQueue(() -> 1, 4);
         queue.add(null, bytes("sent"), () -> finished.add("sent"));
@@ -84,9 +84,9 @@ final class TransmitQueueTest {
         assertThat(texts(queue.take(2, 100))).containsExactly("fresh");
     }
 
-    /** Against a list that is searched through: the same messages in the same order, whatever is added and taken. */
+    /** Compares the queue with a naive list model under random operations. */
     @Test
-    void sameAsASimpleList() {
+    void matchesListModel() {
         SplittableRandom random = new SplittableRandom(SEED);
         System.out.println("seed " + SEED);
         TransmitQueue queue = new TransmitQueue(() -> 9, 2);

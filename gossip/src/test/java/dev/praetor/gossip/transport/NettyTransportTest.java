@@ -31,14 +31,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Packets and streams over sockets of this host (wire-gossip.md sections 2 and 5). */
+/** Tests packets and streams over loopback sockets (wire-gossip.md sections 2 and 5). */
 final class NettyTransportTest {
 
     private static final byte[] MESSAGE = new StreamWriter(null, true).write(new Nack(7));
 
     private final List<NettyTransport> open = new CopyOnWriteArrayList<>();
 
-    /** Notes what comes and answers each message with itself. */
+    /** Records inbound traffic and echoes each stream message. */
     private static final class Echo implements Transport.Receiver {
         final BlockingQueue<byte[]> packets = new LinkedBlockingQueue<>();
         final BlockingQueue<byte[]> messages = new LinkedBlockingQueue<>();
@@ -101,7 +101,7 @@ final class NettyTransportTest {
     }
 
     @Test
-    void streamsBringOneMessageAndItsAnswer() throws Exception {
+    void streamCarriesRequestAndResponse() throws Exception {
         NettyTransport one = transport();
         NettyTransport two = transport();
         Echo echo = new Echo();
@@ -117,7 +117,7 @@ final class NettyTransportTest {
     }
 
     @Test
-    void closedPortIsRefusedInGosWords() throws Exception {
+    void connectionRefusedErrorMatchesGo() throws Exception {
         NettyTransport one = transport();
         NettyTransport two = transport();
         InetSocketAddress gone = two.address();
@@ -128,7 +128,7 @@ final class NettyTransportTest {
     }
 
     @Test
-    void silentPeerCostsNoMoreThanTheTimeout() throws Exception {
+    void silentPeerTimesOut() throws Exception {
         NettyTransport one = transport();
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             Transport.ExchangeResult result =
@@ -141,7 +141,7 @@ final class NettyTransportTest {
     }
 
     @Test
-    void streamThatBringsNothingIsClosedAfterTheTimeout() throws Exception {
+    void closesIdleInboundStream() throws Exception {
         NettyTransport slow = transport(Duration.ofMillis(200));
         slow.start(new Echo());
         try (Socket socket =
@@ -153,7 +153,7 @@ final class NettyTransportTest {
     }
 
     @Test
-    void messageThatAnnouncesTooMuchIsRefusedAtOnce() throws Exception {
+    void rejectsOversizedLengthImmediately() throws Exception {
         NettyTransport one = transport();
         Echo echo = new Echo();
         one.start(echo);
@@ -182,7 +182,7 @@ final class NettyTransportTest {
     }
 
     @Test
-    void takenPortIsNamedInMemberlistsWords() throws Exception {
+    void portInUseErrorMatchesMemberlist() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             int port = taken.getLocalPort();
             assertThatThrownBy(() -> NettyTransport.listen("test", loopback(port), Duration.ofSeconds(1), Clock.SYSTEM))
@@ -198,7 +198,7 @@ final class NettyTransportTest {
     }
 
     @Test
-    void hostsAreFoundByName() throws Exception {
+    void resolvesHostNames() throws Exception {
         NettyTransport one = transport();
         BlockingQueue<Transport.Resolved> found = new LinkedBlockingQueue<>();
         one.resolve("127.0.0.3", found::add);
@@ -220,7 +220,7 @@ final class NettyTransportTest {
         await().untilAsserted(() -> assertThat(again.address().getPort()).isEqualTo(port));
     }
 
-    /** A state of thousands of nodes goes over in many parts. */
+    /** A state with thousands of nodes arrives in many reads. */
     @Test
     void largeStatesArriveWhole() throws Exception {
         SplittableRandom random = new SplittableRandom(1);

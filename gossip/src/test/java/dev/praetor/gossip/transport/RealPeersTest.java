@@ -36,21 +36,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Our node in pools of the Go implementations: Debian's {@code serf} program and the Consul of {@code CONSUL_BINARY}. Each test is skipped, loudly, without
- * its program.
+ * Tests a memberlist node against the Go implementations: Debian's {@code serf} and the Consul binary in
+ * {@code CONSUL_BINARY}. A test is skipped with a message if its binary is missing.
  */
 final class RealPeersTest {
 
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final RealPrograms programs = new RealPrograms();
     private final List<Runnable> closing = new ArrayList<>();
 
-    /** Our node on sockets. */
+    /** A Praetor node on real sockets. */
     private final class OurNode {
         final SingleThread thread = new SingleThread("test-gossip");
         final NettyTransport transport;
@@ -95,7 +95,7 @@ final class RealPeersTest {
     }
 
     private static void awaitMember(Supplier<String> members, String name, String status) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(300))
                 .untilAsserted(() -> assertThat(members.get()).containsPattern(name + "\\s.*\\b" + status + "\\b"));
     }
@@ -112,7 +112,7 @@ final class RealPeersTest {
         List<String> command = new ArrayList<>(
                 List.of(serf, "agent", "-node=peer", "-bind=" + host + ":" + port, "-rpc-addr=" + host + ":" + rpc));
         command.addAll(more);
-        programs.run(folder, command);
+        programs.run(directory, command);
         Supplier<String> members = () -> output(serf, "members", "-rpc-addr=" + host + ":" + rpc);
         awaitMember(members, "peer", "alive");
         return members;
@@ -121,15 +121,15 @@ final class RealPeersTest {
     private void livesAndLeaves(OurNode ours, String peer, Supplier<String> members) throws InterruptedException {
         awaitMember(members, "praetor", "alive");
         assertThat(ours.sees(peer)).isEqualTo(Node.State.ALIVE);
-        await().atMost(PATIENCE).until(() -> ours.delegate.probes() >= 3);
+        await().atMost(TIMEOUT).until(() -> ours.delegate.probes() >= 3);
         assertThat(members.get()).containsPattern("praetor\\s.*alive");
         ours.leave();
-        // Without an intent of serf to leave it is one that failed (wire-gossip.md 11.8).
+        // Without a serf leave intent, the node is reported as failed (wire-gossip.md 11.8).
         awaitMember(members, "praetor", "failed");
     }
 
     @Test
-    void serfProgramTakesOurNode() throws Exception {
+    void serfAcceptsOurNode() throws Exception {
         int port = freePort("127.0.0.71");
         Supplier<String> members = serf("127.0.0.71", port, List.of());
         OurNode ours = new OurNode("127.0.0.72", null);
@@ -138,7 +138,7 @@ final class RealPeersTest {
     }
 
     @Test
-    void serfProgramTakesOurNodeEncrypted() throws Exception {
+    void serfAcceptsOurNodeWithEncryption() throws Exception {
         int port = freePort("127.0.0.73");
         Supplier<String> members = serf("127.0.0.73", port, List.of("-encrypt=" + KEY));
         OurNode plain = new OurNode("127.0.0.74", null);
@@ -150,13 +150,13 @@ final class RealPeersTest {
     }
 
     @Test
-    void stoppedSerfProgramIsFoundDead() throws Exception {
+    void detectsStoppedSerfAgent() throws Exception {
         int port = freePort("127.0.0.75");
         serf("127.0.0.75", port, List.of());
         OurNode ours = new OurNode("127.0.0.76", null);
         assertThat(ours.join("127.0.0.75:" + port).reached()).isOne();
         programs.close();
-        await().atMost(PATIENCE).until(() -> ours.sees("peer") == Node.State.DEAD);
+        await().atMost(TIMEOUT).until(() -> ours.sees("peer") == Node.State.DEAD);
     }
 
     private Supplier<String> consul(String host, int port, List<String> more) throws IOException {
@@ -168,14 +168,14 @@ final class RealPeersTest {
                 "-serf-wan-port=" + freePort(host),
                 "-server-port=" + freePort(host)));
         command.addAll(more);
-        programs.run(folder, command);
+        programs.run(directory, command);
         Supplier<String> members = () -> output(RealPrograms.consul(), "members", "-http-addr=" + host + ":" + http);
         awaitMember(members, "peer", "alive");
         return members;
     }
 
     @Test
-    void consulTakesOurNode() throws Exception {
+    void consulAcceptsOurNode() throws Exception {
         int port = freePort("127.0.0.77");
         Supplier<String> members = consul("127.0.0.77", port, List.of());
         OurNode ours = new OurNode("127.0.0.78", null);
@@ -184,7 +184,7 @@ final class RealPeersTest {
     }
 
     @Test
-    void consulTakesOurNodeEncrypted() throws Exception {
+    void consulAcceptsOurNodeWithEncryption() throws Exception {
         int port = freePort("127.0.0.79");
         Supplier<String> members = consul("127.0.0.79", port, List.of("-encrypt=" + KEY));
         OurNode plain = new OurNode("127.0.0.80", null);

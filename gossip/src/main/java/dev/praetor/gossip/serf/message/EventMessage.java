@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A user event.
  *
- * @param lTime when, on the events' Lamport clock
- * @param coalesce whether of several with one name only the newest counts
+ * @param lTime the time on the event clock
+ * @param coalesce whether a newer event with the same name supersedes this one
  */
 @GoStruct("serf.messageUserEvent")
 public record EventMessage(

@@ -4,9 +4,9 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Unsigned;
 
 /**
- * A member joins, or says that it is still there.
+ * Announces that a member has joined or is still present.
  *
- * @param lTime when, on the members' Lamport clock
+ * @param lTime the time on the member clock
  */
 @GoStruct("serf.messageJoin")
 public record JoinIntent(@Unsigned long lTime, String node) {}

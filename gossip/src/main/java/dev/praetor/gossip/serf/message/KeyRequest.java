@@ -4,6 +4,6 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.wire.GoStruct;
 import org.jspecify.annotations.Nullable;
 
-/** The key that an operation on keyrings is about. */
+/** The payload of a keyring query. */
 @GoStruct("serf.keyRequest")
 public record KeyRequest(@Nullable Bytes key) {}

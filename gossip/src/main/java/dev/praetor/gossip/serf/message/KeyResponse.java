@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member did with its keyring.
+ * A member's response to a keyring query.
  *
- * @param result whether it did what was asked
- * @param message why not, or what is left out
- * @param keys in Base64, the primary one first; only when they were asked for
- * @param primaryKey in Base64
+ * @param result whether the operation succeeded
+ * @param message the error, or a notice that the key list is truncated
+ * @param keys the Base64 keys, primary first; set only when listing keys
+ * @param primaryKey the Base64 primary key
  */
 @GoStruct("serf.nodeKeyResponse")
 public record KeyResponse(

@@ -4,10 +4,10 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Unsigned;
 
 /**
- * A member leaves, or is made to.
+ * Announces that a member is leaving or is being forced to leave.
  *
- * @param lTime when, on the members' Lamport clock
- * @param prune whether it is forgotten at once
+ * @param lTime the time on the member clock
+ * @param prune whether to reap the member immediately
  */
 @GoStruct("serf.messageLeave")
 public record LeaveIntent(@Unsigned long lTime, String node, boolean prune) {}

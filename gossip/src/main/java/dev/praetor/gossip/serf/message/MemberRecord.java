@@ -8,10 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member knows of another one, its vote on whose name that is.
+ * A member's record of another member, sent as its vote in a name conflict.
  *
  * @param address 4 or 16 bytes
- * @param status the number of its {@link dev.praetor.gossip.MemberStatus}
+ * @param status the number of the {@link dev.praetor.gossip.MemberStatus}
  */
 @GoStruct("serf.Member")
 public record MemberRecord(
@@ -27,7 +27,6 @@ public record MemberRecord(
         @Key("DelegateMax") int delegateMax,
         @Key("DelegateCur") int delegateCurrent) {
 
-    /** The record of a member. */
     public static MemberRecord of(Member member) {
         Member.Versions versions = member.versions();
         return new MemberRecord(

@@ -2,7 +2,7 @@ package dev.praetor.gossip.serf.message;
 
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of serf's messages; a message begins with its kind's number as one byte (wire-gossip.md section 7). */
+/** Serf's message types. Each message starts with its type byte (wire-gossip.md section 7). */
 public enum MessageType {
     LEAVE(0),
     JOIN(1),
@@ -23,7 +23,7 @@ public enum MessageType {
         this.number = number;
     }
 
-    /** The kind of a message, {@code null} when it is empty or of a kind that does not exist. */
+    /** Returns the type of a message, or {@code null} if the message is empty or the type is unknown. */
     public static @Nullable MessageType of(byte[] message) {
         if (message.length == 0) {
             return null;
@@ -32,7 +32,7 @@ public enum MessageType {
         return number < ALL.length ? ALL[number] : null;
     }
 
-    /** The number on the wire. */
+    /** Returns the type byte. */
     public int number() {
         return number;
     }

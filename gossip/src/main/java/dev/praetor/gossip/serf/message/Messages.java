@@ -6,12 +6,11 @@ import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import java.util.Arrays;
 
-/** Bytes from and to messages: one byte for the kind, then one msgpack value, two for a relay. Pure. */
+/** Encodes and decodes serf messages: a type byte followed by one msgpack value, or two for a relay. */
 public final class Messages {
 
     private Messages() {}
 
-    /** The bytes of a message. */
     public static <T> byte[] encode(MessageType type, T body, Codec<T> codec) {
         MsgpackWriter out = new MsgpackWriter();
         out.rawByte(type.number());
@@ -20,15 +19,15 @@ public final class Messages {
     }
 
     /**
-     * What a message says behind its first byte. Bytes after it are ignored.
+     * Decodes the value after the type byte, ignoring trailing bytes.
      *
-     * @throws MsgpackException when that is no such value
+     * @throws MsgpackException if the value is malformed
      */
     public static <T> T decode(byte[] message, Codec<T> codec) {
         return new MsgpackReader(message, 1, message.length).value(codec, codec.zero());
     }
 
-    /** The bytes of a message that a third member is to forward. */
+    /** Wraps a message for another member to relay. */
     public static byte[] encodeRelay(RelayHeader header, byte[] message) {
         MsgpackWriter out = new MsgpackWriter();
         out.rawByte(MessageType.RELAY.number());
@@ -38,9 +37,9 @@ public final class Messages {
     }
 
     /**
-     * What is to be forwarded and to whom.
+     * Splits a relay message into its destination and content.
      *
-     * @throws MsgpackException when the header is damaged
+     * @throws MsgpackException if the header is malformed
      */
     public static Relayed decodeRelay(byte[] relay) {
         MsgpackReader in = new MsgpackReader(relay, 1, relay.length);
@@ -48,6 +47,6 @@ public final class Messages {
         return new Relayed(header, Arrays.copyOfRange(relay, in.position(), relay.length));
     }
 
-    /** A message that is to be forwarded as it is. */
+    /** A message to forward unchanged. */
     public record Relayed(RelayHeader header, byte[] message) {}
 }

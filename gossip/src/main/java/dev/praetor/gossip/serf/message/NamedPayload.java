@@ -4,11 +4,11 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.wire.GoStruct;
 import org.jspecify.annotations.Nullable;
 
-/** An event without its time. */
+/** A user event without its Lamport time. */
 @GoStruct("serf.userEvent")
 public record NamedPayload(String name, @Nullable Bytes payload) {
 
-    /** Whether another one is the same; no payload is as good as an empty one. */
+    /** Returns whether the name and payload match. A null payload equals an empty one. */
     public boolean isSame(String otherName, @Nullable Bytes otherPayload) {
         return name.equals(otherName) && orEmpty(payload).equals(orEmpty(otherPayload));
     }

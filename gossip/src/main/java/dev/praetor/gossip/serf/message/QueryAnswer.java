@@ -7,12 +7,12 @@ import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer to a query, or the word that it arrived.
+ * A query response or acknowledgement.
  *
- * @param lTime the query's
- * @param id the query's
- * @param from who answers
- * @param flags {@link QueryMessage#ACKNOWLEDGE} when it only arrived
+ * @param lTime the query's Lamport time
+ * @param id the query's ID
+ * @param from the responding member
+ * @param flags {@link QueryMessage#ACKNOWLEDGE} for an acknowledgement
  */
 @GoStruct("serf.messageQueryResponse")
 public record QueryAnswer(
@@ -22,7 +22,7 @@ public record QueryAnswer(
         @Unsigned long flags,
         @Nullable Bytes payload) {
 
-    /** Whether it only says that the query arrived. */
+    /** Returns whether this only acknowledges receipt of the query. */
     public boolean isAcknowledgement() {
         return (flags & QueryMessage.ACKNOWLEDGE) != 0;
     }

@@ -9,17 +9,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question to all members or some of them.
+ * A query to some or all members.
  *
- * @param lTime when, on the queries' Lamport clock
- * @param id a random number of 31 bits that tells queries of one time apart
- * @param address where answers go, 4 or 16 bytes
- * @param port where answers go
- * @param sourceNode who asks
- * @param filters all of which must hold for a member to answer
+ * @param lTime the time on the query clock
+ * @param id a random 31-bit number that distinguishes queries with the same time
+ * @param address the reply address, 4 or 16 bytes
+ * @param port the reply port
+ * @param sourceNode the name of the querying member
+ * @param filters a member responds only if all filters match
  * @param flags {@link #ACKNOWLEDGE} and {@link #NO_BROADCAST}
- * @param relayFactor through how many other members an answer is sent besides the direct way
- * @param timeout how long answers are taken
+ * @param relayFactor the number of members that relay each response in addition to the direct reply
+ * @param timeout how long responses are collected
  */
 @GoStruct("serf.messageQuery")
 public record QueryMessage(
@@ -35,13 +35,12 @@ public record QueryMessage(
         String name,
         @Nullable Bytes payload) {
 
-    /** Who gets the query says so at once. */
+    /** Asks receivers to acknowledge the query immediately. */
     public static final long ACKNOWLEDGE = 1;
 
-    /** Who gets the query does not pass it on. */
+    /** Tells receivers not to rebroadcast the query. */
     public static final long NO_BROADCAST = 2;
 
-    /** Whether a flag is set. */
     public boolean has(long flag) {
         return (flags & flag) != 0;
     }

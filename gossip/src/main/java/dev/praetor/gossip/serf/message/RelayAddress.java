@@ -6,7 +6,7 @@ import dev.praetor.model.wire.Key;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An address as Go's {@code net.UDPAddr} has it.
+ * An address in the layout of Go's {@code net.UDPAddr}.
  *
  * @param ip 4 or 16 bytes
  */

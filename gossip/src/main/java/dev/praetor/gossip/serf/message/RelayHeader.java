@@ -4,10 +4,10 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 
 /**
- * To whom the message behind it is to be forwarded.
+ * The destination of the relayed message that follows.
  *
- * @param address where
- * @param name the member's
+ * @param address the destination address
+ * @param name the destination member's name
  */
 @GoStruct("serf.relayHeader")
 public record RelayHeader(

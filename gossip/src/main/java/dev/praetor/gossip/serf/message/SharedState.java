@@ -12,14 +12,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What two members tell each other of serf when they exchange state (wire-gossip.md 5.10). Its form is written by hand, as the times by name are unsigned.
+ * Serf's part of a push/pull (wire-gossip.md 5.10). The codec is not generated, because the map values are unsigned.
  *
- * @param lTime the members' Lamport clock
- * @param statusLTimes by member name when its status last changed, unsigned
- * @param leftMembers the names of those that left
- * @param eventLTime the events' Lamport clock
- * @param events the events of the last times, the place in the list being the time modulo its length; {@code null} where there are none
- * @param queryLTime the queries' Lamport clock
+ * @param lTime the member clock
+ * @param statusLTimes the unsigned Lamport time of each member's last status change, by name
+ * @param leftMembers the names of the left members
+ * @param eventLTime the event clock
+ * @param events recent events, indexed by Lamport time modulo the list length; empty slots are {@code null}
+ * @param queryLTime the query clock
  */
 public record SharedState(
         @Unsigned long lTime,
@@ -33,7 +33,6 @@ public record SharedState(
             List.of("EventLTime", "Events", "LTime", "LeftMembers", "QueryLTime", "StatusLTimes"),
             List.of(2, 5, 3, 0, 1, 4));
 
-    /** The bytes of the message. */
     public byte[] encode() {
         MsgpackWriter out = new MsgpackWriter(1024);
         out.rawByte(MessageType.PUSH_PULL.number());
@@ -57,9 +56,9 @@ public record SharedState(
     }
 
     /**
-     * What a message says behind its first byte.
+     * Decodes the state that follows the type byte.
      *
-     * @throws MsgpackException when it is none
+     * @throws MsgpackException if it is malformed
      */
     public static SharedState decode(byte[] message) {
         MsgpackReader in = new MsgpackReader(message, 1, message.length);
@@ -90,7 +89,7 @@ public record SharedState(
                 queryLTime);
     }
 
-    /** A slot that is nil was read as one without events. */
+    /** Restores nil slots, which the codec decodes as zero values. */
     private static @Nullable List<@Nullable TimedEvents> slots(@Nullable List<TimedEvents> read) {
         if (read == null) {
             return null;

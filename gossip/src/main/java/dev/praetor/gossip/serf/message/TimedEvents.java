@@ -5,6 +5,6 @@ import dev.praetor.model.wire.Unsigned;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All different events of one Lamport time. */
+/** The distinct events that share one Lamport time. */
 @GoStruct("serf.userEvents")
 public record TimedEvents(@Unsigned long lTime, @Nullable List<NamedPayload> events) {}

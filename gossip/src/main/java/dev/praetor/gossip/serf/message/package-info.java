@@ -1,4 +1,4 @@
-/** serf's messages as they travel inside memberlist's messages of type {@code user} (wire-gossip.md section 7). */
+/** Serf messages, which travel inside memberlist {@code user} messages (wire-gossip.md section 7). */
 @NullMarked
 package dev.praetor.gossip.serf.message;
 

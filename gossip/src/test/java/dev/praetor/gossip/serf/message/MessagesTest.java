@@ -25,7 +25,7 @@ import org.msgpack.value.MapValue;
 import org.msgpack.value.Value;
 import org.msgpack.value.ValueFactory;
 
-/** serf's messages against those of a real agent (wire-gossip.md section 7). */
+/** Compares serf messages with those recorded from Consul (wire-gossip.md section 7). */
 class MessagesTest {
 
     @Test
@@ -72,7 +72,7 @@ class MessagesTest {
     }
 
     @Test
-    void damagedMessagesAreRefusedAndNothingElse() throws IOException {
+    void corruptMessagesThrowOnlyMsgpackException() throws IOException {
         long seed = Long.getLong("praetor.seed", 1);
         System.out.println("seed " + seed);
         Random random = new Random(seed);
@@ -97,7 +97,7 @@ class MessagesTest {
     }
 
     @Test
-    void anEmptyMessageAndAnUnknownKindAreNoMessages() {
+    void rejectsEmptyAndUnknownMessages() {
         assertThat(MessageType.of(new byte[0])).isNull();
         assertThat(MessageType.of(new byte[] {10})).isNull();
         assertThatThrownBy(() -> Messages.decode(new byte[] {1, (byte) 0x92}, JoinIntentCodec.INSTANCE))
@@ -112,10 +112,10 @@ class MessagesTest {
     }
 
     private static List<String> cases() throws IOException {
-        Path folder = Path.of(Objects.requireNonNull(MessagesTest.class.getResource("/vectors/join-intent.json"))
+        Path directory = Path.of(Objects.requireNonNull(MessagesTest.class.getResource("/vectors/join-intent.json"))
                         .getPath())
                 .getParent();
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".json") && !name.startsWith("calc-"))
                     .map(name -> name.substring(0, name.length() - ".json".length()))
@@ -124,7 +124,7 @@ class MessagesTest {
         }
     }
 
-    /** Maps come in a random order from Go (row 1.5): where the bytes differ, only such an order may be why. */
+    /** Go encodes maps in random order (row 1.5), so the bytes may differ only in the order of map entries. */
     private static void assertSame(String name, byte[] message) throws IOException {
         byte[] again = again(message);
         if (Arrays.equals(message, again)) {
@@ -147,7 +147,7 @@ class MessagesTest {
                 .unpackValue()
                 .asMapValue();
         Map<Value, Value> fields = new HashMap<>(map.map());
-        // A script sent nil for no events, which a real agent never does.
+        // A script sent nil for an empty event list, which Consul never does.
         fields.remove(ValueFactory.newString("Events"), ValueFactory.newNil());
         fields.remove(ValueFactory.newString("Events"), ValueFactory.emptyArray());
         return fields;
