@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 
 /** Which answer a failure becomes (http-api.md section 1.4). */
 final class StatusMapping {
-    private static final Logger LOG = LoggerFactory.getLogger(StatusMapping.class);
+    private static final Logger LOG = LoggerFactory.getLogger("agent.http");
 
     /** Characters of an error message, which may quote the request. */
     private static final int MAX_MESSAGE = 128 * 1024;

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -20,18 +21,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An agent with a heap of 128 MiB survives expensive requests, keeps secrets out of its log and stops serving deleted tokens. The tests share one agent. */
+@Tag("slow")
 final class SmallHeapTest {
 
     private static final String ROOT = "11111111-2222-4333-8444-555555555555";
@@ -114,6 +118,19 @@ final class SmallHeapTest {
         agent.get(path);
 
         assertThat(agent.get(path).headers().firstValue("X-Cache")).contains("MISS");
+    }
+
+    /** Each filter compiles to about 3 MB, and the server keeps a result once it has been requested twice. */
+    @Test
+    void doesNotKeepEveryCompiledFilter() {
+        for (int filter = 0; filter < 60; filter++) {
+            String match = "Node matches `" + filter + "[a-z]{900}".repeat(4) + "`";
+            String path = "/v1/catalog/nodes?filter="
+                    + URLEncoder.encode(String.join(" or ", Collections.nCopies(10, match)), StandardCharsets.UTF_8);
+            agent.get(path);
+
+            assertThat(agent.get(path).statusCode()).isEqualTo(200);
+        }
     }
 
     @Test

@@ -33,13 +33,15 @@ public final class DecodeBudget {
     private static final int FIELD = 48;
 
     private final long limit;
+    private final int maxDepth;
     private final long step;
     private final LongConsumer reserve;
 
     private long spent;
     private long reserved;
 
-    private DecodeBudget(long limit, long step, LongConsumer reserve) {
+    private DecodeBudget(long limit, int maxDepth, long step, LongConsumer reserve) {
+        this.maxDepth = maxDepth;
         this.limit = limit;
         this.step = step;
         this.reserve = reserve;
@@ -47,7 +49,7 @@ public final class DecodeBudget {
 
     /** A budget with a fixed limit in bytes. */
     public static DecodeBudget of(long limit) {
-        return new DecodeBudget(limit, Long.MAX_VALUE, _ -> {});
+        return new DecodeBudget(limit, MsgpackReader.MAX_DEPTH, Long.MAX_VALUE, _ -> {});
     }
 
     /** No limit, for data that the cluster has already accepted and for local files. */
@@ -66,7 +68,7 @@ public final class DecodeBudget {
      * @param reserve takes more bytes from the shared memory, or throws {@link MemoryLimitException}; not called for small requests
      */
     public static DecodeBudget forRequest(LongConsumer reserve) {
-        return new DecodeBudget(REQUEST_LIMIT, 64 * 1024, bytes -> {
+        return new DecodeBudget(REQUEST_LIMIT, MsgpackReader.MAX_REQUEST_DEPTH, 64 * 1024, bytes -> {
             reserve.accept(bytes);
             Headroom.PROCESS.require(bytes, "the request");
         });
@@ -78,6 +80,7 @@ public final class DecodeBudget {
         int overestimate = STRING_BYTE;
         return new DecodeBudget(
                 Long.MAX_VALUE,
+                MsgpackReader.MAX_DEPTH,
                 (long) overestimate * Headroom.LARGE,
                 bytes -> Headroom.PROCESS.require(bytes / overestimate, "the response"));
     }
@@ -85,6 +88,11 @@ public final class DecodeBudget {
     /** The estimate so far, in bytes. */
     public long spent() {
         return spent;
+    }
+
+    /** How deep msgpack values may nest. */
+    int maxDepth() {
+        return maxDepth;
     }
 
     void chargeStruct(int fields) {

@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class MsgpackReader {
 
     /** How deep values may nest. */
-    static final int MAX_DEPTH = 1_024;
+    static final int MAX_DEPTH = 1_100;
+
+    /** How deep a request may nest. Lower, because log entries and responses wrap its values in further levels and must still decode. */
+    static final int MAX_REQUEST_DEPTH = 1_000;
 
     private final byte[] input;
     private final int end;
@@ -505,7 +508,7 @@ public final class MsgpackReader {
 
     private void enter() {
         depth++;
-        if (depth > MAX_DEPTH) {
+        if (depth > budget.maxDepth()) {
             throw refused("exceeded max depth");
         }
     }

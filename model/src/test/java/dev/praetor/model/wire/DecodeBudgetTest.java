@@ -7,6 +7,7 @@ import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.model.request.RegisterRequest;
 import dev.praetor.model.request.RegisterRequestCodec;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -80,6 +81,25 @@ class DecodeBudgetTest {
         MsgpackReader nested = new MsgpackReader(out.toByteArray(), DecodeBudget.of(LIMIT)).nested();
 
         assertThatThrownBy(() -> nested.list(Codecs.STRING)).isInstanceOf(MemoryLimitException.class);
+    }
+
+    /** An earlier release accepted requests 1,024 levels deep, and a log entry may wrap them further. */
+    @Test
+    void requestsMayNestLessDeeplyThanLogEntriesAndResponses() {
+        assertThat(new MsgpackReader(nestedLists(1_000), DecodeBudget.forRequest()).any())
+                .isNotNull();
+        assertThatThrownBy(new MsgpackReader(nestedLists(1_001), DecodeBudget.forRequest())::any)
+                .hasMessageContaining("exceeded max depth");
+
+        assertThat(new MsgpackReader(nestedLists(1_050)).any()).isNotNull();
+        assertThat(new MsgpackReader(nestedLists(1_050), DecodeBudget.forResponse()).any())
+                .isNotNull();
+    }
+
+    private static byte[] nestedLists(int depth) {
+        byte[] encoded = new byte[depth + 1];
+        Arrays.fill(encoded, 0, depth, (byte) 0x91);
+        return encoded;
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.praetor.server.watch;
 
+import dev.praetor.model.filter.FilterSize;
 import dev.praetor.server.route.Answer;
 import org.jspecify.annotations.Nullable;
 
@@ -58,9 +59,9 @@ final class View<T, V> {
                 + rule.toString().length();
     }
 
-    /** The heap taken by the result and by the permissions, which may outlive the policies they came from. */
+    /** The heap taken by the result, the compiled filter and the permissions, which may outlive the policies they came from. */
     long retainedBytes() {
-        return subscription.resultBytes() + sight.retainedBytes();
+        return subscription.resultBytes() + sight.retainedBytes() + FilterSize.of(rule.toString());
     }
 
     /** Whether what is seen of the newest snapshot is known. */
