@@ -29,7 +29,7 @@ function record(name: string, unit: string, value: number): void {
 
 async function recordScrolling(name: string, page: Page): Promise<void> {
     const { late, longest } = await scroll(page);
-    record(`${name}: dropped frames while scrolling`, '%', 100 * late);
+    record(`${name}: late frames while scrolling`, '%', 100 * late);
     record(`${name}: longest frame`, 'ms', longest);
 }
 

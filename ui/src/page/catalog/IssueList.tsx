@@ -50,7 +50,7 @@ function columnsOf(isNarrow: boolean): readonly Column<HealthIssue>[] {
             ),
         },
         {
-            name: 'Cause',
+            name: 'Status',
             width: isNarrow ? '124px' : 'minmax(0, 3fr)',
             onPhone: true,
             cell: (issue) => <IssueCause issue={issue} />,
@@ -85,8 +85,8 @@ function impactOf({ kind, affected, total }: HealthIssue): string {
         return `Service, ${affected === 1 ? '1 instance' : `${count(affected)} instances`} not passing`;
     }
     if (total === 1) {
-        return 'Service, 0 of 1 instance passing';
+        return 'Service, 0 of 1 passing';
     }
     const passing = Math.max(0, total - affected);
-    return `Service, ${count(passing)} of ${count(total)} instances passing`;
+    return `Service, ${count(passing)} of ${count(total)} passing`;
 }
