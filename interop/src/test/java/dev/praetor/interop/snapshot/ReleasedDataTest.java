@@ -18,6 +18,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The data of every release opens: the data directories of a server and of a client agent, and a snapshot. Each fixture also holds the last responses of
  * that release. {@code first} is commit 8fc7e26; {@code second} is commit 68434f4, with ACLs enabled.
  */
+@Tag("slow")
 final class ReleasedDataTest {
 
     @TempDir

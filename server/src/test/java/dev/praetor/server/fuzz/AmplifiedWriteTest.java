@@ -5,20 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
+import dev.praetor.model.catalog.ConnectProxyConfig;
+import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.request.RegisterRequest;
 import dev.praetor.model.request.RegisterRequestBuilder;
+import dev.praetor.model.request.RegisterRequestCodec;
 import dev.praetor.model.request.TxnRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.wire.DecodeBudget;
+import dev.praetor.model.wire.MsgpackException;
+import dev.praetor.model.wire.MsgpackReader;
+import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.MessageType;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +98,35 @@ final class AmplifiedWriteTest {
         assertThat(error(Methods.TXN_APPLY, new TxnRequest("", operations, ROOT)))
                 .contains("Request is too large");
         assertThat(server.leader.consensus().snapshot().index()).isEqualTo(index);
+    }
+
+    /** The leader copies mesh gateways into a federation state, which nests them more deeply than the request did. */
+    @Test
+    void followersDecodeTheDeepestValueThatARequestCanCarry() throws InterruptedException, IOException {
+        RegisterRequest deepest = null;
+        for (Object value = "leaf"; ; value = List.of(value)) {
+            ConnectProxyConfig proxy = new ConnectProxyConfigBuilder()
+                    .config(Map.of("nested", value))
+                    .build();
+            RegisterRequest request = node("a")
+                    .service(web().kind("mesh-gateway").port(443).proxy(proxy).build())
+                    .build();
+            byte[] body = MsgpackWriter.encode(request, RegisterRequestCodec.INSTANCE);
+            try {
+                deepest = RegisterRequestCodec.INSTANCE.readMsgpack(new MsgpackReader(body, DecodeBudget.forRequest()));
+            } catch (MsgpackException tooDeep) {
+                break;
+            }
+        }
+        server.replicate();
+        server.effective.clear();
+
+        assertThat(error(Methods.CATALOG_REGISTER, deepest)).isEmpty();
+        server.pass(Duration.ofSeconds(10));
+
+        server.replicate();
+        assertThat(server.effective).contains(MessageType.FEDERATION_STATE);
+        server.compareAndRestartFollower();
     }
 
     @Test

@@ -20,7 +20,7 @@ final class ExtensionRules {
             "builtin/wasm");
 
     private static final Pattern CONSTRAINT =
-            Pattern.compile("\\s*(?:=|!=|>|<|>=|<=|~>)?\\s*v?[0-9]+(?:\\.[0-9]+)*(?:[-+][0-9A-Za-z.+~-]+)?\\s*");
+            Pattern.compile("\\s*+(?:=|!=|>|<|>=|<=|~>)?\\s*+v?[0-9]+(?:\\.[0-9]+)*+(?:[-+][0-9A-Za-z.+~-]+)?\\s*");
 
     private ExtensionRules() {}
 
