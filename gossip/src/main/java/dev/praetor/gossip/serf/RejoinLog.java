@@ -10,15 +10,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes what a member must know when it starts again: who was there, and the clocks. Lines are collected and written each half second, the file is written anew
- * when it has grown large (wire-gossip.md section 7, Snapshot). After a leave members are not noted any more. Owned by the pool's thread.
+ * Records the alive members and the Lamport clocks in the serf snapshot, so that the member can rejoin after a restart.
+ * Lines are flushed every half second, and the file is compacted when it grows large (wire-gossip.md section 7,
+ * Snapshot). Members are not recorded after a leave. Confined to the pool's thread.
  */
 final class RejoinLog {
 
     private static final Duration FLUSH_INTERVAL = Duration.ofMillis(500);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
-    private static final long LEAST_LIMIT = 128 << 10;
-    private static final long BYTES_A_NODE = 128;
+    private static final long MIN_COMPACTION_SIZE = 128 << 10;
+    private static final long BYTES_PER_NODE = 128;
 
     private final Remembered remembered;
     private final LamportClock clock;
@@ -33,11 +34,11 @@ final class RejoinLog {
     private int flushesUntilRetry;
 
     /**
-     * Begins to note.
+     * Creates a log.
      *
-     * @param remembered what the file says
-     * @param size its length in bytes
-     * @param writer {@code null} when nothing is kept
+     * @param remembered the state replayed from the file
+     * @param size the file size in bytes
+     * @param writer {@code null} if nothing is persisted
      */
     RejoinLog(
             Remembered remembered,
@@ -54,7 +55,7 @@ final class RejoinLog {
         this.timers = timers;
     }
 
-    /** One that keeps nothing. */
+    /** Returns a log that persists nothing. */
     static RejoinLog none(LamportClock clock, Timers timers) {
         return new RejoinLog(new Remembered(), 0, clock, false, null, timers);
     }
@@ -77,7 +78,7 @@ final class RejoinLog {
     }
 
     void alive(Member member) {
-        if (leaving || isNoLine(member.name())) {
+        if (leaving || containsNewline(member.name())) {
             return;
         }
         waiting.append(remembered.alive(member.name(), GoAddress.text(member.address())));
@@ -85,15 +86,15 @@ final class RejoinLog {
     }
 
     void gone(String name) {
-        if (leaving || isNoLine(name)) {
+        if (leaving || containsNewline(name)) {
             return;
         }
         waiting.append(remembered.gone(name));
         noteClock();
     }
 
-    /** Whoever names itself over several lines must not write lines of its own. */
-    private static boolean isNoLine(String name) {
+    /** A name that contains a newline could inject lines into the file. */
+    private static boolean containsNewline(String name) {
         return name.indexOf('\n') >= 0;
     }
 
@@ -109,7 +110,7 @@ final class RejoinLog {
         waiting.append(remembered.clock(clock.time() - 1));
     }
 
-    /** This member leaves: what it knew counts no more, unless it rejoins all the same. */
+    /** Records a leave, which clears the recorded state unless rejoin after leave is enabled. */
     void leave() {
         if (!leaving) {
             leaving = true;
@@ -118,12 +119,12 @@ final class RejoinLog {
         }
     }
 
-    /** This member left for a while only: members are noted again from now on. */
+    /** Resumes recording members after a temporary leave. */
     void comeBack() {
         leaving = false;
     }
 
-    /** Writes what waits, for the last time. */
+    /** Flushes the pending lines and stops. */
     void close() {
         noteClock();
         flush(true);
@@ -151,12 +152,14 @@ final class RejoinLog {
         }
         size += lines.getBytes(StandardCharsets.UTF_8).length;
         writer.append(lines, durably);
-        if (size > Math.max(LEAST_LIMIT, remembered.alive().size() * BYTES_A_NODE * 2)) {
+        if (size > Math.max(MIN_COMPACTION_SIZE, remembered.alive().size() * BYTES_PER_NODE * 2)) {
             compact();
         }
     }
 
-    /** Lines that could not be written are remembered all the same: everything is written anew, not too often. */
+    /**
+     * After a failed write the state is still in memory, so rewrite the whole file, at most once per retry interval.
+     */
     private void retry() {
         if (flushesUntilRetry > 0) {
             flushesUntilRetry--;

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * serf in one pool: puts its parts together and runs what it does at intervals. Made on any thread; from {@link #start} on owned by the pool's thread, but for
- * what says otherwise.
+ * Wires up the serf components of one pool and runs their periodic tasks. May be created on any thread. After
+ * {@link #start} it is confined to the pool's thread, except where noted.
  */
 final class Serf {
 
@@ -45,16 +45,16 @@ final class Serf {
     private final SerfDelegate delegate;
     private final Map<String, String> known;
     private final boolean encrypted;
-    private volatile Map<String, String> queueFigures = Map.of();
+    private volatile Map<String, String> queueStats = Map.of();
 
     /**
-     * Puts it together and reads the snapshot, which blocks.
+     * Creates the components and reads the snapshot. Blocks.
      *
-     * @param keyring {@code null} for a pool without encryption
-     * @param listener told on the pool's thread
-     * @param quit closes the pool; run on the pool's thread when this member must go
-     * @throws IOException when the snapshot can be neither read nor written
-     * @throws PoolException when the tags are too long
+     * @param keyring {@code null} if encryption is disabled
+     * @param listener called on the pool's thread
+     * @param quit closes the pool; runs on the pool's thread when this member must shut down
+     * @throws IOException if the snapshot cannot be read or written
+     * @throws PoolException if the tags are too long
      */
     Serf(SerfSettings settings, @Nullable Keyring keyring, PoolRuntime runtime, PoolListener listener, Runnable quit)
             throws IOException {
@@ -105,27 +105,27 @@ final class Serf {
     }
 
     private static String read(RejoinFile file, Path path) throws IOException {
-        Path folder = path.toAbsolutePath().getParent();
-        if (folder != null) {
+        Path directory = path.toAbsolutePath().getParent();
+        if (directory != null) {
             Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
         String text = file.read();
         file.append("", false);
         return text;
     }
 
-    /** What memberlist calls. */
+    /** Returns the delegate for memberlist. */
     Delegate delegate() {
         return delegate;
     }
 
-    /** Tells what carries messages; once, before {@link #start}. */
+    /** Attaches the memberlist layer. Call once, before {@link #start}. */
     void attach(Membership membership) {
         core.attach(membership);
     }
 
-    /** Begins what happens at intervals, and joins those that were known before. Memberlist runs already. */
+    /** Starts the periodic tasks and rejoins previously known members. Memberlist must already be running. */
     void start() {
         SerfTimings timings = core.settings.timings();
         rejoinLog.start();
@@ -152,12 +152,12 @@ final class Serf {
     }
 
     private void publishQueues() {
-        Map<String, String> figures = new HashMap<>();
-        figures.put("intent_queue", Integer.toString(core.broadcasts.intents()));
-        figures.put("event_queue", Integer.toString(core.broadcasts.events()));
-        figures.put("query_queue", Integer.toString(core.broadcasts.queries()));
-        figures.put("health_score", Integer.toString(core.membership().healthScore()));
-        queueFigures = figures;
+        Map<String, String> current = new HashMap<>();
+        current.put("intent_queue", Integer.toString(core.broadcasts.intents()));
+        current.put("event_queue", Integer.toString(core.broadcasts.events()));
+        current.put("query_queue", Integer.toString(core.broadcasts.queries()));
+        current.put("health_score", Integer.toString(core.membership().healthScore()));
+        queueStats = current;
     }
 
     Reply<Integer> join(List<String> addresses, boolean ignoreOldEvents) {
@@ -206,7 +206,7 @@ final class Serf {
         return KeyringPoll.run(core, queries, operation, key, relayFactor);
     }
 
-    /** Ends it; what is to be remembered goes to the disk. */
+    /** Shuts down and flushes the snapshot. */
     void close() {
         if (!core.isClosed()) {
             if (core.phase() != Phase.LEFT) {
@@ -218,26 +218,26 @@ final class Serf {
         }
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     MemberTable members() {
         return core.members;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     CoordinateCache coordinates() {
         return coordinates;
     }
 
-    /** Any thread: whether messages are encrypted. */
+    /** Returns whether gossip is encrypted. Thread-safe. */
     boolean isEncrypted() {
         return encrypted;
     }
 
-    /** Any thread: figures by serf's names; those of the queues are up to half a second old. */
+    /** Returns statistics under serf's names. Queue depths are up to half a second old. Thread-safe. */
     Map<String, String> stats() {
         Map<String, String> stats =
                 new TreeMap<>(Map.of("intent_queue", "0", "event_queue", "0", "query_queue", "0", "health_score", "0"));
-        stats.putAll(queueFigures);
+        stats.putAll(queueStats);
         stats.put("members", Integer.toString(core.members.view().size()));
         stats.put("failed", Integer.toString(core.members.failedCount()));
         stats.put("left", Integer.toString(core.members.leftCount()));

@@ -10,14 +10,17 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A {@link PoolThread} of its own. After {@link #close} tasks are dropped. A task that throws is logged and harms no other. */
+/**
+ * A {@link PoolThread} backed by a dedicated thread. Tasks submitted after {@link #close} are dropped. A task that
+ * throws is logged and does not affect other tasks.
+ */
 public final class SingleThread implements PoolThread, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.gossip");
 
     private final ScheduledThreadPoolExecutor executor;
 
-    /** Starts it, as a daemon. */
+    /** Starts a daemon thread. */
     public SingleThread(String name) {
         executor = new ScheduledThreadPoolExecutor(
                 1, task -> Thread.ofPlatform().daemon().name(name).unstarted(task));
@@ -30,7 +33,7 @@ public final class SingleThread implements PoolThread, AutoCloseable {
         try {
             executor.execute(guarded(task));
         } catch (RejectedExecutionException stopped) {
-            LOG.trace("a task came after the end of the pool", stopped);
+            LOG.trace("dropped a task because the pool is closed", stopped);
         }
     }
 
@@ -41,7 +44,7 @@ public final class SingleThread implements PoolThread, AutoCloseable {
                     executor.schedule(guarded(task), Math.max(0, delay.toNanos()), TimeUnit.NANOSECONDS);
             return () -> waiting.cancel(false);
         } catch (RejectedExecutionException stopped) {
-            LOG.trace("a timer came after the end of the pool", stopped);
+            LOG.trace("dropped a timer because the pool is closed", stopped);
             return () -> {};
         }
     }
@@ -60,13 +63,16 @@ public final class SingleThread implements PoolThread, AutoCloseable {
         return Clock.SYSTEM.nanoTime();
     }
 
-    /** Runs what was handed over already, no timer any more, and ends; waits at most five seconds for that. Idempotent. Must not be called by a task. */
+    /**
+     * Runs the tasks already submitted, cancels the timers and stops, waiting at most five seconds. Idempotent. Must
+     * not be called from a task.
+     */
     @Override
     public void close() {
         executor.shutdown();
         try {
             if (!executor.awaitTermination(5, TimeUnit.SECONDS)) {
-                LOG.warn("a gossip pool's thread did not end in time");
+                LOG.warn("timed out waiting for the gossip pool's thread to stop");
             }
         } catch (InterruptedException cause) {
             Thread.currentThread().interrupt();
