@@ -8,18 +8,21 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.command.MessageType;
 import org.jspecify.annotations.Nullable;
 
-/** The form of commands in the log: the type's number in one byte, then the request's msgpack, as in Consul's log (wire-rpc.md section 3.1). */
+/**
+ * Encodes commands as Raft log entries in Consul's format: a type byte followed by the msgpack request (wire-rpc.md
+ * section 3.1).
+ */
 public final class CommandCodec {
 
-    /** Set in the number of a type that a server which does not know it may pass over. */
+    /** The bit in the type byte that lets a server skip a type it does not know. */
     private static final int IGNORABLE = 128;
 
-    /** No command has this type, nor will one. */
-    private static final int NOTHING = 127;
+    /** The type of no-op entries. Reserved; never used for a command. */
+    private static final int NO_OP = 127;
 
     private CommandCodec() {}
 
-    /** The log entry of a command; it does not hold the token of whoever asked for it. */
+    /** Encodes a command, omitting the caller's ACL token. */
     public static byte[] encode(Command command) {
         MsgpackWriter out = MsgpackWriter.withoutToken();
         MessageType type = command.type();
@@ -28,27 +31,27 @@ public final class CommandCodec {
         return out.toByteArray();
     }
 
-    /** A log entry that every server passes over. */
+    /** Returns a no-op entry that every server skips. */
     public static byte[] nothing() {
-        return new byte[] {(byte) (IGNORABLE | NOTHING)};
+        return new byte[] {(byte) (IGNORABLE | NO_OP)};
     }
 
     private static <T extends Record> void write(Codec<T> codec, Command command, MsgpackWriter out) {
-        @SuppressWarnings("unchecked") // a command's request is of its type, and so is the codec
+        @SuppressWarnings("unchecked") // the request and the codec both come from the command's type
         T request = (T) command.request();
         codec.writeMsgpack(request, out);
     }
 
     /**
-     * The command of a log entry.
+     * Decodes a log entry.
      *
-     * @return null when this server does not know the type and may pass over it
-     * @throws UnknownCommandException when it does not know the type and may not
-     * @throws MsgpackException when the entry is damaged
+     * @return null if the type is unknown and ignorable
+     * @throws UnknownCommandException if the type is unknown and not ignorable
+     * @throws MsgpackException if the entry is corrupt
      */
     public static @Nullable Command decode(byte[] entry) {
         if (entry.length == 0) {
-            throw new MsgpackException("an empty log entry");
+            throw new MsgpackException("empty log entry");
         }
         int number = entry[0] & 0xff;
         for (MessageType type : MessageType.values()) {

@@ -4,20 +4,27 @@ import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 
-/** Learns what was committed, on the apply thread, in order, right after the snapshot is published. Must be quick and must not throw. */
+/**
+ * Receives committed changes in order on the apply thread, right after the snapshot is published. Must be fast and must
+ * not throw.
+ */
 public interface CommitListener {
 
     /**
-     * A command was applied, and its batch is not published yet.
+     * Called after a command is applied, before its batch is published.
      *
-     * @param waitedNanos from its proposal to being agreed on; negative when another member, or this one before a restart, proposed it
-     * @param tookNanos what applying it took
+     * @param waitedNanos the time from proposal to commit; negative if it was proposed by another member or before a
+     *     restart
+     * @param tookNanos the time taken to apply it
      */
     default void applied(Command command, long waitedNanos, long tookNanos) {}
 
-    /** A batch of one or more commands was applied. */
+    /** Called after a batch of one or more commands is applied. */
     void committed(StateSnapshot snapshot, ChangeSet changes);
 
-    /** The whole state was replaced (restore, snapshot installed by the leader): every subscription is to be evaluated again. */
+    /**
+     * Called after the whole state is replaced by a restore or by a snapshot from the leader. Every subscription must
+     * be re-evaluated.
+     */
     void replaced(StateSnapshot snapshot);
 }

@@ -8,96 +8,109 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The replicated log under the state: commands go in, are agreed on, and are applied in the same order by every member.
+ * The replicated log. Commands are proposed, committed, and applied in the same order by every member.
  *
- * <p>All methods may be called on any thread and none blocks but {@link #close}. A reply of {@link #apply} completes after the snapshot that
- * contains the command is published and after the {@link CommitListener} has returned, so a read that follows an acknowledged write sees it. What is
- * acknowledged is durable on a quorum, unless the implementation says that it keeps everything in memory.
+ * <p>Thread-safe. Only {@link #close} blocks. The reply from {@link #apply} completes after the snapshot containing the
+ * command is published and the {@link CommitListener} has returned, so a read that follows an acknowledged write sees
+ * it. An acknowledged write is durable on a quorum, except in implementations documented as in-memory.
  */
 public interface Consensus extends AutoCloseable {
 
-    /** Any term. */
+    /** An expected term that matches any term. */
     long ANY_TERM = 0;
 
     /**
-     * Begins a cluster with these voters, this member among them, unless this member's log holds anything or it belongs to a cluster already. Each of
-     * them may call it, with the same list: the order does not matter. With different lists there would be two clusters, whose members refuse each other.
+     * Bootstraps a cluster with these voters, which must include this member. Does nothing if this member has log
+     * entries or already belongs to a cluster. Every voter may call this with the same list, in any order. Different
+     * lists create separate clusters whose members reject each other.
      *
-     * @return whether it did
+     * @return whether the cluster was bootstrapped
      */
     boolean bootstrap(List<Member> voters);
 
     /**
      * Proposes a command.
      *
-     * @param expectedTerm the term in which it must be accepted, so that a deposed leader's duties write nothing; {@link #ANY_TERM} for clients' writes
+     * @param expectedTerm the only term in which the command may be accepted, so that a deposed leader's tasks write
+     *     nothing; {@link #ANY_TERM} for client writes
      * @return the {@link Submission}; the reply itself never fails
      */
     Reply<Submission> apply(Command command, long expectedTerm);
 
     /**
-     * Confirms that this member still leads and completes once everything that was acknowledged before the call is in {@link #snapshot()}. Writes
-     * nothing to the log.
+     * Confirms that this member is still the leader, and completes once every write acknowledged before the call is in
+     * {@link #snapshot()}. Writes nothing to the log.
      *
-     * @return fails with {@link NotLeaderException} when this member does not lead
+     * @return a reply that fails with {@link NotLeaderException} if this member is not the leader
      */
     Reply<Void> readIndex();
 
-    /** The newest published state. Never goes backwards in index, also when a snapshot is installed. */
+    /** Returns the latest published state. Its index never decreases, even when a snapshot is installed. */
     StateSnapshot snapshot();
 
-    /** Who leads, as this member knows it; nobody once it is closed. */
+    /** Returns the leadership as this member knows it. There is no leader after {@link #close}. */
     Leadership leadership();
 
-    /** Calls the listener with the present leadership, then with each change, one at a time and in order. */
+    /** Calls the listener with the current leadership and then with each change, one at a time and in order. */
     void onLeadership(Consumer<Leadership> listener);
 
     /**
-     * Calls the listener once with the ID of this member's cluster, as soon as it belongs to one. The listener must not
-     * block. Never called where the log is in memory.
+     * Calls the listener once with the cluster ID, as soon as this member belongs to a cluster. The listener must not
+     * block. In-memory implementations never call it.
      */
     default void onCluster(Consumer<String> listener) {}
 
-    /** The members, voters and others, of the newest configuration in the log. */
+    /** Returns the voters and non-voters of the latest configuration in the log. */
     List<Member> members();
 
-    /** Adds a member, or makes an existing one a voter. */
+    /** Adds a member, or promotes an existing member to voter. */
     Reply<Void> addMember(Member member);
 
-    /** Makes a voter a non-voter. */
+    /** Demotes a voter to non-voter. */
     Reply<Void> demoteMember(String id);
 
     Reply<Void> removeMember(String id);
 
-    /** Has a member, the best one when {@code id} is empty, lead; completes when this one does not any more. */
+    /**
+     * Transfers leadership to a member, or to the most up-to-date member if {@code id} is empty. Completes when this
+     * member is no longer the leader.
+     */
     Reply<Void> transferLeadership(String id);
 
-    /** Makes an internal snapshot now and truncates the log behind it. */
+    /** Takes a Raft snapshot now and compacts the log. */
     Reply<Void> takeSnapshot();
 
     /**
-     * Changes when internal snapshots are made without being asked for. Without effect where the log is in memory.
+     * Configures automatic Raft snapshots. Has no effect on in-memory implementations.
      *
-     * @param interval how often is looked whether one is due
-     * @param threshold how many entries since the last one make it due
+     * @param interval how often to check whether a snapshot is due
+     * @param threshold the number of entries since the last snapshot that triggers a new one
      */
     default void snapshotWhen(Duration interval, long threshold) {}
 
-    /** How long this member waits for its leader, from now on, before it stands for election. Without effect where nothing is waited for. */
+    /** Sets the election timeout. Has no effect on implementations without timeouts. */
     default void electionTimeout(Duration timeout) {}
 
-    /** The time between two heartbeats: so long may a leader that has nothing to say be silent. Zero where there are none. */
+    /**
+     * Returns the heartbeat interval, which is how long an idle leader may be silent. Zero if there are no heartbeats.
+     */
     default Duration leaderSilence() {
         return Duration.ZERO;
     }
 
-    /** Figures for {@code info} and {@code agent/self}, with Consul's names. */
+    /** Returns the statistics for {@code info} and {@code agent/self}, under Consul's names. */
     RaftStats stats();
 
-    /** Milliseconds since this member heard from a leader; 0 while it leads itself, -1 when it never did. Costs next to nothing. */
+    /**
+     * Returns the milliseconds since the last contact with a leader: 0 on the leader, and -1 if there has been no
+     * contact. Cheap to call.
+     */
     long lastContactMillis();
 
-    /** Stops; pending replies complete with {@link Submission.Unknown}. Blocks until files are closed. Idempotent. */
+    /**
+     * Stops this member. Pending replies complete with {@link Submission.Unknown}. Blocks until all files are closed.
+     * Idempotent.
+     */
     @Override
     void close();
 }

@@ -2,7 +2,10 @@ package dev.praetor.consensus;
 
 import org.jspecify.annotations.Nullable;
 
-/** The member cannot start; the message names the file or directory and what is wrong with it. Nothing was changed or dropped. */
+/**
+ * Thrown when a member cannot start. The message names the file or directory and the problem. No data was changed or
+ * dropped.
+ */
 public final class ConsensusStartException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -3,8 +3,9 @@ package dev.praetor.consensus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to do when this member cannot go on (its disk is full, its log is damaged): a server ends the process, so that others or an operator notice at
- * once; a test takes note. Called on any thread, perhaps more than once; what was acknowledged is safe.
+ * Handles errors from which a member cannot recover, such as a full disk or a corrupt log. A server exits, so that its
+ * peers and operators notice immediately; a test records the error. May be called from any thread and more than once.
+ * Acknowledged writes remain durable.
  */
 public interface FatalErrorHandler {
 
@@ -14,6 +15,6 @@ public interface FatalErrorHandler {
      */
     int EXIT_STATUS = 3;
 
-    /** The message names the cause and the file or directory. */
+    /** Reports a fatal error. The message names the cause and the file or directory. */
     void fatal(String message, @Nullable Throwable cause);
 }

@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the cause and ends the process with {@link #EXIT_STATUS} at once, without shutdown hooks: those would wait for the very thread that failed. What was
- * acknowledged is on disk already.
+ * Logs the error and halts the process with {@link #EXIT_STATUS}. Shutdown hooks are skipped because they would wait
+ * for the thread that failed. Acknowledged writes are already on disk.
  */
 public final class HaltOnFatalError implements FatalErrorHandler {
 
@@ -14,7 +14,7 @@ public final class HaltOnFatalError implements FatalErrorHandler {
 
     @Override
     public void fatal(String message, @Nullable Throwable cause) {
-        LOG.error("this server cannot go on and stops: {}", message, cause);
+        LOG.error("stopping after a fatal error: {}", message, cause);
         Runtime.getRuntime().halt(EXIT_STATUS);
     }
 }

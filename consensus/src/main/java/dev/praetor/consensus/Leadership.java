@@ -1,10 +1,10 @@
 package dev.praetor.consensus;
 
 /**
- * Who leads.
+ * A member's view of the current leader.
  *
- * @param term the present term, 0 before the first election
- * @param leaderId the leader's node ID, empty when none is known
- * @param leading whether this member leads and has applied everything of earlier terms
+ * @param term the current term, or 0 before the first election
+ * @param leaderId the leader's node ID, or empty if it is unknown
+ * @param leading whether this member is the leader and has applied all entries from earlier terms
  */
 public record Leadership(long term, String leaderId, boolean leading) {}

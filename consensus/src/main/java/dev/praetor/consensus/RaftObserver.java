@@ -1,41 +1,41 @@
 package dev.praetor.consensus;
 
-/** Learns for figures what a durable member does. Called on the threads that do it; must be quick. */
+/** Receives Raft metrics from a durable member. Called on the threads that do the work, so it must be fast. */
 public interface RaftObserver {
 
-    /** Nobody who wants to know. */
+    /** Discards all metrics. */
     RaftObserver NONE = new RaftObserver() {};
 
     /**
-     * Entries were appended to the log and are on disk.
+     * Called after entries are appended and synced to disk.
      *
-     * @param leading whether this member leads, so that they are its own
-     * @param bytes of their commands
+     * @param leading whether this member is the leader, and so wrote the entries itself
+     * @param bytes the total size of the commands
      */
     default void appended(boolean leading, int entries, long bytes, long tookNanos) {}
 
     /**
-     * One end of the log was cut off.
+     * Called when the log is truncated.
      *
-     * @param front what a snapshot holds; else what another leader replaces
+     * @param front true for a prefix covered by a snapshot, false for a suffix that conflicts with a new leader's log
      */
     default void truncated(boolean front) {}
 
-    /** A snapshot was asked for, and is made. */
+    /** Called when a requested snapshot is complete. */
     default void snapshotTaken(long tookNanos) {}
 
-    /** The state was written to a snapshot, which is a part of making it. */
+    /** Called after the state is written to a snapshot, which is one step of taking it. */
     default void snapshotWritten(long tookNanos) {}
 
-    /** The state was read from a snapshot, this member's own or the leader's. */
+    /** Called after the state is loaded from a local snapshot or one sent by the leader. */
     default void snapshotRead(long tookNanos) {}
 
-    /** A read was confirmed by a majority. */
+    /** Called after a quorum confirms leadership for a read. */
     default void readConfirmed(long tookNanos) {}
 
-    /** This member did not hear from its leader for the election timeout. */
+    /** Called when this follower's election timeout expires without contact from the leader. */
     default void leaderUnheard() {}
 
-    /** This leader did not hear from a majority, and leads no more. */
+    /** Called when this leader steps down because it lost contact with a quorum. */
     default void majorityUnheard() {}
 }

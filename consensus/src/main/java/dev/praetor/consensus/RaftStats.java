@@ -1,10 +1,11 @@
 package dev.praetor.consensus;
 
 /**
- * Figures of a member, at one moment.
+ * A member's Raft statistics at one point in time.
  *
  * @param state {@code Leader}, {@code Follower}, {@code Candidate} or {@code Shutdown}
- * @param lastContactMillis since this member heard from the leader; 0 on the leader, -1 when it never did
+ * @param lastContactMillis the time since the last contact with the leader: 0 on the leader, and -1 if there has been
+ *     no contact
  */
 public record RaftStats(
         String state,

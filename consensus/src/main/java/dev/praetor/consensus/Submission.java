@@ -4,24 +4,29 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.state.command.ApplyError;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a proposed command. */
+/** The outcome of a proposed command. */
 public sealed interface Submission {
 
     /**
      * The command was applied.
      *
-     * @param index the index clients see
-     * @param result what the state machine answered, see {@link dev.praetor.state.Applied#result()}
+     * @param index the index that clients see
+     * @param result the state machine's result; see {@link dev.praetor.state.Applied#result()}
      */
     record Applied(long index, @Nullable Object result) implements Submission {}
 
-    /** The command did not enter the log and never will: it may be sent again, to the leader if one is known. */
+    /**
+     * The command was not appended to the log and never will be, so it is safe to retry, on the leader if one is known.
+     */
     record NotAccepted(String reason) implements Submission {}
 
-    /** The command may or may not be applied (leadership lost, shutdown). Not retried by us: the caller is told. */
+    /**
+     * The command may or may not be applied, because of lost leadership or a shutdown. This is reported to the caller
+     * and never retried.
+     */
     record Unknown(String reason) implements Submission {}
 
-    /** Why a proposed command did not take effect, or may not have; empty when it did. */
+    /** Returns the reason a command failed or may have failed, or an empty string if it succeeded. */
     static String fault(Outcome<Submission> outcome) {
         return switch (outcome) {
             case Outcome.Failure<Submission>(Throwable cause) -> String.valueOf(cause.getMessage());

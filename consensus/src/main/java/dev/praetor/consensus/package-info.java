@@ -1,4 +1,4 @@
-/** The replicated log: its contract and its implementations. */
+/** The replicated log and its implementations. */
 @NullMarked
 package dev.praetor.consensus;
 

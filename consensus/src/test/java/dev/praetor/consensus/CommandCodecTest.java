@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CommandCodecTest {
 
     @Test
-    void readsEveryTypeOfCommandAsItWasWritten() {
+    void roundTripsEveryCommandType() {
         List<Command> commands = Commands.oneOfEachType("");
         assertThat(commands).extracting(Command::type).containsExactlyInAnyOrder(MessageType.values());
         for (Command command : commands) {
@@ -30,7 +30,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void leavesTheTokenOfTheCallerOutAndNothingElse() {
+    void omitsOnlyTheCallersToken() {
         List<Command> without = Commands.oneOfEachType("");
         List<Command> with = Commands.oneOfEachType("the-token");
         for (int place = 0; place < with.size(); place++) {
@@ -41,16 +41,16 @@ class CommandCodecTest {
     }
 
     @Test
-    void passesOverAnUnknownTypeThatMayBeIgnoredAndHaltsAtOthers() {
+    void skipsIgnorableUnknownTypesAndRejectsOthers() {
         assertThat(CommandCodec.decode(new byte[] {(byte) 0xfd, (byte) 0x80})).isNull();
         assertThat(CommandCodec.decode(CommandCodec.nothing())).isNull();
         assertThatThrownBy(() -> CommandCodec.decode(new byte[] {100, (byte) 0x80}))
                 .isInstanceOf(UnknownCommandException.class)
-                .hasMessage("the log holds a command of the unknown type 100, written by a newer version");
+                .hasMessage("the Raft log contains a command of unknown type 100, written by a newer version");
     }
 
     @Test
-    void neverFailsOtherwiseOnDamagedEntries() {
+    void corruptEntriesThrowOnlyExpectedExceptions() {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
         List<Command> commands = Commands.oneOfEachType("");

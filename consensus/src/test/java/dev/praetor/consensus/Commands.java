@@ -56,7 +56,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Commands and waiting, for tests. */
+/** Test helpers for creating commands and waiting for replies. */
 public final class Commands {
 
     private Commands() {}
@@ -78,7 +78,7 @@ public final class Commands {
                         new WriteRequest(token)));
     }
 
-    /** A command of each type, with a token where the type has one. */
+    /** Returns one command of each type, with the token set where the type has one. */
     public static List<Command> oneOfEachType(String token) {
         return Stream.concat(ofData(token).stream(), ofAccessControl().stream()).toList();
     }
@@ -176,7 +176,7 @@ public final class Commands {
                         MessageType.ACL_AUTH_METHOD_DELETE, new ACLAuthMethodBatchDeleteRequest(List.of("builds"))));
     }
 
-    /** The value of a reply, waited for. */
+    /** Waits for a reply and returns its value. */
     public static <T> T await(Reply<T> reply) {
         CompletableFuture<T> future = new CompletableFuture<>();
         reply.whenDone(outcome -> {
@@ -197,7 +197,7 @@ public final class Commands {
         }
     }
 
-    /** The index at which a command was applied. */
+    /** Waits for a command to be applied and returns its index. */
     static long applied(Reply<Submission> reply) {
         return switch (await(reply)) {
             case Submission.Applied applied -> applied.index();

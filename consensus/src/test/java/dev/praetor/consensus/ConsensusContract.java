@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What {@link Consensus} promises, shown of each implementation. */
+/** Contract tests that every {@link Consensus} implementation must pass. */
 abstract class ConsensusContract {
 
     private final List<TestCluster> clusters = new ArrayList<>();
 
-    /** A cluster whose first voters are the given ones, none of them running yet. */
+    /** Creates a cluster with the given initial voters, none of which is running yet. */
     abstract TestCluster cluster(String... ids);
 
     TestCluster open(String... ids) {
@@ -80,7 +80,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void tellsOfEachCommandHowLongItWaitedWhereItWasProposed() {
+    void reportsCommitLatencyOnlyOnTheProposer() {
         List<TestNode> nodes = startAll(open("a", "b", "c"));
         TestNode leader = leaderOf(nodes);
         for (int number = 0; number < 100; number++) {
@@ -94,7 +94,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void appliesCommandsInTheOrderInWhichTheyWereProposed() {
+    void appliesCommandsInProposalOrder() {
         TestNode node = alone();
         List<Reply<Submission>> replies = new ArrayList<>();
         for (int number = 0; number < 2_000; number++) {
@@ -107,7 +107,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void answersAfterTheSnapshotIsPublishedAndTheListenerHasReturned() throws InterruptedException {
+    void repliesAfterPublishingAndNotifyingTheListener() throws InterruptedException {
         TestNode node = alone();
         List<String> faults = new CopyOnWriteArrayList<>();
         CountDownLatch done = new CountDownLatch(500);
@@ -130,7 +130,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void refusesACommandOfAnotherTerm() {
+    void rejectsCommandFromAnotherTerm() {
         TestNode node = alone();
         long term = node.consensus().leadership().term();
         assertThat(term).isPositive();
@@ -139,7 +139,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void tellsAListenerThePresentLeadershipFirst() {
+    void newListenerReceivesCurrentLeadershipFirst() {
         TestNode node = alone();
         List<Leadership> told = new CopyOnWriteArrayList<>();
         node.consensus().onLeadership(told::add);
@@ -157,7 +157,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void namesItsMembersAndFigures() {
+    void reportsMembersAndStats() {
         TestNode node = alone();
         long index = applied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         assertThat(node.consensus().members()).containsExactly(new Member("a", "127.0.0.1:8300", true));
@@ -170,7 +170,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void answersEveryPendingCommandWhenItCloses() throws InterruptedException {
+    void completesAllPendingCommandsOnClose() throws InterruptedException {
         TestNode node = alone();
         int count = 5_000;
         CountDownLatch answered = new CountDownLatch(count);
@@ -187,7 +187,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void shedsCommandsThatItCannotTakeAndAnswersAllOthers() throws InterruptedException {
+    void shedsLoadAndCompletesEveryCommand() throws InterruptedException {
         TestNode node = alone();
         int count = 60_000;
         CountDownLatch answered = new CountDownLatch(count);
@@ -210,7 +210,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void makesASnapshotAndGoesOn() {
+    void acceptsWritesAfterASnapshot() {
         TestNode node = alone();
         long index = applied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         await(node.consensus().takeSnapshot());
@@ -219,9 +219,9 @@ abstract class ConsensusContract {
                 .isGreaterThan(index);
     }
 
-    /** Also when writes come in the same batch, before and after: whoever watches evaluates everything again. */
+    /** Watchers must re-evaluate everything, even when the batch has writes before and after the restore. */
     @Test
-    void tellsListenersWhenARestoreReplacesTheState() {
+    void notifiesListenersOfARestore() {
         List<TestNode> nodes = startAll(open("a", "b", "c"));
         TestNode leader = leaderOf(nodes);
         long before = applied(leader.consensus().apply(set("old", "v"), Consensus.ANY_TERM));
@@ -256,7 +256,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void bringsEveryMemberToTheSameIndex() {
+    void replicatesToEveryMember() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         TestNode leader = leaderOf(nodes);
@@ -287,7 +287,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void electsAnotherLeaderWhenOneStopsAndKeepsWhatWasAcknowledged() {
+    void failoverKeepsAcknowledgedWrites() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         TestNode leader = leaderOf(nodes);
@@ -303,7 +303,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void doesNotKnowWhatBecameOfACommandWhenTheLeaderIsCutOff() {
+    void outcomeIsUnknownWhenTheLeaderIsPartitioned() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         TestNode old = leaderOf(nodes);
@@ -328,7 +328,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void movesLeadershipWhenAsked() {
+    void transfersLeadership() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         TestNode leader = leaderOf(nodes);
@@ -340,7 +340,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void movesLeadershipOnceAChangeOfItsMembersIsDone() {
+    void transfersLeadershipAfterAPendingConfigurationChange() {
         List<TestNode> nodes = startAll(open("a", "b", "c"));
         TestNode leader = leaderOf(nodes);
         TestNode target = without(nodes, leader).getFirst();
@@ -358,7 +358,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void bringsALateMemberUpByASnapshotAndTellsItsListener() {
+    void newMemberCatchesUpFromASnapshot() {
         TestCluster cluster = open("a");
         TestNode leader = cluster.start("a");
         leads(leader);
@@ -388,7 +388,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void leavesALearnerOutOfTheQuorumUntilItIsMadeAVoter() {
+    void nonVoterDoesNotCountTowardQuorumUntilPromoted() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         TestNode leader = leaderOf(nodes);
@@ -408,7 +408,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void goesOnWithoutALeaderThatRemovesItself() {
+    void electsANewLeaderWhenTheLeaderRemovesItself() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         TestNode leader = leaderOf(nodes);
@@ -423,7 +423,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void goesOnWithoutALeaderThatTakesItsOwnVoteAway() {
+    void electsANewLeaderWhenTheLeaderDemotesItself() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         TestNode leader = leaderOf(nodes);
@@ -444,7 +444,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void worksWithTwoOfFiveGoneAndAcknowledgesNothingWithThree() {
+    void toleratesTwoFailuresOfFiveButNotThree() {
         TestCluster cluster = open("a", "b", "c", "d", "e");
         List<TestNode> nodes = startAll(cluster);
         TestNode leader = leaderOf(nodes);
@@ -466,7 +466,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void tellsHowLongAFollowerHasNotHeardFromItsLeader() {
+    void reportsLastContactWithTheLeader() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         TestNode leader = leaderOf(nodes);
@@ -480,7 +480,7 @@ abstract class ConsensusContract {
     }
 
     @Test
-    void bringsAMemberUpThatLostAllItKept() {
+    void memberCatchesUpAfterLosingItsData() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         TestNode leader = leaderOf(nodes);

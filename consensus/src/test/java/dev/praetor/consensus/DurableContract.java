@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What durable members promise beyond {@link ConsensusContract}, over any transport. */
+/** Contract tests for durable members over any transport, in addition to {@link ConsensusContract}. */
 abstract class DurableContract extends ConsensusContract {
 
     private static Member member(String id) {
@@ -37,7 +37,7 @@ abstract class DurableContract extends ConsensusContract {
     }
 
     @Test
-    void beginsAClusterWhenAllAreGivenTheSameListInAnyOrder() {
+    void bootstrapsWithTheSameVotersInAnyOrder() {
         TestCluster cluster = open();
         List<TestNode> nodes = Stream.of("a", "b", "c").map(cluster::start).toList();
         assertThat(nodes).allSatisfy(node -> {
@@ -46,7 +46,7 @@ abstract class DurableContract extends ConsensusContract {
         });
         assertThat(nodes.get(0).consensus().bootstrap(List.of(member("a"), member("b"), member("c"))))
                 .isTrue();
-        // The others may have learnt of it already.
+        // The others may already have received the voter list.
         nodes.get(1).consensus().bootstrap(List.of(member("b"), member("c"), member("a")));
         nodes.get(2).consensus().bootstrap(List.of(member("c"), member("b"), member("a")));
         TestNode leader = leaderOf(nodes);
@@ -57,7 +57,7 @@ abstract class DurableContract extends ConsensusContract {
     }
 
     @Test
-    void beginsAClusterWhenOnlyOneIsGivenTheList() {
+    void bootstrapsFromASingleMember() {
         TestCluster cluster = open();
         List<TestNode> nodes = Stream.of("a", "b", "c").map(cluster::start).toList();
         assertThat(nodes.get(1).consensus().bootstrap(List.of(member("a"), member("b"), member("c"))))
@@ -71,7 +71,7 @@ abstract class DurableContract extends ConsensusContract {
     }
 
     @Test
-    void keepsClustersApartThatBeganWithDifferentLists() {
+    void separatelyBootstrappedClustersDoNotMerge() {
         TestCluster cluster = open();
         TestNode a = cluster.start("a");
         TestNode b = cluster.start("b");
@@ -89,9 +89,9 @@ abstract class DurableContract extends ConsensusContract {
         assertThat(a.consensus().members()).extracting(Member::id).containsExactly("a");
     }
 
-    /** Else the restore would be taken from the log again at each start until enough was written after it. */
+    /** Otherwise every restart would replay the restore until enough later writes triggered a snapshot. */
     @Test
-    void everyMemberMakesASnapshotAfterARestore() {
+    void everyMemberTakesASnapshotAfterARestore() {
         List<TestNode> nodes = startAll(open("a", "b", "c"));
         Consensus leader = leaderOf(nodes).consensus();
         applied(leader.apply(step(RestoreRequest.BEGIN, 0, new byte[] {(byte) 0x80}), Consensus.ANY_TERM));
@@ -104,7 +104,7 @@ abstract class DurableContract extends ConsensusContract {
     }
 
     @Test
-    void findsEverythingAgainWhenAllAreStartedAnew() {
+    void keepsDataAcrossAFullRestart() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         TestNode leader = leaderOf(nodes);
@@ -125,7 +125,7 @@ abstract class DurableContract extends ConsensusContract {
     }
 
     @Test
-    void keepsANonVoterThatCannotBeReachedWhenItIsToVote() {
+    void failedPromotionKeepsTheNonVoter() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         TestNode leader = leaderOf(nodes);
@@ -149,9 +149,12 @@ abstract class DurableContract extends ConsensusContract {
                 .hasSize(4);
     }
 
-    /** Wherever the change is when its leader is cut off, the member is in the list of the next one. Without its vote there are enough for a leader. */
+    /**
+     * The member stays in the next leader's configuration, however far the change got before the partition. A leader
+     * can be elected without its vote.
+     */
     @Test
-    void keepsAMemberWhoseVoteIsGivenOrTakenWhenTheLeaderIsLost() throws InterruptedException {
+    void keepsAMemberWhenTheLeaderIsLostDuringPromotionOrDemotion() throws InterruptedException {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
         TestCluster cluster = open("a", "b", "c", "d");
@@ -181,7 +184,7 @@ abstract class DurableContract extends ConsensusContract {
 
     /** config.md section 9: {@code raft_snapshot_interval} and {@code raft_snapshot_threshold} may change while the server runs. */
     @Test
-    void makesSnapshotsByTheRuleThatIsInForce() {
+    void appliesUpdatedSnapshotSettings() {
         TestNode node = open("a").start("a");
         leads(node);
         applied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
@@ -198,9 +201,12 @@ abstract class DurableContract extends ConsensusContract {
                 .until(() -> node.consensus().stats().lastSnapshotIndex() >= index + 2);
     }
 
-    /** Two writers go on while members are cut off, healed, demoted, promoted, removed and added; what was acknowledged is there at the end. */
+    /**
+     * Two writers run while members are partitioned, healed, demoted, promoted, removed and added. Every acknowledged
+     * write must survive.
+     */
     @Test
-    void losesNothingAcknowledgedWhileMembersComeGoAndAreCutOff() throws InterruptedException {
+    void keepsAcknowledgedWritesThroughMembershipChangesAndPartitions() throws InterruptedException {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
         TestCluster cluster = open("a", "b", "c");
@@ -244,7 +250,7 @@ abstract class DurableContract extends ConsensusContract {
                 .allMatch(key -> has(last.consensus().snapshot(), key));
     }
 
-    /** Writes until it is acknowledged: on a busy machine leadership may change meanwhile. */
+    /** Retries a write until it is acknowledged, because leadership may change on a busy machine. */
     private static void settle(List<TestNode> nodes, String key, String value) {
         await().atMost(Duration.ofSeconds(60)).until(() -> {
             Reply<Submission> reply = leaderOf(nodes).consensus().apply(set(key, value), Consensus.ANY_TERM);
@@ -252,7 +258,7 @@ abstract class DurableContract extends ConsensusContract {
         });
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // yields only to spare the processor while nobody leads
+    @SuppressWarnings("ThreadPriorityCheck") // yields only to save CPU while there is no leader
     private static void write(List<TestNode> nodes, String key, Queue<String> acknowledged) {
         for (TestNode node : List.copyOf(nodes)) {
             if (node.consensus().leadership().leading()) {
@@ -266,7 +272,7 @@ abstract class DurableContract extends ConsensusContract {
         Thread.yield();
     }
 
-    /** Asks the leader for a change and does not mind whether it succeeds. Three voters stay at least. */
+    /** Requests a configuration change and ignores the result. Keeps at least three voters. */
     private static void change(List<TestNode> nodes, String id, int kind) {
         nodes.stream()
                 .filter(node -> node.consensus().leadership().leading())
@@ -285,7 +291,7 @@ abstract class DurableContract extends ConsensusContract {
     }
 
     @Test
-    void agreesOnCommandsOfManyMegabytesInPiecesAndKeepsThemInSnapshots() {
+    void replicatesAndSnapshotsChunkedCommands() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         for (int number = 0; number < 4; number++) {

@@ -39,9 +39,11 @@ class JRaftConsensusTest extends DurableContract {
         return new JRaftTestCluster(List.of(ids), directory);
     }
 
-    /** Ongaro's thesis, section 4.2.3: a server that was removed, and does not know it, asks for votes in higher and higher terms. */
+    /**
+     * Raft dissertation, section 4.2.3: a server that does not know it was removed requests votes in ever higher terms.
+     */
     @Test
-    void followsNobodyIntoAHigherTermWhoIsNoVoter() {
+    void nonVoterCannotRaiseTheTerm() {
         JRaftTestCluster cluster = new JRaftTestCluster(List.of("a", "b", "c"), directory);
         try (cluster) {
             List<TestCluster.TestNode> nodes = startAll(cluster);
@@ -59,7 +61,7 @@ class JRaftConsensusTest extends DurableContract {
         }
     }
 
-    /** Counts what it is told. */
+    /** Counts the observer callbacks. */
     private static final class Counting implements RaftObserver {
 
         private final AtomicLong entries = new AtomicLong();
@@ -93,7 +95,7 @@ class JRaftConsensusTest extends DurableContract {
     }
 
     @Test
-    void tellsAnObserverOfItsLogAndItsSnapshots() {
+    void reportsLogAndSnapshotMetrics() {
         JRaftTestCluster cluster = new JRaftTestCluster(List.of("a"), directory);
         try (cluster) {
             Counting first = new Counting();

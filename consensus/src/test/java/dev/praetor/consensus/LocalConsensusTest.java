@@ -41,7 +41,7 @@ class LocalConsensusTest extends ConsensusContract {
             return new TestNode(id, node, recorder);
         }
 
-        /** As it always starts: it keeps nothing, and the cluster knows its members. */
+        /** An in-memory member always starts empty, and the cluster holds the configuration. */
         @Override
         public TestNode startWithNothing(String id) {
             return start(id);

@@ -23,8 +23,9 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs a cluster in memory through random commands, cuts, stops and moves of leadership, in a random but repeatable order of all its tasks, and checks
- * Raft's promises (Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, figure 3) after each step.
+ * Runs an in-memory cluster through random commands, partitions, restarts and leadership transfers, scheduling tasks in
+ * a seeded random order. Checks Raft's safety properties after each step (Ongaro and Ousterhout, "In Search of an
+ * Understandable Consensus Algorithm", figure 3).
  */
 class LocalSimulationTest {
 
@@ -32,7 +33,7 @@ class LocalSimulationTest {
     private static final int STEPS = 300;
 
     @Test
-    void keepsItsPromisesWhateverHappens() {
+    void keepsSafetyPropertiesUnderRandomFaults() {
         long first = Long.getLong("praetor.seed", 1);
         for (long seed = first; seed < first + SEEDS; seed++) {
             new Run(seed).play();
@@ -45,7 +46,7 @@ class LocalSimulationTest {
         assertThat(new Run(seed).play()).as("seed %d", seed).isEqualTo(new Run(seed).play());
     }
 
-    /** Takes any waiting task next, as the seed says. */
+    /** Runs queued tasks in a seeded random order. */
     private static final class Shuffler implements Executor {
 
         private final List<Runnable> waiting = new ArrayList<>();
@@ -156,7 +157,7 @@ class LocalSimulationTest {
             }
         }
 
-        /** Memory is lost with its process: only one at a time goes, when the others have everything. */
+        /** A stopped member loses its state, so stop only one at a time, after the others have caught up. */
         private void stopOrStart(String id) {
             if (!running.containsKey(id)) {
                 start(id);

@@ -23,7 +23,7 @@ import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract with durable members that speak over TCP on 127.0.0.1. */
+/** Runs the contract tests with durable members over TCP on 127.0.0.1. */
 class NetworkConsensusTest extends DurableContract {
 
     @TempDir
@@ -34,9 +34,9 @@ class NetworkConsensusTest extends DurableContract {
         return new NetworkTestCluster(List.of(ids), directory, 1);
     }
 
-    /** With an election timeout of a minute, which nobody here would wait for. */
+    /** The election timeout is one minute, longer than this test waits. */
     @Test
-    void replacesALeaderWhoseProcessIsGoneWithoutWaitingForTheElectionTimeout() throws InterruptedException {
+    void failsOverBeforeTheElectionTimeoutWhenTheLeaderExits() throws InterruptedException {
         NetworkTestCluster cluster = new NetworkTestCluster(List.of("a"), directory, 200);
         try (cluster) {
             TestCluster.TestNode leader = cluster.start("a");
@@ -46,12 +46,12 @@ class NetworkConsensusTest extends DurableContract {
                 Commands.await(leader.consensus().addMember(NetworkTestCluster.member(other.id())));
             }
             long index = Commands.applied(leader.consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
-            // Or the first heir may know less than the other, who does not vote for it then.
+            // Otherwise the first candidate's log may be behind, and it would lose the vote.
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> others.stream()
                             .allMatch(other -> other.consensus().stats().lastLogIndex()
                                     == leader.consensus().stats().lastLogIndex()));
-            cluster.vanish("a");
+            cluster.kill("a");
             TestCluster.TestNode next = leaderOf(others);
             assertThat(next.consensus().snapshot().index()).isGreaterThanOrEqualTo(index);
             Commands.applied(next.consensus().apply(Commands.set("b", "1"), Consensus.ANY_TERM));
@@ -59,7 +59,7 @@ class NetworkConsensusTest extends DurableContract {
     }
 
     @Test
-    void findsAMemberAgainThatComesBackAtAnotherAddress() throws InterruptedException {
+    void reconnectsToAMemberAtANewAddress() throws InterruptedException {
         NetworkTestCluster cluster = new NetworkTestCluster(List.of("a", "b", "c"), directory, 1);
         cluster.addresses = cluster.network::address;
         try (cluster) {
@@ -69,8 +69,8 @@ class NetworkConsensusTest extends DurableContract {
             String moved = followers.getFirst().id();
             String before = cluster.network.address(moved);
             followers.getFirst().consensus().close();
-            cluster.vanish(moved);
-            // Somebody else has the address from now on.
+            cluster.kill(moved);
+            // Another process takes over the address.
             cluster.network.listen(
                     "nobody", Integer.parseInt(before.substring(before.lastIndexOf(':') + 1)), channel -> {});
             long index = Commands.applied(leader.consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
@@ -88,9 +88,12 @@ class NetworkConsensusTest extends DurableContract {
         }
     }
 
-    /** It was removed while it was away, so that its own list still has it, and stands for election for as long as it runs. */
+    /**
+     * The member was removed while it was down, so its own configuration still lists it and it keeps starting
+     * elections.
+     */
     @Test
-    void isNotDisturbedByAMemberThatWasRemovedAndComesBack() throws InterruptedException {
+    void removedMemberDoesNotDisruptTheLeader() throws InterruptedException {
         NetworkTestCluster cluster = new NetworkTestCluster(List.of("a", "b", "c"), directory, 5);
         try (cluster) {
             List<TestCluster.TestNode> nodes = startAll(cluster);
@@ -101,7 +104,7 @@ class NetworkConsensusTest extends DurableContract {
                     .until(() -> removed.consensus().snapshot().index()
                             == leader.consensus().snapshot().index());
             removed.consensus().close();
-            cluster.vanish(removed.id());
+            cluster.kill(removed.id());
             Commands.await(leader.consensus().removeMember(removed.id()));
             long term = leader.consensus().leadership().term();
             TestCluster.TestNode back = cluster.start(removed.id());
@@ -180,8 +183,8 @@ class NetworkConsensusTest extends DurableContract {
             return start(id, List.of());
         }
 
-        /** As when its process is killed: connections are closed, and the port refuses new ones. */
-        void vanish(String id) throws InterruptedException {
+        /** Simulates a killed process: its connections close and its port refuses new ones. */
+        void kill(String id) throws InterruptedException {
             network.close(id);
             transports.get(id).close();
         }

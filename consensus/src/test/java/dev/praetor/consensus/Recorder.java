@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A listener that keeps what it was told. */
+/** A listener that records its callbacks. */
 final class Recorder implements CommitListener {
 
     final List<Long> indexes = new CopyOnWriteArrayList<>();
-    /** How long each command waited, negative for those of others. */
+    /** The commit latency of each command; negative for commands proposed by other members. */
     final List<Long> waited = new CopyOnWriteArrayList<>();
 
     final AtomicInteger replaced = new AtomicInteger();

@@ -2,24 +2,24 @@ package dev.praetor.consensus;
 
 import java.util.List;
 
-/** Members of one cluster in this JVM, for tests of the contract. */
+/** A cluster in this JVM, for the contract tests. */
 interface TestCluster extends AutoCloseable {
 
-    /** A running member and what its listener was told. */
+    /** A running member and its recorded callbacks. */
     record TestNode(String id, Consensus consensus, Recorder recorder) {}
 
-    /** Starts a member for the first time or again; those named when the cluster was made are its first voters. */
+    /** Starts or restarts a member. The members named when the cluster was created are its initial voters. */
     TestNode start(String id);
 
-    /** Starts a stopped member that has lost all that it kept and is told of no others. */
+    /** Restarts a stopped member with no data and no initial voters. */
     TestNode startWithNothing(String id);
 
-    /** Cuts a member off from all others. */
+    /** Partitions a member from all others. */
     void isolate(String id);
 
     void heal();
 
-    /** How many entries the log begins with before the first command may differ, the order of the members not. */
+    /** Returns the initial voters, in order. */
     List<String> ids();
 
     @Override

@@ -5,39 +5,46 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * One connection of first byte 5, seen from either end: messages, then bytes until a side says that it has no more (wire-rpc.md section 8). Its streams block
- * and belong on virtual threads, one reader and one writer at most; no more than {@link #BUFFER} bytes are held in either direction, so that whoever does
- * not read slows the other end down. After {@link #close} and when the connection breaks they throw {@link java.io.IOException}.
+ * Either end of a snapshot connection (first byte 5): messages, followed by raw bytes until the sender half-closes
+ * (wire-rpc.md section 8). The streams block, so use them on virtual threads, with at most one reader and one writer.
+ * At most {@link #BUFFER} bytes are buffered in each direction, so a slow reader applies backpressure. After
+ * {@link #close} or a connection failure, the streams throw {@link java.io.IOException}.
  */
 public interface ArchiveExchange extends Closeable {
 
-    /** How many bytes wait between the connection and a stream before the other side is held up. */
+    /** The number of bytes buffered in each direction before backpressure applies. */
     int BUFFER = 256 * 1024;
 
-    /** The other end. */
+    /** Returns the peer. */
     CallOrigin origin();
 
     /**
-     * What the other end sends. {@code read} answers -1 when it half-closed (over TLS: close_notify); a connection that just breaks is an exception, so that a
-     * cut archive never passes for a whole one. Reading waits at most as long as the connection's silence is allowed, see the maker.
+     * Returns the data from the peer. {@code read} returns -1 after a half-close (close_notify over TLS). A broken
+     * connection throws instead, so that a truncated snapshot is never mistaken for a complete one. Reads time out
+     * after the implementation's idle timeout.
      */
     InputStream input();
 
     /**
-     * What goes to the other end. A write that fails may mean that the other end has answered already, without waiting for the rest: the answer is to be looked
-     * for in {@link #input}. {@code flush} hands over what is buffered; {@code close} flushes and half-closes, the other direction stays open.
+     * Returns the stream to the peer. If a write fails, the peer may have responded early, so check {@link #input} for
+     * the response. {@code flush} sends the buffered data. {@code close} flushes and half-closes, leaving the other
+     * direction open.
      */
     OutputStream output();
 
     /**
-     * The next msgpack value of {@link #input}, as bytes: the request on the server's side, the reply on the client's. What follows it is read from the stream.
+     * Reads the next msgpack value from {@link #input}: the request on the server, or the response on the client. The
+     * data after it remains in the stream.
      *
-     * @param limit the most bytes it may have
-     * @throws java.io.IOException when the connection ends before the value does, or it is larger or damaged
+     * @param limit the maximum size in bytes
+     * @throws java.io.IOException if the connection ends early, or the value is too large or malformed
      */
     byte[] readValue(int limit) throws java.io.IOException;
 
-    /** Closes the connection at once, or, where {@link #output} was closed, as soon as the rest is sent. Idempotent, any thread. */
+    /**
+     * Closes the connection immediately or, if {@link #output} was closed, once the remaining data is sent. Thread-safe
+     * and idempotent.
+     */
     @Override
     void close();
 }

@@ -2,14 +2,15 @@ package dev.praetor.rpc;
 
 import java.io.IOException;
 
-/** Answers connections of first byte 5. */
+/** Serves snapshot connections (first byte 5). */
 @FunctionalInterface
 public interface ArchiveHandler {
 
     /**
-     * Serves one connection: reads the request with {@link ArchiveExchange#readValue}, for a restore the archive from its input, writes the reply value and
-     * for a save the archive. Called on a virtual thread of its own; may block. The exchange is closed when it returns; an exception breaks the connection
-     * without the half-close that would make what was sent look whole.
+     * Serves one connection. It reads the request with {@link ArchiveExchange#readValue}, followed by the snapshot for
+     * a restore, then writes the response, followed by the snapshot for a save. Runs on its own virtual thread and may
+     * block. The exchange is closed on return. An exception aborts the connection without a half-close, so that partial
+     * data does not look complete.
      */
     void serve(ArchiveExchange exchange) throws IOException;
 }

@@ -3,20 +3,21 @@ package dev.praetor.rpc;
 import dev.praetor.base.reply.Reply;
 import java.time.Duration;
 
-/** Calls other servers' ports. Any thread; never blocks. */
+/** Makes RPCs to other servers. Thread-safe and non-blocking. */
 public interface CallClient extends AutoCloseable {
 
     /**
-     * Makes one call on an idle stream of a connection that is kept, or on a new one.
+     * Makes one call on an idle or new stream of a pooled connection.
      *
      * @param body the argument, exactly one msgpack value
-     * @param timeout from now to the reply
-     * @return the reply, exactly one msgpack value. Fails with {@link RemoteException} when the server answered with an error, with
-     *     {@link CallFailedException} when no answer came. Cancelling closes the stream, which ends a blocking query on the other side
+     * @param timeout the time allowed for the response, starting now
+     * @return the response, exactly one msgpack value. Fails with {@link RemoteException} if the server returns an
+     *     error, or with {@link CallFailedException} if there is no response. Canceling closes the stream, which ends a
+     *     blocking query on the server
      */
     Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout);
 
-    /** Closes all connections; calls under way fail. Idempotent. */
+    /** Closes all connections and fails the calls in flight. Idempotent. */
     @Override
     void close();
 }

@@ -2,7 +2,10 @@ package dev.praetor.rpc;
 
 import org.jspecify.annotations.Nullable;
 
-/** A call to which no answer came. Its message is the bare reason, in Go's words where it has some: {@code EOF}, {@code i/o deadline reached}. */
+/**
+ * Signals that a call got no response. The message is the bare reason, using Go's wording where it exists, such as
+ * {@code EOF} or {@code i/o deadline reached}.
+ */
 public final class CallFailedException extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -11,9 +14,9 @@ public final class CallFailedException extends Exception {
     private final boolean sent;
 
     /**
-     * Says why a call on a connection failed.
+     * Creates an error for a call that failed on an established connection.
      *
-     * @param sent whether the server may have got the call, so that only a read may be repeated
+     * @param sent whether the server may have received the call, in which case only reads are safe to retry
      */
     public CallFailedException(String text, boolean sent, @Nullable Throwable cause) {
         this(text, true, sent, cause);
@@ -25,17 +28,20 @@ public final class CallFailedException extends Exception {
         this.sent = sent;
     }
 
-    /** Says why there was no connection to make a call on. */
+    /** Creates an error for a call that failed because there was no connection. */
     public static CallFailedException unconnected(String text, @Nullable Throwable cause) {
         return new CallFailedException(text, false, false, cause);
     }
 
-    /** Whether the server may have got the call. */
+    /** Returns whether the server may have received the call. */
     public boolean sent() {
         return sent;
     }
 
-    /** The message as Consul's callers show it: {@code rpc error getting client: …} without a connection, else {@code rpc error making call: …}. */
+    /**
+     * Returns the message with Consul's prefix: {@code rpc error getting client: …} if there was no connection,
+     * otherwise {@code rpc error making call: …}.
+     */
     public String prefixed() {
         return (connected ? "rpc error making call: " : "rpc error getting client: ") + getMessage();
     }

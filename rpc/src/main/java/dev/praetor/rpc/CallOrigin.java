@@ -6,20 +6,20 @@ import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a call came from.
+ * The origin of a call.
  *
- * @param address the other end of its connection
- * @param insecure whether it came over TLS without a client certificate on a server that asks for one (first byte 7): only auto-encryption and
- *     auto-configuration may be called there, and nowhere else
+ * @param address the remote address of the connection
+ * @param insecure whether the connection uses TLS without a client certificate (first byte 7). Such connections may
+ *     call only auto-encrypt and auto-config, which are not served on other connections
  */
 public record CallOrigin(InetSocketAddress address, boolean insecure) {
 
-    /** How Consul's logs show the connection: {@code from=10.0.0.1:50534}. */
+    /** Formats the origin as in Consul's logs: {@code from=10.0.0.1:50534}. */
     public String from() {
         return from(address);
     }
 
-    /** The same of any address. */
+    /** Formats any address in the same way. */
     public static String from(@Nullable SocketAddress address) {
         if (address instanceof InetSocketAddress internet && internet.getAddress() != null) {
             return "from=" + GoAddress.text(internet);

@@ -2,15 +2,16 @@ package dev.praetor.rpc;
 
 import io.netty.channel.Channel;
 
-/** Takes over a connection to the server port whose protocol is known, such as Raft's. */
+/** Takes over a server port connection for a specific protocol, such as Raft. */
 @FunctionalInterface
 public interface ChannelTakeover {
 
     /**
-     * Gets a connection whose type byte (and TLS, which stays in the pipeline) is behind it. Called on the channel's event loop; handlers that are added at
-     * the end of the pipeline before it returns see every byte that follows. The connection is the taker's from now on: to close, to time out, to bound.
+     * Receives a connection whose protocol byte has been consumed. Any TLS handler stays in the pipeline. Called on the
+     * channel's event loop; handlers appended to the pipeline before this returns see all remaining bytes. The
+     * implementation becomes responsible for closing the connection and for its timeouts and limits.
      *
-     * @param origin the other end; its address counts against the connections a client may have until the channel closes
+     * @param origin the peer, whose per-client connection limit includes this channel until it closes
      */
     void take(Channel channel, CallOrigin origin);
 }

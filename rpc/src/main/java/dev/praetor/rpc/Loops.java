@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The event loops that the server port and the connections to other servers' ports run on, with the channel types that go with them. Any thread. */
+/** The event loops and matching channel types for the server port and for outbound server connections. Thread-safe. */
 public final class Loops implements AutoCloseable {
 
     private final EventLoopGroup group;
@@ -39,7 +39,7 @@ public final class Loops implements AutoCloseable {
         this.owned = owned;
     }
 
-    /** Loops of their own, with epoll when there is one; closed with this. */
+    /** Creates dedicated loops, using epoll if available. They are shut down by {@link #close}. */
     public static Loops create(int threads) {
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory handlers = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
@@ -48,10 +48,10 @@ public final class Loops implements AutoCloseable {
     }
 
     /**
-     * Loops that others run too, such as those of the HTTP API: a call that is made on one of them stays on it, which saves two hand-overs between threads.
-     * Not closed with this.
+     * Wraps shared loops, such as those of the HTTP API. A call made on one of them stays on it, which saves two thread
+     * handoffs. They are not shut down by {@link #close}.
      *
-     * @param epoll whether they are of the native transport
+     * @param epoll whether they use the native transport
      */
     public static Loops shared(EventLoopGroup group, boolean epoll) {
         return new Loops(group, epoll, false);
@@ -69,7 +69,7 @@ public final class Loops implements AutoCloseable {
         return epoll ? EpollSocketChannel.class : NioSocketChannel.class;
     }
 
-    /** The loop whose thread this is; null on any other thread. */
+    /** Returns the loop of the current thread, or null on any other thread. */
     public @Nullable EventLoop current() {
         Thread thread = Thread.currentThread();
         for (EventLoop each : all) {
@@ -80,17 +80,17 @@ public final class Loops implements AutoCloseable {
         return null;
     }
 
-    /** Always the same loop for the same number. */
+    /** Returns a loop, always the same one for the same number. */
     public EventLoop of(int number) {
         return all[Math.floorMod(number, all.length)];
     }
 
-    /** Ends loops of our own and with them all their connections. Idempotent. */
+    /** Shuts down dedicated loops and their connections. Idempotent. */
     @Override
     public void close() {
         if (owned) {
-            // Without a quiet period a loop that has just run tasks ends before it has closed its connections.
-            // In a quiet period the loop sleeps for 100 ms; one of a nanosecond is over before that.
+            // Without a quiet period, a loop that has just run tasks exits before closing its connections. A loop
+            // sleeps for 100 ms during a quiet period, but a period of one nanosecond ends before that.
             group.shutdownGracefully(1, 2_000_000_000, TimeUnit.NANOSECONDS).awaitUninterruptibly();
         }
     }

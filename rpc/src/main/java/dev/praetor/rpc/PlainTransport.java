@@ -6,7 +6,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** A server port without TLS. */
+/** Transport security with TLS disabled. */
 final class PlainTransport implements TransportSecurity {
 
     @Override

@@ -2,24 +2,26 @@ package dev.praetor.rpc;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a connection to a server port speaks, as its first byte or its TLS ALPN name says (wire-rpc.md section 1). */
+/**
+ * The protocol of a server port connection, selected by its first byte or its TLS ALPN name (wire-rpc.md section 1).
+ */
 public enum PortProtocol {
-    /** Go's net/rpc straight on the connection. */
+    /** Go's net/rpc directly on the connection. */
     SINGLE(0, "consul/rpc-single"),
-    /** Our Raft transport. */
+    /** Praetor's Raft transport. */
     RAFT(1, "consul/raft"),
-    /** yamux, every stream of which carries net/rpc. */
+    /** Yamux, with net/rpc on each stream. */
     MULTIPLEX(4, "consul/rpc-multi"),
-    /** One snapshot that is saved or restored. */
+    /** A single snapshot save or restore. */
     SNAPSHOT(5, "consul/rpc-snapshot"),
-    /** TLS without a client certificate with net/rpc in it, for agents that have none yet. It has no ALPN name. */
+    /** Net/rpc over TLS without a client certificate, for agents that do not have one yet. It has no ALPN name. */
     INSECURE(7, ""),
     /** HTTP/2 with prior knowledge. */
     GRPC(8, "consul/rpc-grpc"),
-    /** gRPC again. */
+    /** Also gRPC. */
     RAFT_FORWARDING(9, "consul/raft-forwarding");
 
-    /** The first byte that announces TLS, within which the protocol's own byte follows. */
+    /** The first byte that selects TLS. The protocol's own byte follows inside TLS. */
     public static final int TLS = 3;
 
     private final int code;
@@ -30,17 +32,17 @@ public enum PortProtocol {
         this.alpn = alpn;
     }
 
-    /** Its first byte. */
+    /** Returns the protocol's first byte. */
     public int code() {
         return code;
     }
 
-    /** Its name in TLS that starts natively; empty when it has none. */
+    /** Returns the ALPN name for native TLS, or an empty string if there is none. */
     public String alpn() {
         return alpn;
     }
 
-    /** The protocol of a first byte; null for {@link #TLS} and for what nobody serves. */
+    /** Returns the protocol for a first byte, or null for {@link #TLS} and unsupported bytes. */
     public static @Nullable PortProtocol of(int code) {
         for (PortProtocol each : values()) {
             if (each.code == code) {
@@ -50,7 +52,7 @@ public enum PortProtocol {
         return null;
     }
 
-    /** The protocol of an ALPN name; null for an unknown one. */
+    /** Returns the protocol for an ALPN name, or null if it is unknown. */
     public static @Nullable PortProtocol ofAlpn(String name) {
         for (PortProtocol each : values()) {
             if (!each.alpn.isEmpty() && each.alpn.equals(name)) {

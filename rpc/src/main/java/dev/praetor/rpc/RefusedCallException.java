@@ -1,9 +1,9 @@
 package dev.praetor.rpc;
 
 /**
- * A call was turned away before it reached its method: there is no such method, or a limit is exceeded. The caller gets the message; the stream is closed after
- * it, as Consul does, which also counts it as {@code rpc.request_error}. A {@link dev.praetor.model.wire.MsgpackException}, for an argument that cannot be
- * read, has the same effect.
+ * Signals that a call was rejected before reaching its method, because the method does not exist or a limit was
+ * exceeded. As in Consul, the caller receives the message, the stream is closed, and {@code rpc.request_error} is
+ * incremented. A {@link dev.praetor.model.wire.MsgpackException} for an undecodable argument has the same effect.
  */
 public final class RefusedCallException extends RuntimeException {
 

@@ -1,6 +1,9 @@
 package dev.praetor.rpc;
 
-/** The server that was called answered with an error; its text is the message, as it came over the wire. Nothing of the call needs to be repeated. */
+/**
+ * Signals that the server responded with an error. The message is the error as received. The call does not need to be
+ * retried.
+ */
 public final class RemoteException extends Exception {
 
     private static final long serialVersionUID = 1;

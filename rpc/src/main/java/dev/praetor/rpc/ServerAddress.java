@@ -6,14 +6,14 @@ import java.net.InetSocketAddress;
 /**
  * A server to call.
  *
- * @param datacenter decides, with the settings, whether TLS is spoken and which name its certificate must have
- * @param nodeName the server's node
- * @param address resolved; of its server port
- * @param tls whether it says of itself that it speaks TLS
+ * @param datacenter together with the settings, determines whether TLS is used and which certificate name is required
+ * @param nodeName the server's node name
+ * @param address the resolved address of its server port
+ * @param tls whether the server advertises TLS
  */
 public record ServerAddress(String datacenter, String nodeName, InetSocketAddress address, boolean tls) {
 
-    /** {@code ip:port}, IPv6 in brackets. */
+    /** Returns {@code ip:port}, with an IPv6 address in brackets. */
     public String hostAndPort() {
         return GoAddress.text(address);
     }

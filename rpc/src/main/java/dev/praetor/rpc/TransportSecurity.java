@@ -6,52 +6,52 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the server port and connections to other servers' ports do about TLS ({@code tls.internal_rpc}). Asked anew for every connection, so that a reload
- * takes effect with the next one. Any thread.
+ * The TLS policy for inbound and outbound server port connections ({@code tls.internal_rpc}). It is consulted for every
+ * connection, so a reload applies to the next one. Thread-safe.
  */
 public interface TransportSecurity {
 
     /** No TLS in either direction. */
     TransportSecurity PLAIN = new PlainTransport();
 
-    /** How TLS began on a connection that came in. */
+    /** How TLS was started on an inbound connection. */
     enum Start {
-        /** By its first byte; clients are asked for certificates where {@link #required}. */
+        /** By the TLS first byte. A client certificate is requested if {@link #required} is true. */
         ANNOUNCED,
-        /** By its first byte, for agents that have no certificate yet: nobody is asked for one. */
+        /** By the insecure first byte, for agents that have no certificate yet. No client certificate is requested. */
         INSECURE,
-        /** Without a first byte, as through gateways of other datacenters: everybody is asked for a certificate. */
+        /** Without a first byte, as through mesh gateways. A client certificate is always requested. */
         NATIVE
     }
 
-    /** Whether there are a certificate and authorities, so that TLS may begin without being announced. */
+    /** Returns whether a certificate and CAs are configured, so that native TLS can be accepted. */
     boolean offered();
 
-    /** Whether connections without TLS and without a client certificate are turned away ({@code verify_incoming}). */
+    /** Returns whether connections must use TLS with a client certificate ({@code verify_incoming}). */
     boolean required();
 
     /**
-     * The engine of a connection that came in.
+     * Creates the engine for an inbound connection.
      *
-     * @throws SSLException when there is no certificate to serve with
+     * @throws SSLException if there is no server certificate
      */
     SSLEngine incoming(Start start) throws SSLException;
 
-    /** Whether connections to servers of a datacenter speak TLS ({@code verify_outgoing}, {@code verify_server_hostname}). */
+    /** Returns whether connections to a server use TLS ({@code verify_outgoing}, {@code verify_server_hostname}). */
     boolean outgoing(ServerAddress server);
 
-    /** The engine of a connection to a server; the server's certificate is checked as configured. */
+    /** Creates the engine for an outbound connection. It verifies the server's certificate as configured. */
     SSLEngine connecting(ServerAddress server) throws SSLException;
 
-    /** Why TLS failed on a connection of either direction, as a sentence for the log. */
+    /** Describes an inbound or outbound TLS failure for the log. */
     String reason(SSLException failure);
 
     /**
-     * Why a client may not speak for a server of this datacenter, which Raft asks: under {@code verify_server_hostname} only one may whose certificate is valid
-     * for {@code server.<datacenter>.<domain>}.
+     * Checks that a client is a server of this datacenter, as Raft requires. With {@code verify_server_hostname}, its
+     * certificate must be valid for {@code server.<datacenter>.<domain>}.
      *
-     * @param session {@code null} of a connection without TLS
-     * @return a sentence for the log; {@code null} when it may
+     * @param session {@code null} for a connection without TLS
+     * @return the reason for rejecting the client, for the log, or {@code null} to accept it
      */
     @Nullable
     String serverRefusal(@Nullable SSLSession session);

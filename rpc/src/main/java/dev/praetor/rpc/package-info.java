@@ -1,6 +1,7 @@
 /**
- * The server port: first byte, TLS, yamux, Go's net/rpc with msgpack bodies, and the connections to other servers' ports
- * (wire-rpc.md sections 1 to 3). It is told whom to call; it knows neither gossip nor Raft nor what the calls mean.
+ * The server port and its clients: protocol byte, TLS, yamux, and Go's net/rpc with msgpack bodies (wire-rpc.md
+ * sections 1 to 3). Callers supply the server addresses; this module knows nothing about gossip, Raft or the meaning of
+ * the calls.
  */
 @NullMarked
 package dev.praetor.rpc;

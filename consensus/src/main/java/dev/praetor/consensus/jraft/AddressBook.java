@@ -1,8 +1,8 @@
 package dev.praetor.consensus.jraft;
 
-/** Where members are: their Raft identity does not say, so that addresses may change. Thread-safe. */
+/** Looks up member addresses. They are not part of the Raft identity, so that they can change. Thread-safe. */
 public interface AddressBook {
 
-    /** {@code ip:port} of a member's server port, empty when it is not known. */
+    /** Returns the {@code ip:port} of a member's server port, or an empty string if it is unknown. */
     String address(String memberId);
 }

@@ -35,8 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the engine calls on its apply thread, which owns the state machine: entries come in batches, each ends in one published snapshot, one call of the
- * listener, then the answers. Also makes and reads Raft's snapshots and follows who leads.
+ * JRaft's state machine adapter. It runs on the apply thread, which owns the state machine. For each batch of entries
+ * it publishes one snapshot, notifies the listener once, and then completes the proposals. It also saves and loads Raft
+ * snapshots and tracks leadership.
  */
 final class ApplyMachine extends StateMachineAdapter {
 
@@ -57,14 +58,16 @@ final class ApplyMachine extends StateMachineAdapter {
     private volatile long appliedTerm;
     private volatile long snapshotIndex;
     private volatile long snapshotTerm;
-    /** The newest entry that replaced the whole state; 0 when none did since the start. */
+    /** The index of the last entry that replaced the whole state, or 0 if there was none since startup. */
     private volatile long restoredIndex;
-    /** Why this member cannot go on. Guarded by this object's lock, as is the next. */
+    /** The first fatal error. Guarded by this object's lock, as is the next field. */
     private @Nullable String failure;
 
     private boolean started;
 
-    /** @param restored called after a command replaced the whole state, on the apply thread */
+    /**
+     * @param restored called on the apply thread after a command replaces the whole state
+     */
     ApplyMachine(
             String memberId,
             StateMachine machine,
@@ -101,23 +104,23 @@ final class ApplyMachine extends StateMachineAdapter {
         return snapshotTerm;
     }
 
-    /** Whether a restart would take a whole restore from the log again: no snapshot was made since. */
+    /** Returns whether a restart would replay a restore from the log, because no snapshot has been taken since. */
     boolean isRestoreInLog() {
         return restoredIndex > snapshotIndex;
     }
 
-    private record Answer(ProposalClosure closure, Submission.Applied submission) {}
+    private record Completion(ProposalClosure closure, Submission.Applied submission) {}
 
     @Override
     public void onApply(Iterator entries) {
         List<ChangeSet> changes = new ArrayList<>();
-        List<Answer> answers = new ArrayList<>();
+        List<Completion> completions = new ArrayList<>();
         long before = appliedIndex;
         long index = before;
         try {
             while (entries.hasNext()) {
                 index = entries.getIndex();
-                apply(entries, changes, answers);
+                apply(entries, changes, completions);
                 appliedTerm = entries.getTerm();
                 appliedIndex = index;
                 entries.next();
@@ -127,15 +130,15 @@ final class ApplyMachine extends StateMachineAdapter {
             entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, "entry %d: %s", index, broken));
         }
         publish(changes);
-        for (Answer answer : answers) {
-            answer.closure().applied(answer.submission());
+        for (Completion completion : completions) {
+            completion.closure().applied(completion.submission());
         }
         if (restoredIndex > before) {
             restored.run();
         }
     }
 
-    private void apply(Iterator entries, List<ChangeSet> changes, List<Answer> answers) {
+    private void apply(Iterator entries, List<ChangeSet> changes, List<Completion> completions) {
         ProposalClosure closure = entries.done() instanceof ProposalClosure own ? own : null;
         ByteBuffer entry = entries.getData();
         chunks.enter(entries.getTerm());
@@ -149,13 +152,13 @@ final class ApplyMachine extends StateMachineAdapter {
             }
             entry = ByteBuffer.wrap(whole);
         }
-        // Whoever proposed the command has it still: only others, and a restart, decode it.
+        // The proposer still has the command object, so only other members and replays need to decode it.
         Command command = closure == null ? decode(entry) : closure.proposal().command();
         if (command == null) {
             return;
         }
         if (command.type() == MessageType.RESTORE) {
-            // It may replace the state: what came before it is told first.
+            // A restore may replace the state, so publish the earlier changes first.
             publish(changes);
             changes.clear();
         }
@@ -171,7 +174,7 @@ final class ApplyMachine extends StateMachineAdapter {
         long waited = closure == null ? -1 : closure.proposal().waitedNanos(begin);
         listener.applied(command, waited, System.nanoTime() - begin);
         if (closure != null) {
-            answers.add(new Answer(
+            completions.add(new Completion(
                     closure, new Submission.Applied(machine.clientIndex(entries.getIndex()), applied.result())));
         }
     }
@@ -218,7 +221,7 @@ final class ApplyMachine extends StateMachineAdapter {
         } catch (IOException cause) {
             return new Status(RaftError.EIO, "cannot write the snapshot in %s: %s", directory, cause.getMessage());
         } catch (RuntimeException cause) {
-            // The engine takes no further snapshot until it has the status of this one.
+            // JRaft takes no further snapshots until it receives the status of this one.
             Tasks.failed("raft_snapshot", cause);
             return new Status(RaftError.EINTERNAL, "cannot write the snapshot in %s: %s", directory, cause);
         }
@@ -278,10 +281,13 @@ final class ApplyMachine extends StateMachineAdapter {
 
     @Override
     public void onError(RaftException error) {
-        fail("Raft cannot go on: " + error.getStatus().getErrorMsg(), error);
+        fail("fatal Raft error: " + error.getStatus().getErrorMsg(), error);
     }
 
-    /** The first failure is the cause of the others. While the member starts, whoever starts it is told instead. */
+    /**
+     * Keeps the first failure, which is the root cause. During startup it is reported by {@link #started} instead of
+     * the handler.
+     */
     private synchronized void fail(String message, Throwable cause) {
         if (failure == null) {
             failure = message;
@@ -295,7 +301,7 @@ final class ApplyMachine extends StateMachineAdapter {
         return started;
     }
 
-    /** From now on failures go to the handler; answers what failed before, or null. */
+    /** Sends later failures to the handler. Returns any failure that occurred during startup, or null. */
     synchronized @Nullable String started() {
         started = true;
         return failure;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.apache.commons.io.FileUtils;
 
-/** A snapshot that is put aside while another one of the same index is made: the engine's storage has no place for two. */
+/** Moves a snapshot aside while another with the same index is written, because JRaft's storage cannot hold both. */
 final class AsideSnapshot {
 
     private static final String NAME = "aside";
@@ -21,7 +21,7 @@ final class AsideSnapshot {
         this.aside = directory.resolve(NAME);
     }
 
-    /** After a crash: the other one was not finished, or this one is not needed any more. */
+    /** Recovers after a crash: restores the old snapshot if the new one is incomplete, and deletes it otherwise. */
     void takeBack() throws IOException {
         if (!Files.isDirectory(aside)) {
             return;

@@ -10,9 +10,10 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 
 /**
- * Sees to it that the engine notices when a new voter has caught up. The engine looks only when that voter answers for entries, and begins to look a moment after it
- * began to send them: one that has them all may have answered by then, and would not become a voter before the next write. So as long as it is not one, an entry that
- * does nothing is written at intervals. Any thread.
+ * Makes sure that JRaft notices when a new voter has caught up. JRaft checks only when the voter acknowledges entries,
+ * and starts checking shortly after replication begins. A voter that is already up to date may acknowledge before then,
+ * and would not be promoted until the next write. This class therefore appends no-op entries periodically until the
+ * promotion completes. Thread-safe.
  */
 final class CatchUp {
 
@@ -26,7 +27,7 @@ final class CatchUp {
         this.interval = interval;
     }
 
-    /** The same reply as that of an addition, until which entries are written. */
+    /** Appends no-op entries until {@code addition} completes, and returns its result. */
     Reply<Void> until(Reply<Void> addition) {
         Waiting waiting = new Waiting();
         PendingReply<Void> reply = new PendingReply<>();

@@ -6,25 +6,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts large commands together again. The pieces of one stand in the log in order, without those of another in between, all in one term; a piece that does
- * not continue what came before is of a command that never entered the log whole. What it holds follows from the log alone, so it is the same on every
- * member. Owned by the apply thread.
+ * Reassembles chunked commands. A command's chunks are in the log in order, in one term, and not interleaved with
+ * another command's chunks. A chunk that does not continue the sequence belongs to a command that was never fully
+ * appended. The state depends only on the log, so it is the same on every member. Confined to the apply thread.
  */
 final class ChunkAssembler {
 
     private Partial partial = Partial.NONE;
 
-    /** What is to be kept in a snapshot. */
+    /** Returns the incomplete command, to be saved in a snapshot. */
     Partial partial() {
         return partial;
     }
 
-    /** Goes on where a snapshot ends. */
+    /** Restores the incomplete command from a snapshot. */
     void restore(Partial kept) {
         partial = kept;
     }
 
-    /** An entry of a term comes: pieces of older terms will never be completed. */
+    /** Called with the term of each entry. Discards chunks from older terms, which can never be completed. */
     void enter(long term) {
         if (partial.term() != term) {
             partial = Partial.NONE;
@@ -32,22 +32,22 @@ final class ChunkAssembler {
     }
 
     /**
-     * Takes the next piece.
+     * Adds the next chunk.
      *
-     * @return the command's entry when this was its last piece, else null
-     * @throws MsgpackException when it is damaged
+     * @return the whole entry if this was the last chunk, otherwise null
+     * @throws MsgpackException if the chunk is corrupt
      */
     byte @Nullable [] add(long term, ByteBuffer entry) {
         ByteBuffer in = entry.duplicate();
         if (in.remaining() < Chunks.HEADER) {
-            throw new MsgpackException("a piece of a large entry that is cut short");
+            throw new MsgpackException("truncated log entry chunk");
         }
         in.get();
         long command = in.getLong();
         int number = in.getInt();
         int count = in.getInt();
         if (number < 0 || number >= count) {
-            throw new MsgpackException("piece " + number + " of " + count + " of a large entry");
+            throw new MsgpackException("invalid log entry chunk " + number + " of " + count);
         }
         byte[] bytes = new byte[in.remaining()];
         in.get(bytes);

@@ -6,21 +6,21 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Log entries above a megabyte as several entries (ARCHITECTURE.md section 5): a type byte of its own, the number of the command in eight bytes, of the
- * piece and of how many there are in four each, then the bytes. So one large command neither delays heartbeats nor needs its size of memory in one
- * message.
+ * Splits log entries larger than one megabyte into chunks (ARCHITECTURE.md section 5), so that a large command neither
+ * delays heartbeats nor needs one huge message. A chunk has a reserved type byte, an 8-byte command number, a 4-byte
+ * chunk number, a 4-byte chunk count, and the data.
  */
 final class Chunks {
 
-    /** No command has this type, nor will one. */
+    /** The type of chunk entries. Reserved; never used for a command. */
     static final byte TYPE = 126;
 
     static final int HEADER = 1 + Long.BYTES + 2 * Integer.BYTES;
 
-    /** An entry up to this size is left whole. */
+    /** Entries up to this size are not split. */
     static final int LARGEST_WHOLE = 1 << 20;
 
-    private static final int PIECE = 1 << 19;
+    private static final int CHUNK_SIZE = 1 << 19;
 
     private Chunks() {}
 
@@ -28,12 +28,13 @@ final class Chunks {
         return entry.hasRemaining() && entry.get(entry.position()) == TYPE;
     }
 
-    /** The entries of one that is too large, in order. */
+    /** Splits an entry into chunks, in order. */
     static List<byte[]> split(long command, byte[] entry) {
-        int count = (entry.length + PIECE - 1) / PIECE;
+        int count = (entry.length + CHUNK_SIZE - 1) / CHUNK_SIZE;
         List<byte[]> pieces = new ArrayList<>(count);
         for (int number = 0; number < count; number++) {
-            byte[] bytes = Arrays.copyOfRange(entry, number * PIECE, Math.min(entry.length, (number + 1) * PIECE));
+            byte[] bytes =
+                    Arrays.copyOfRange(entry, number * CHUNK_SIZE, Math.min(entry.length, (number + 1) * CHUNK_SIZE));
             pieces.add(ByteBuffer.allocate(HEADER + bytes.length)
                     .put(TYPE)
                     .putLong(command)

@@ -10,19 +10,20 @@ import io.netty.util.internal.ThreadExecutorMap;
 import java.util.concurrent.Executor;
 
 /**
- * Confirms that what this member has published holds all that was acknowledged. That is so while it leads: it is told that it does after it has applied what
- * earlier leaders acknowledged, and it publishes what it acknowledges itself before that. Thread-safe.
+ * Confirms that this member's published state includes every acknowledged write. This holds while it is the leader: it
+ * is told of its leadership only after applying the entries of earlier leaders, and it publishes its own writes before
+ * acknowledging them. Thread-safe.
  */
 final class ConfirmedReads {
 
-    private static final Executor ELSEWHERE = Thread::startVirtualThread;
+    private static final Executor VIRTUAL_THREADS = Thread::startVirtualThread;
 
     private final LeadershipFeed feed;
     private final MetaFile meta;
     private final Membership membership;
     private final LeadershipCheck check;
     private final RaftObserver observer;
-    private final ReadRounds rounds = new ReadRounds(this::leads, ConfirmedReads::home);
+    private final ReadRounds rounds = new ReadRounds(this::leads, ConfirmedReads::callerExecutor);
 
     ConfirmedReads(
             LeadershipFeed feed, MetaFile meta, Membership membership, LeadershipCheck check, RaftObserver observer) {
@@ -33,13 +34,13 @@ final class ConfirmedReads {
         this.observer = observer;
     }
 
-    /** Completes on the event loop that calls this, if one does. */
+    /** Confirms leadership. If called on an event loop, completes on the same loop. */
     Reply<Void> confirm() {
         if (!feed.newest().leading()) {
             return Statuses.notLeader();
         }
         if (membership.isOnlyVoter()) {
-            // Nobody else can have been elected.
+            // No other member can have been elected.
             return Reply.done();
         }
         long begin = System.nanoTime();
@@ -49,15 +50,18 @@ final class ConfirmedReads {
         });
     }
 
-    /** A member that has voted in a later term may not have been told yet that it leads no more. */
+    /**
+     * Also checks the stored term, because a member may vote in a later term before it learns that it is no longer the
+     * leader.
+     */
     private Reply<Boolean> leads() {
         Leadership now = feed.newest();
         return now.leading() && meta.getTerm() == now.term() ? check.isLatest(now.term()) : Reply.of(false);
     }
 
-    /** An event loop answers its own connections without waking another thread. */
-    private static Executor home() {
+    /** Prefers the calling event loop, which can respond on its own connections without waking another thread. */
+    private static Executor callerExecutor() {
         Executor loop = ThreadExecutorMap.currentExecutor();
-        return loop == null ? ELSEWHERE : loop;
+        return loop == null ? VIRTUAL_THREADS : loop;
     }
 }

@@ -8,7 +8,7 @@ import dev.praetor.consensus.jraft.rpc.RaftTransport;
 import dev.praetor.consensus.jraft.rpc.TransportOptions;
 import java.util.Collection;
 
-/** How the engine is set up (ARCHITECTURE.md section 5). */
+/** The JRaft configuration (ARCHITECTURE.md section 5). */
 final class EngineOptions {
 
     private static final int ELECTION_DELAY_MILLIS = 50;
@@ -42,7 +42,7 @@ final class EngineOptions {
         options.setSharedVoteTimer(true);
         options.setSharedStepDownTimer(true);
         options.setSharedSnapshotTimer(true);
-        // Snapshots are made on our own timers, so that one that is asked for is not refused for being too early.
+        // Snapshots run on Praetor's own timers, so that JRaft does not reject a requested snapshot as too early.
         options.setSnapshotIntervalSecs(0);
         options.setDisableCli(true);
         options.setLogUri(settings.directory().resolve("log").toString());

@@ -11,7 +11,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds out which cluster a member belongs to when it starts. */
+/** Determines a member's cluster ID at startup. */
 final class Identities {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
@@ -19,8 +19,8 @@ final class Identities {
     private Identities() {}
 
     /**
-     * That of the file when there is a log. A member without one belongs to no cluster, whatever it took part in before: nothing it could have promised to
-     * others is lost with it.
+     * Loads the cluster ID from its file if the member has a log. A member without a log belongs to no cluster,
+     * whatever its history, because it has no promises left to keep.
      */
     static ClusterIdentity open(JRaftSettings settings, RocksLog log, FatalErrorHandler fatal) {
         IdentityFile file = new IdentityFile(settings.directory(), fatal);
@@ -33,9 +33,9 @@ final class Identities {
     }
 
     /**
-     * Checks a member's identity against the configuration in its log, once that is read.
+     * Checks a member's identity against the configuration in its log, after the log has been read.
      *
-     * @throws ConsensusStartException if the member has data and peers but the file with its cluster ID is missing
+     * @throws ConsensusStartException if the member has data and peers but its cluster ID file is missing
      */
     static void verify(
             JRaftSettings settings,
@@ -60,7 +60,7 @@ final class Identities {
         }
     }
 
-    /** Whether a member has neither a log nor a snapshot. */
+    /** Returns whether a member has neither a log nor a snapshot. */
     static boolean isNew(JRaftSettings settings, RocksLog log) {
         return !log.hasEntries() && !SnapshotDirectory.hasSnapshot(settings.snapshots());
     }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** Raft's snapshots as the state itself writes them. */
+/** Reads and writes Raft snapshots in the state store's internal format. */
 public enum InternalStateFile implements StateFile {
     INSTANCE;
 

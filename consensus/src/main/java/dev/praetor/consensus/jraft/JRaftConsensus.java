@@ -50,10 +50,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A durable member: what it acknowledges is synced on a quorum's disks. Raft itself is SOFAJRaft's {@link NodeImpl}, used without its network layer and
- * with our own log storage.
+ * A durable Raft member: every acknowledged write is synced to disk on a quorum. Uses SOFAJRaft's {@link NodeImpl} with
+ * Praetor's own transport and log storage.
  *
- * <p>A member that is the only voter leads as soon as it has started.
+ * <p>A member that is the only voter becomes leader as soon as it starts.
  */
 public final class JRaftConsensus implements Consensus {
 
@@ -79,16 +79,16 @@ public final class JRaftConsensus implements Consensus {
     private final RaftTransport.Registration registration;
     private final PeerId self;
     private final NodeImpl node;
-    private final AtomicInteger unanswered = new AtomicInteger();
-    /** Counts commands that are proposed in pieces. Guarded by this object's lock. */
+    private final AtomicInteger inFlight = new AtomicInteger();
+    /** The number of chunked commands proposed so far. Guarded by this object's lock. */
     private long largeCommands;
 
-    /** When a snapshot is due, and the next look whether one is. Guarded by this object's lock, as is the next. */
+    /** The snapshot schedule. Guarded by this object's lock, as is the next field. */
     private SnapshotRule snapshotRule;
 
     private Timers.Timeout nextSnapshot;
 
-    private volatile List<String> beginners;
+    private volatile List<String> bootstrapVoters;
     private volatile Duration electionTimeout;
     private volatile boolean closed;
 
@@ -96,7 +96,7 @@ public final class JRaftConsensus implements Consensus {
             JRaftSettings settings,
             StateMachine state,
             CommitListener listener,
-            StateFile form,
+            StateFile stateFile,
             RaftTransport transport,
             AddressBook addresses,
             Timers timers,
@@ -114,17 +114,17 @@ public final class JRaftConsensus implements Consensus {
                 id,
                 state,
                 listener,
-                new SnapshotFiles(form),
+                new SnapshotFiles(stateFile),
                 feed,
                 observer,
                 fatal,
-                () -> events.execute(this::snapshotOfRestored));
+                () -> events.execute(this::snapshotAfterRestore));
         self = Peers.peer(id);
         Path directory = settings.directory();
         makeDirectory(directory);
         MetaFile meta = new MetaFile(directory, fatal);
-        log = openLog(settings, state, form, meta, fatal);
-        beginners = Identities.isNew(settings, log)
+        log = openLog(settings, state, stateFile, meta, fatal);
+        bootstrapVoters = Identities.isNew(settings, log)
                 ? settings.initialMembers().stream().map(Member::id).toList()
                 : List.of();
         cluster = openIdentity(fatal);
@@ -149,14 +149,17 @@ public final class JRaftConsensus implements Consensus {
                 settings.self().id(),
                 () -> electionTimeout);
         contact = new LeaderContact(new RequestDispatcher(meta::getTerm), feed, succession::leaderClosed);
-        cluster.connect(this::beginners, voters -> events.execute(() -> begin(voters)));
+        cluster.connect(this::bootstrapVoters, voters -> events.execute(() -> begin(voters)));
         registration = transport.serve(id, cluster, contact);
         boolean initialised = node.init(options);
         String cause = machine.started();
         if (!initialised || cause != null) {
             close();
             throw new ConsensusStartException(
-                    cause == null ? "cannot start Raft in " + directory + ", its log says why" : cause, null);
+                    cause == null
+                            ? "cannot start Raft in " + directory + "; see the preceding log messages for the cause"
+                            : cause,
+                    null);
         }
         try {
             Identities.verify(settings, log, cluster, members(), fatal);
@@ -169,21 +172,21 @@ public final class JRaftConsensus implements Consensus {
     }
 
     /**
-     * Starts a member; when this returns its log was read, but it may not have found or become a leader yet.
+     * Starts a member. On return its log has been read, but there may be no leader yet.
      *
-     * @throws ConsensusStartException when what is on disk cannot be used; nothing was changed then
+     * @throws ConsensusStartException if the data on disk is unusable, in which case nothing was changed
      */
     public static JRaftConsensus start(
             JRaftSettings settings,
             StateMachine state,
             CommitListener listener,
-            StateFile form,
+            StateFile stateFile,
             RaftTransport transport,
             AddressBook addresses,
             Timers timers,
             RaftObserver observer,
             FatalErrorHandler fatal) {
-        return new JRaftConsensus(settings, state, listener, form, transport, addresses, timers, observer, fatal);
+        return new JRaftConsensus(settings, state, listener, stateFile, transport, addresses, timers, observer, fatal);
     }
 
     private static void makeDirectory(Path directory) {
@@ -191,15 +194,15 @@ public final class JRaftConsensus implements Consensus {
             PrivateFiles.makeDirectory(directory);
         } catch (IOException cause) {
             throw new ConsensusStartException(
-                    "cannot make the directory " + directory + ": " + cause.getMessage(), cause);
+                    "cannot create the directory " + directory + ": " + cause.getMessage(), cause);
         }
     }
 
     private RocksLog openLog(
-            JRaftSettings given, StateMachine state, StateFile form, MetaFile meta, FatalErrorHandler fatal) {
+            JRaftSettings given, StateMachine state, StateFile stateFile, MetaFile meta, FatalErrorHandler fatal) {
         RocksLog opened = new RocksLog(given.directory().resolve("log"), fatal);
         try {
-            Recovery.run(given, opened, state, form);
+            Recovery.run(given, opened, state, stateFile);
             LostTerm.restore(given, opened, meta);
         } catch (ConsensusStartException refused) {
             opened.shutdown();
@@ -239,7 +242,7 @@ public final class JRaftConsensus implements Consensus {
         if (closed) {
             return;
         }
-        // RocksDB makes new files as it goes along, with modes of its own.
+        // RocksDB keeps creating files with its own permissions.
         Thread.startVirtualThread(() -> PrivateFiles.restrictTree(settings.directory()));
         if (machine.isRestoreInLog() || machine.appliedIndex() - machine.snapshotIndex() >= snapshotRule.threshold()) {
             Tasks.run("raft_snapshot", this::makeSnapshot);
@@ -247,8 +250,8 @@ public final class JRaftConsensus implements Consensus {
         nextSnapshot = scheduleSnapshot();
     }
 
-    /** The state was replaced: a restart is to begin with the new one instead of taking it from the log again. */
-    private synchronized void snapshotOfRestored() {
+    /** Takes a snapshot after a restore, so that a restart does not replay the restore from the log. */
+    private synchronized void snapshotAfterRestore() {
         if (!closed) {
             makeSnapshot();
         }
@@ -257,7 +260,7 @@ public final class JRaftConsensus implements Consensus {
     private void makeSnapshot() {
         snapshot(status -> {
             if (!status.isOk()) {
-                LOG.warn("no snapshot was made: {}", status.getErrorMsg());
+                LOG.warn("failed to take a Raft snapshot: {}", status.getErrorMsg());
             }
         });
     }
@@ -270,7 +273,7 @@ public final class JRaftConsensus implements Consensus {
                 && begin(voters.stream().map(Member::id).toList());
     }
 
-    /** Whether this member has neither a log nor a list of members. */
+    /** Returns whether this member has neither a log nor a configuration. */
     private boolean isNew() {
         return logPositions().last() == 0 && members().isEmpty();
     }
@@ -281,16 +284,16 @@ public final class JRaftConsensus implements Consensus {
         }
         Status status = node.resetPeers(EngineOptions.voters(voters));
         if (!status.isOk()) {
-            LOG.error("cannot begin a cluster: {}", status.getErrorMsg());
+            LOG.error("failed to bootstrap the cluster: {}", status.getErrorMsg());
             return false;
         }
-        beginners = List.copyOf(voters);
+        bootstrapVoters = List.copyOf(voters);
         return true;
     }
 
-    /** The voters that this member begins a cluster with, as long as none of them has written anything here. Takes no lock of the engine's. */
-    private List<String> beginners() {
-        return log.hasEntries() ? List.of() : beginners;
+    /** Returns the voters that this member bootstraps with, or none once its log has entries. Takes no JRaft lock. */
+    private List<String> bootstrapVoters() {
+        return log.hasEntries() ? List.of() : bootstrapVoters;
     }
 
     @Override
@@ -311,24 +314,24 @@ public final class JRaftConsensus implements Consensus {
         if (closed) {
             return Reply.of(new Submission.NotAccepted(SHUTDOWN));
         }
-        if (unanswered.incrementAndGet() > CAPACITY) {
-            unanswered.decrementAndGet();
+        if (inFlight.incrementAndGet() > CAPACITY) {
+            inFlight.decrementAndGet();
             return Reply.of(
                     new Submission.NotAccepted("the log is overloaded: " + CAPACITY + " commands wait to be applied"));
         }
         Proposal proposal = new Proposal(command, expectedTerm);
-        ProposalClosure closure = new ProposalClosure(proposal, unanswered);
+        ProposalClosure closure = new ProposalClosure(proposal, inFlight);
         byte[] entry = CommandCodec.encode(command);
         if (entry.length > Chunks.LARGEST_WHOLE) {
-            proposeInPieces(entry, expectedTerm, closure);
+            proposeInChunks(entry, expectedTerm, closure);
         } else {
             propose(entry, expectedTerm, closure);
         }
         return proposal.reply();
     }
 
-    /** One large command after another: pieces of two are never mixed. */
-    private synchronized void proposeInPieces(byte[] entry, long expectedTerm, ProposalClosure closure) {
+    /** Synchronized so that the chunks of two commands are never interleaved. */
+    private synchronized void proposeInChunks(byte[] entry, long expectedTerm, ProposalClosure closure) {
         List<byte[]> pieces = Chunks.split(++largeCommands, entry);
         PieceClosure piece = new PieceClosure(closure);
         pieces.subList(0, pieces.size() - 1).forEach(each -> propose(each, expectedTerm, piece));
@@ -345,7 +348,7 @@ public final class JRaftConsensus implements Consensus {
         try {
             node.apply(task);
         } catch (IllegalStateException shuttingDown) {
-            // The closure was called with that reason.
+            // JRaft has already failed the closure with this error.
         }
     }
 
@@ -441,24 +444,24 @@ public final class JRaftConsensus implements Consensus {
                 lastTerm(positions.last(), now.term()),
                 positions.committed(),
                 positions.applied(),
-                unanswered.get(),
+                inFlight.get(),
                 machine.snapshotIndex(),
                 machine.snapshotTerm(),
                 contact.millis());
     }
 
-    /** Of the last entry; one that is not on disk yet is of the present term. */
-    private long lastTerm(long index, long present) {
+    /** Returns the term of the last entry. An entry that is not on disk yet is in the current term. */
+    private long lastTerm(long index, long currentTerm) {
         if (index == machine.snapshotIndex()) {
             return machine.snapshotTerm();
         }
         LogEntry entry = closed ? null : log.getEntry(index);
-        return entry == null ? present : entry.getId().getTerm();
+        return entry == null ? currentTerm : entry.getId().getTerm();
     }
 
     private record LogPositions(long last, long committed, long applied) {}
 
-    /** The engine does not tell once it is stopped or in error: then only what was applied is known. */
+    /** JRaft does not report positions once it has stopped or failed, so fall back to the applied index. */
     private LogPositions logPositions() {
         try {
             return new LogPositions(

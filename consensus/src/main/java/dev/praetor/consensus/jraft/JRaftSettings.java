@@ -6,14 +6,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a durable member needs to know.
+ * The settings of a durable member.
  *
- * @param self this member; its ID is its identity for ever
- * @param initialMembers the voters a new cluster begins with; empty for a server that waits to be added. Without effect once the log holds a list
- * @param directory where log, term and snapshots are; made when missing, closed to other users
- * @param electionTimeout how long a follower waits for its leader before it stands for election; 300 ms times {@code performance.raft_multiplier}
- * @param snapshotInterval how often is looked whether a snapshot is due
- * @param snapshotThreshold how many entries since the last snapshot make one due
+ * @param self this member, whose ID is permanent
+ * @param initialMembers the voters to bootstrap a new cluster with; empty for a server that waits to be added. Ignored
+ *     once the log contains a configuration
+ * @param directory holds the log, term and snapshots; created if missing and made private to the owner
+ * @param electionTimeout how long a follower waits for its leader before starting an election; 300 ms times
+ *     {@code performance.raft_multiplier}
+ * @param snapshotInterval how often to check whether a snapshot is due
+ * @param snapshotThreshold the number of entries since the last snapshot that triggers a new one
  */
 public record JRaftSettings(
         Member self,
@@ -29,22 +31,25 @@ public record JRaftSettings(
         initialMembers = List.copyOf(initialMembers);
     }
 
-    /** Where {@code peers.json} is looked for: where Consul has its log. */
+    /** Returns the directory for {@code peers.json}, which is where Consul keeps its Raft data. */
     Path peersDirectory() {
         return directory.resolveSibling("raft");
     }
 
-    /** Where Raft's own snapshots are. */
+    /** Returns the directory of the Raft snapshots. */
     Path snapshots() {
         return directory.resolve("snapshots");
     }
 
-    /** The timeout for {@code performance.raft_multiplier}, 1 to 10. */
+    /** Returns the election timeout for a {@code performance.raft_multiplier} from 1 to 10. */
     public static Duration electionTimeout(int raftMultiplier) {
         return BASE_ELECTION_TIMEOUT.multipliedBy(raftMultiplier);
     }
 
-    /** The defaults, for a multiplier from 1 to 10: a snapshot is looked for every 30 s and made after 16,384 entries, as in Consul. */
+    /**
+     * Returns the defaults for a multiplier from 1 to 10. As in Consul, it checks every 30 s and takes a snapshot after
+     * 16,384 entries.
+     */
     public static JRaftSettings of(Member self, List<Member> initialMembers, Path directory, int raftMultiplier) {
         return new JRaftSettings(
                 self, initialMembers, directory, electionTimeout(raftMultiplier), Duration.ofSeconds(30), 16_384);

@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Notes when this member heard from its leader, on the way of each request to what answers it, and when the leader's connection was closed. Thread-safe.
+ * Wraps the request handler to record the last contact with the leader and to detect when the leader's connection
+ * closes. Thread-safe.
  */
 final class LeaderContact implements RaftTransport.Handler {
 
@@ -18,7 +19,9 @@ final class LeaderContact implements RaftTransport.Handler {
     private volatile boolean heard;
     private volatile long heardNanos;
 
-    /** With what to do when the connection to the leader, as it is known then, was closed. */
+    /**
+     * @param lost called with the current leadership when the leader's connection closes
+     */
     LeaderContact(RaftTransport.Handler next, LeadershipFeed feed, Consumer<Leadership> lost) {
         this.next = next;
         this.feed = feed;
@@ -47,7 +50,10 @@ final class LeaderContact implements RaftTransport.Handler {
         next.closed(from);
     }
 
-    /** Since this member heard from a leader; 0 while it leads itself, -1 when it never did. */
+    /**
+     * Returns the milliseconds since the last contact with a leader: 0 on the leader, and -1 if there has been no
+     * contact.
+     */
     long millis() {
         Leadership now = feed.newest();
         if (now.leading()) {

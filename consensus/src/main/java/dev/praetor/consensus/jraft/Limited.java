@@ -4,7 +4,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The first bytes of a stream. */
+/** Limits a stream to its first {@code length} bytes. */
 final class Limited extends FilterInputStream {
 
     private long left;

@@ -21,7 +21,7 @@ final class LostTerm {
 
     private LostTerm() {}
 
-    /** Does nothing if the server has a term or no data. Call before the engine starts. */
+    /** Does nothing if the server has a term or no data. Call before JRaft starts. */
     static void restore(JRaftSettings settings, RocksLog log, MetaFile meta) {
         if (meta.getTerm() != 0 || Identities.isNew(settings, log)) {
             return;

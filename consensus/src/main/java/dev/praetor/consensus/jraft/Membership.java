@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The list of members in the log, and its changes, one after another. Each is agreed by the old and the new voters (joint consensus), so that a leader lost on
- * the way leaves either list, and the next one ends what is half agreed. Thread-safe.
+ * Reads and changes the Raft configuration, one change at a time. Each change is committed by both the old and the new
+ * voters (joint consensus), so losing the leader midway leaves a valid configuration, and the next leader finishes the
+ * change. Thread-safe.
  */
 final class Membership {
 
@@ -26,7 +27,7 @@ final class Membership {
     private final PeerId self;
     private final Member selfMember;
     private final AddressBook addresses;
-    /** Changes that wait for the one under way. Guarded by this object's lock, as is the next. */
+    /** Changes queued behind the one in progress. Guarded by this object's lock, as is the next field. */
     private final Queue<Runnable> waiting = new ArrayDeque<>();
 
     private boolean changing;
@@ -38,7 +39,10 @@ final class Membership {
         this.addresses = addresses;
     }
 
-    /** The members of the newest list in this member's log, agreed or not; none before the log was read. */
+    /**
+     * Returns the members of the latest configuration in the local log, committed or not. Empty until the log has been
+     * read.
+     */
     List<Member> members() {
         Configuration now = node.getCurrentConf();
         if (now == null) {
@@ -61,9 +65,9 @@ final class Membership {
     }
 
     Reply<Void> add(Member member) {
-        return oneByOne(() -> {
-            boolean isThere = member.voter() && isVoter(current(), member.id());
-            return isThere ? Reply.done() : change(next -> join(next, member));
+        return serialized(() -> {
+            boolean alreadyVoter = member.voter() && isVoter(current(), member.id());
+            return alreadyVoter ? Reply.done() : change(next -> join(next, member));
         });
     }
 
@@ -77,12 +81,12 @@ final class Membership {
     }
 
     Reply<Void> demote(String id) {
-        return oneByOne(() ->
+        return serialized(() ->
                 isVoter(current(), id) ? change(next -> join(next, new Member(id, "", false))) : unknown(id));
     }
 
     Reply<Void> remove(String id) {
-        return oneByOne(() -> {
+        return serialized(() -> {
             Configuration now = current();
             boolean isMember = isVoter(now, id) || now.getLearners().contains(Peers.nonVoter(id));
             return isMember ? change(next -> leave(next, id)) : unknown(id);
@@ -98,7 +102,7 @@ final class Membership {
         next.removeLearner(Peers.nonVoter(id));
     }
 
-    private Reply<Void> oneByOne(Supplier<Reply<Void>> change) {
+    private Reply<Void> serialized(Supplier<Reply<Void>> change) {
         PendingReply<Void> reply = new PendingReply<>();
         Runnable run = () -> start(change).whenDone(outcome -> {
             next();
@@ -137,7 +141,7 @@ final class Membership {
     private Configuration current() {
         Configuration now = node.getCurrentConf();
         if (now == null) {
-            throw new IllegalStateException("the log is not read yet");
+            throw new IllegalStateException("the Raft log has not been read yet");
         }
         return now;
     }

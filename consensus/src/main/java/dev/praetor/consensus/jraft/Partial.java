@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The first pieces of a large command whose others have not come yet. Immutable.
+ * The chunks received so far of an incomplete command. Immutable.
  *
- * @param term in which they entered the log; the others enter it in the same or never
- * @param command its number
- * @param count how many pieces it has
- * @param pieces those that came, in order
+ * @param term the term of the chunks; the rest are appended in the same term or never
+ * @param command the command number
+ * @param count the total number of chunks
+ * @param pieces the chunks received, in order
  */
 record Partial(long term, long command, int count, List<byte[]> pieces) {
 
-    /** Nothing is expected. */
+    /** No command is incomplete. */
     static final Partial NONE = new Partial(0, 0, 0, List.of());
 
     Partial {

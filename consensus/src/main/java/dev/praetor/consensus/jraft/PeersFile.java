@@ -19,9 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code raft/peers.json}: by it an operator tells a server whose quorum is lost who the members are from now on, in Consul's form, a list of objects with
- * {@code id}, {@code address} and {@code non_voter}. Beside it {@code peers.info} says so to whoever looks for it; a list that is older than that file is
- * from another time and not obeyed. Texts and rules as a Consul 1.21.4 shows them.
+ * Reads {@code raft/peers.json}, with which an operator sets a new configuration after quorum is lost. The format is
+ * Consul's: a list of objects with {@code id}, {@code address} and {@code non_voter}. The adjacent {@code peers.info}
+ * explains the procedure; a {@code peers.json} that predates it is considered stale and is not applied. Messages and
+ * rules match the observed behavior of Consul 1.21.4.
  */
 final class PeersFile {
 
@@ -57,10 +58,10 @@ final class PeersFile {
     }
 
     /**
-     * The members that the file tells; empty when there is none.
+     * Returns the members listed in the file, or an empty list if there is no file.
      *
      * @param self this server's node ID, which the file must list
-     * @throws ConsensusStartException when there is one that cannot be obeyed
+     * @throws ConsensusStartException if the file cannot be applied
      */
     List<Member> read(String self) {
         try {
@@ -94,7 +95,7 @@ final class PeersFile {
         }
     }
 
-    /** It was obeyed. */
+    /** Deletes the file after a successful recovery. */
     void delete() {
         try {
             Files.delete(file);
@@ -134,7 +135,7 @@ final class PeersFile {
         String address = "";
         boolean voter = true;
         for (Map.Entry<?, ?> field : fields.entrySet()) {
-            // Go takes names in any case.
+            // Go matches field names case-insensitively.
             switch (String.valueOf(field.getKey()).toLowerCase(Locale.ROOT)) {
                 case "id" -> id = text(field);
                 case "address" -> address = text(field);
@@ -157,10 +158,10 @@ final class PeersFile {
         Set<String> addresses = new HashSet<>();
         for (Member member : members) {
             if (member.id().isEmpty()) {
-                throw new JsonSyntaxException("empty ID in configuration: " + shown(members));
+                throw new JsonSyntaxException("empty ID in configuration: " + format(members));
             }
             if (member.address().isEmpty()) {
-                throw new JsonSyntaxException("empty address in configuration: " + shown(member));
+                throw new JsonSyntaxException("empty address in configuration: " + format(member));
             }
             if (!ids.add(member.id())) {
                 throw new JsonSyntaxException("found duplicate ID in configuration: " + member.id());
@@ -170,15 +171,15 @@ final class PeersFile {
             }
         }
         if (members.stream().noneMatch(Member::voter)) {
-            throw new JsonSyntaxException("need at least one voter in configuration: " + shown(members));
+            throw new JsonSyntaxException("need at least one voter in configuration: " + format(members));
         }
     }
 
-    private static String shown(List<Member> members) {
-        return "{[" + String.join(" ", members.stream().map(PeersFile::shown).toList()) + "]}";
+    private static String format(List<Member> members) {
+        return "{[" + String.join(" ", members.stream().map(PeersFile::format).toList()) + "]}";
     }
 
-    private static String shown(Member member) {
+    private static String format(Member member) {
         return "{" + (member.voter() ? "Voter" : "Nonvoter") + " " + member.id() + " " + member.address() + "}";
     }
 }

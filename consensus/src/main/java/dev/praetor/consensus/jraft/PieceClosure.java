@@ -3,7 +3,7 @@ package dev.praetor.consensus.jraft;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 
-/** A piece of a large command, but the last, in the engine's hands: when it does not enter the log, the command never will as a whole. */
+/** The JRaft callback for every chunk but the last. If a chunk is not appended, the whole command fails. */
 record PieceClosure(ProposalClosure whole) implements Closure {
 
     @Override

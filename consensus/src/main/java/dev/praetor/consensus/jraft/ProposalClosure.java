@@ -7,16 +7,19 @@ import dev.praetor.consensus.Submission;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A proposal in the engine's hands. The apply thread answers what was applied; the engine calls {@link #run} for what was not. */
+/**
+ * The JRaft callback for a proposal. The apply thread completes it if the command is applied; otherwise JRaft calls
+ * {@link #run}.
+ */
 final class ProposalClosure implements Closure {
 
     private final Proposal proposal;
-    private final AtomicInteger unanswered;
+    private final AtomicInteger inFlight;
     private final AtomicBoolean answered = new AtomicBoolean();
 
-    ProposalClosure(Proposal proposal, AtomicInteger unanswered) {
+    ProposalClosure(Proposal proposal, AtomicInteger inFlight) {
         this.proposal = proposal;
-        this.unanswered = unanswered;
+        this.inFlight = inFlight;
     }
 
     Proposal proposal() {
@@ -27,7 +30,7 @@ final class ProposalClosure implements Closure {
         answer(submission);
     }
 
-    /** The last piece of a large command is in the log, others before it are not. */
+    /** Called when the last chunk of a command is in the log but earlier chunks are missing. */
     void incomplete() {
         answer(new Submission.NotAccepted("the leader's term changed"));
     }
@@ -39,7 +42,7 @@ final class ProposalClosure implements Closure {
 
     private void answer(Submission submission) {
         if (answered.compareAndSet(false, true)) {
-            unanswered.decrementAndGet();
+            inFlight.decrementAndGet();
             proposal.answer(submission);
         }
     }

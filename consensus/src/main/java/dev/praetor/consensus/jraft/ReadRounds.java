@@ -14,35 +14,42 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Lets reads share the question whether this member still leads (Raft dissertation, section 6.4). One round at a time: reads that come while it runs share the
- * next one, for what was acknowledged after it began it does not confirm. Thread-safe.
+ * Batches reads so that they share one leadership check (Raft dissertation, section 6.4). One round runs at a time.
+ * Reads that arrive during a round wait for the next, because a round does not cover writes acknowledged after it
+ * started. Thread-safe.
  */
 final class ReadRounds {
 
     private final Supplier<Reply<Boolean>> leads;
     private final Supplier<Executor> home;
-    /** The reads of the next round, by where they go on. Guarded by this object's lock, as is the next. */
+    /**
+     * The reads for the next round, by the executor that completes them. Guarded by this object's lock, as is the next
+     * field.
+     */
     private Map<Executor, List<PendingReply<Void>>> waiting = new HashMap<>();
 
     private boolean running;
 
     /**
-     * Makes it.
+     * Creates the batcher.
      *
-     * @param leads finds out whether this member led at the time of the call
-     * @param home where a read that the calling thread began goes on
+     * @param leads checks whether this member was the leader at the time of the call
+     * @param home returns the executor on which to complete the calling thread's read
      */
     ReadRounds(Supplier<Reply<Boolean>> leads, Supplier<Executor> home) {
         this.leads = leads;
         this.home = home;
     }
 
-    /** Completes after a round that began after this call; fails with {@link NotLeaderException} when that did not confirm it. */
+    /**
+     * Completes after a round that started after this call. Fails with {@link NotLeaderException} if that round does
+     * not confirm leadership.
+     */
     Reply<Void> read() {
         PendingReply<Void> read = new PendingReply<>();
-        Executor place = home.get();
+        Executor executor = home.get();
         synchronized (this) {
-            waiting.computeIfAbsent(place, _ -> new ArrayList<>()).add(read);
+            waiting.computeIfAbsent(executor, _ -> new ArrayList<>()).add(read);
             if (running) {
                 return read;
             }
@@ -60,12 +67,12 @@ final class ReadRounds {
             running = !round.isEmpty();
         }
         if (!round.isEmpty()) {
-            ask().whenDone(outcome -> end(round, outcome.equals(new Outcome.Success<>(true))));
+            checkLeadership().whenDone(outcome -> end(round, outcome.equals(new Outcome.Success<>(true))));
         }
     }
 
-    /** An exception ends this round only: else later reads would wait for it for ever. */
-    private Reply<Boolean> ask() {
+    /** Fails only the current round on an exception; otherwise later reads would wait forever. */
+    private Reply<Boolean> checkLeadership() {
         try {
             return leads.get();
         } catch (RuntimeException broken) {
@@ -74,24 +81,24 @@ final class ReadRounds {
     }
 
     /**
-     * The next round begins behind the reads of this one on each event loop: clients who get their answers ask again, and under load a round then serves
-     * twice as many.
+     * Starts the next round only after each event loop has completed its reads. Clients that get a response send their
+     * next request meanwhile, which doubles the batch size under load.
      */
     private void end(Map<Executor, List<PendingReply<Void>>> round, boolean confirmed) {
-        AtomicInteger places = new AtomicInteger(round.size());
-        round.forEach((place, reads) -> {
-            run(place, () -> reads.forEach(read -> finish(read, confirmed)));
-            run(place, () -> {
-                if (places.decrementAndGet() == 0) {
+        AtomicInteger remaining = new AtomicInteger(round.size());
+        round.forEach((executor, reads) -> {
+            run(executor, () -> reads.forEach(read -> finish(read, confirmed)));
+            run(executor, () -> {
+                if (remaining.decrementAndGet() == 0) {
                     begin();
                 }
             });
         });
     }
 
-    private static void run(Executor place, Runnable task) {
+    private static void run(Executor executor, Runnable task) {
         try {
-            place.execute(task);
+            executor.execute(task);
         } catch (RejectedExecutionException stopped) {
             task.run();
         }

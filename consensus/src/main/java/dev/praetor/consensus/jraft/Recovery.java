@@ -24,9 +24,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a stopped member another list of members: all that its log holds, agreed on or not, becomes a snapshot that carries the new list, and the log is
- * emptied. So no entry is made up that another survivor's log may have otherwise at the same index and term. A crash in between leaves the file that asked
- * for it, and the next start does it again.
+ * Replaces the configuration of a stopped member. The whole log, committed or not, is compacted into a snapshot with
+ * the new configuration, and the log is cleared. This avoids appending an entry that could differ from another
+ * survivor's entry at the same index and term. After a crash {@code peers.json} is still there, so the next start
+ * repeats the recovery.
  */
 final class Recovery {
 
@@ -36,26 +37,26 @@ final class Recovery {
     private final SnapshotFiles files;
     private final ChunkAssembler chunks = new ChunkAssembler();
 
-    private Recovery(JRaftSettings settings, RocksLog log, StateMachine machine, StateFile form) {
+    private Recovery(JRaftSettings settings, RocksLog log, StateMachine machine, StateFile stateFile) {
         this.settings = settings;
         this.log = log;
         this.machine = machine;
-        this.files = new SnapshotFiles(form);
+        this.files = new SnapshotFiles(stateFile);
     }
 
     /**
-     * Does what {@code peers.json} asks for, if there is one.
+     * Applies {@code peers.json} if it exists.
      *
-     * @param machine empty; what it holds afterwards is in the snapshot too
-     * @throws ConsensusStartException when the file cannot be obeyed; nothing was changed then
+     * @param machine an empty state machine; afterwards it holds the same state as the snapshot
+     * @throws ConsensusStartException if the file cannot be applied, in which case nothing was changed
      */
-    static void run(JRaftSettings settings, RocksLog log, StateMachine machine, StateFile form) {
+    static void run(JRaftSettings settings, RocksLog log, StateMachine machine, StateFile stateFile) {
         PeersFile file = new PeersFile(settings.peersDirectory());
         List<Member> members = file.read(settings.self().id());
         if (members.isEmpty()) {
             return;
         }
-        new Recovery(settings, log, machine, form).replace(members);
+        new Recovery(settings, log, machine, stateFile).replace(members);
         file.delete();
     }
 
@@ -111,7 +112,7 @@ final class Recovery {
                 throw new IOException("entry " + index + " is not in the log in " + settings.directory());
             }
             if (entry.getId().getTerm() == 0) {
-                // What the engine puts behind a snapshot that it installed.
+                // The placeholder that JRaft writes after installing a snapshot.
                 break;
             }
             apply(entry);

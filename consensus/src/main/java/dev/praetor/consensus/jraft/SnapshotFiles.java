@@ -18,29 +18,30 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * A snapshot on disk: a magic number and a version, the pieces of a large command that is not complete, the state, then the CRC-32C of all before it. The whole file is checked before any of it is believed,
- * and it is on disk before {@link #save} returns.
+ * The Raft snapshot file: a magic number, a version, the chunks of any incomplete command, the state, and a CRC-32C of
+ * all preceding bytes. The checksum is verified before anything is parsed, and the file is synced before {@link #save}
+ * returns.
  */
 final class SnapshotFiles {
 
-    /** The only file of a snapshot's directory beside the engine's own. */
+    /** The only file in a snapshot directory apart from JRaft's own. */
     static final String NAME = "state";
 
     private static final int MAGIC = 0x50524154;
     private static final int VERSION = 2;
-    /** Knew of no large commands. */
+    /** The format version that predates chunked commands. */
     private static final int WITHOUT_PARTIAL = 1;
 
     private static final int TRAILER = Long.BYTES;
     private static final int CHUNK = 1 << 16;
 
-    private final StateFile form;
+    private final StateFile stateFile;
 
-    SnapshotFiles(StateFile form) {
-        this.form = form;
+    SnapshotFiles(StateFile stateFile) {
+        this.stateFile = stateFile;
     }
 
-    /** What a snapshot holds. */
+    /** The contents of a snapshot. */
     record Content(StateSnapshot state, Partial partial) {}
 
     void save(Content content, Path directory) throws IOException {
@@ -53,31 +54,33 @@ final class SnapshotFiles {
             out.writeInt(MAGIC);
             out.writeInt(VERSION);
             writePartial(content.partial(), out);
-            form.write(content.state(), out);
+            stateFile.write(content.state(), out);
             out.writeLong(checked.getChecksum().getValue());
             out.flush();
             raw.getChannel().force(true);
         }
     }
 
-    /** @throws IOException when the file is damaged */
+    /**
+     * @throws IOException if the file is corrupt
+     */
     Content load(Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         long size = Files.size(file);
         if (size < TRAILER + 2 * Integer.BYTES) {
-            throw new IOException("the snapshot " + file + " is cut short");
+            throw new IOException("the snapshot " + file + " is truncated");
         }
         verify(file, size - TRAILER);
         try (DataInputStream in = open(file, size - TRAILER)) {
             if (in.readInt() != MAGIC) {
-                throw new IOException(file + " is no snapshot");
+                throw new IOException(file + " is not a Raft snapshot");
             }
             int version = in.readInt();
             if (version != VERSION && version != WITHOUT_PARTIAL) {
-                throw new IOException("the snapshot " + file + " has the unknown version " + version);
+                throw new IOException("the snapshot " + file + " has unsupported version " + version);
             }
             Partial partial = version == WITHOUT_PARTIAL ? Partial.NONE : readPartial(in);
-            return new Content(form.read(in), partial);
+            return new Content(stateFile.read(in), partial);
         }
     }
 
@@ -92,7 +95,7 @@ final class SnapshotFiles {
         }
     }
 
-    /** The checksum was right, so lengths are what was written. */
+    /** The checksum has been verified, so the lengths can be trusted. */
     private static Partial readPartial(DataInputStream in) throws IOException {
         long term = in.readLong();
         long command = in.readLong();
@@ -110,7 +113,7 @@ final class SnapshotFiles {
                 CheckedInputStream checked = new CheckedInputStream(new Limited(raw, length), checksum)) {
             byte[] chunk = new byte[CHUNK];
             while (checked.read(chunk) >= 0) {
-                // Reading is what computes the checksum.
+                // Reading updates the checksum.
             }
             if (new DataInputStream(raw).readLong() != checksum.getValue()) {
                 throw new IOException("the snapshot " + file + " is damaged: its checksum does not match");

@@ -5,16 +5,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** The form of a whole state in Raft's own snapshots: every table, nothing left out. */
+/** The encoding of the whole state, including every table, in a Raft snapshot. */
 public interface StateFile {
 
-    /** Writes a state. Called on a thread of its own; the state is immutable. */
+    /** Writes the immutable state. Called on a dedicated thread. */
     void write(StateSnapshot snapshot, OutputStream out) throws IOException;
 
     /**
-     * Reads what was written. Called on the apply thread.
+     * Reads a state. Called on the apply thread.
      *
-     * @throws IOException when it is damaged or has an unknown form
+     * @throws IOException if the data is corrupt or in an unknown format
      */
     StateSnapshot read(InputStream in) throws IOException;
 }

@@ -8,7 +8,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.consensus.Submission;
 
-/** What the engine's statuses mean. */
+/** Translates JRaft statuses. */
 final class Statuses {
 
     static final String NOT_LEADER = "node is not the leader";
@@ -19,7 +19,7 @@ final class Statuses {
         return Reply.failed(new NotLeaderException(NOT_LEADER));
     }
 
-    /** Completes a reply that answers nothing. */
+    /** Completes a reply that has no value. */
     static void finish(Status status, PendingReply<Void> reply) {
         if (status.isOk()) {
             reply.complete(Outcome.done());
@@ -36,8 +36,8 @@ final class Statuses {
     }
 
     /**
-     * What the refusal of a command means. The engine uses one code for what never entered the log and for what may have: the texts of the former are
-     * listed, everything else is unknown.
+     * Translates the status of a failed command. JRaft uses the same code for commands that were never appended and for
+     * commands that may have been. The former are recognized by their message; all others have an unknown outcome.
      */
     static Submission submission(Status status) {
         String message = String.valueOf(status.getErrorMsg());

@@ -10,7 +10,10 @@ import dev.praetor.consensus.jraft.storage.MetaFile;
 import dev.praetor.consensus.jraft.storage.SnapshotDirectory;
 import java.nio.file.Path;
 
-/** Gives the engine our log and our metadata, opened and checked already, so that what is wrong with them was said in our words. */
+/**
+ * Supplies JRaft with Praetor's log and metadata storage. Both are opened and checked beforehand, so that problems are
+ * reported with Praetor's error messages.
+ */
 final class Storages extends DefaultJRaftServiceFactory {
 
     private final LogStorage log;

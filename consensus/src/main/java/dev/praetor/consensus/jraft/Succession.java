@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands for election before the election timeout when the leader's process is gone for certain: its connection was closed, and its port refuses new ones.
- * The voters do so one after another, in the order of their IDs, for each that does so at the same time takes votes from the others. A leader that is only
- * slow, or cut off without a word, is waited for as ever. Thread-safe.
+ * Starts an election before the timeout when the leader's process has certainly exited: its connection closed and its
+ * port refuses new ones. Voters take turns in ID order to avoid a split vote. A leader that is slow or silently
+ * partitioned gets the usual election timeout. Thread-safe.
  */
 final class Succession {
 
@@ -58,7 +58,7 @@ final class Succession {
         this.electionTimeout = electionTimeout;
     }
 
-    /** The connection to this leader was closed. Does not block. */
+    /** Called when the connection to the leader closes. Does not block. */
     void leaderClosed(Leadership leader) {
         transport.probe(leader.leaderId(), gone -> {
             if (gone) {
@@ -68,46 +68,49 @@ final class Succession {
     }
 
     private void wait(Leadership leader) {
-        List<String> heirs = membership.members().stream()
+        List<String> candidates = membership.members().stream()
                 .filter(Member::voter)
                 .map(Member::id)
                 .filter(id -> !id.equals(leader.leaderId()))
                 .sorted()
                 .toList();
-        int place = heirs.indexOf(selfId);
-        if (place >= 0) {
+        int rank = candidates.indexOf(selfId);
+        if (rank >= 0) {
             Duration step = electionTimeout.get().dividedBy(2);
-            timers.schedule(step.multipliedBy(place), () -> Thread.startVirtualThread(() -> stand(leader)));
+            timers.schedule(step.multipliedBy(rank), () -> Thread.startVirtualThread(() -> campaign(leader)));
         }
     }
 
-    /** Unless another one leads meanwhile or got this member's vote. One that stood and did not get it knows less. */
-    private void stand(Leadership leader) {
+    /**
+     * Starts an election unless another member has become leader or received this member's vote. A candidate that was
+     * denied the vote has an older log.
+     */
+    private void campaign(Leadership leader) {
         Leadership now = feed.newest();
-        boolean mayStand = now.equals(leader)
+        boolean mayCampaign = now.equals(leader)
                 || (now.leaderId().isEmpty() && meta.getVotedFor().isEmpty());
-        if (!mayStand) {
+        if (!mayCampaign) {
             return;
         }
-        LOG.atInfo().addKeyValue("term", meta.getTerm()).log("the leader's process is gone, starting election");
+        LOG.atInfo().addKeyValue("term", meta.getTerm()).log("leader process has exited, starting election");
         TimeoutNowRequest request = TimeoutNowRequest.newBuilder()
                 .setGroupId(node.getGroupId())
                 .setServerId(self.toString())
                 .setPeerId(self.toString())
                 .setTerm(meta.getTerm())
                 .build();
-        node.handleTimeoutNowRequest(request, new RpcRequestClosure(new Nobody()));
+        node.handleTimeoutNowRequest(request, new RpcRequestClosure(new LocalContext()));
     }
 
-    /** Who asked is this member itself, and waits for no answer. */
-    private static final class Nobody implements RpcContext {
+    /** Discards the response to a request that this member sent to itself. */
+    private static final class LocalContext implements RpcContext {
 
         @Override
         public void sendResponse(Object response) {
-            // Nobody waits.
+            // No caller is waiting.
         }
 
-        /** Only processors of entries ask for it. */
+        /** Used only by AppendEntries processors. */
         @Override
         public Connection getConnection() {
             throw new UnsupportedOperationException("no connection");

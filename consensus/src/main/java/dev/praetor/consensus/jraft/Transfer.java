@@ -14,13 +14,13 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Hands leadership to another member and waits until this one does not lead any more. The engine gives up after the election timeout, and refuses while the
- * list of members is being changed: that is waited for as long. Thread-safe.
+ * Transfers leadership and waits until this member has stepped down. JRaft gives up after the election timeout. It also
+ * rejects transfers during a configuration change, so those are retried for about as long. Thread-safe.
  */
 final class Transfer {
 
-    private static final Duration LOOK = Duration.ofMillis(10);
-    private static final Duration REST = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final Duration GRACE_PERIOD = Duration.ofMillis(200);
 
     private final NodeImpl node;
     private final LeadershipFeed feed;
@@ -41,7 +41,7 @@ final class Transfer {
     }
 
     private long deadline() {
-        return System.nanoTime() + electionTimeout.get().plus(REST).toNanos();
+        return System.nanoTime() + electionTimeout.get().plus(GRACE_PERIOD).toNanos();
     }
 
     private void begin(PeerId target, PendingReply<Void> reply, long deadline) {
@@ -51,7 +51,7 @@ final class Transfer {
             return;
         }
         if (status.getRaftError() == RaftError.EBUSY && System.nanoTime() - deadline < 0) {
-            timers.schedule(LOOK, () -> begin(target, reply, deadline));
+            timers.schedule(POLL_INTERVAL, () -> begin(target, reply, deadline));
             return;
         }
         reply.fail(new IllegalArgumentException("cannot transfer leadership: " + status.getErrorMsg()));
@@ -66,6 +66,6 @@ final class Transfer {
             reply.fail(new IllegalStateException("leadership transfer timeout"));
             return;
         }
-        timers.schedule(LOOK, () -> await(reply, deadline));
+        timers.schedule(POLL_INTERVAL, () -> await(reply, deadline));
     }
 }

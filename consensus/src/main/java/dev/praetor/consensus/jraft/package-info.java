@@ -1,4 +1,4 @@
-/** Consensus on disk: Raft by SOFAJRaft with our own transport, log storage and metadata. */
+/** Durable consensus: SOFAJRaft with Praetor's own transport, log storage and metadata. */
 @NullMarked
 package dev.praetor.consensus.jraft;
 

@@ -7,10 +7,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One daemon thread that runs tasks in order. Rejects tasks once it is stopped. */
+/** A single daemon thread that runs tasks in order and rejects them once stopped. */
 final class ApplyThread implements Executor {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final ThreadPoolExecutor pool;
     private volatile @Nullable Thread thread;
@@ -29,14 +29,14 @@ final class ApplyThread implements Executor {
         pool.execute(task);
     }
 
-    /** Finishes what was handed over, and waits for it unless a task itself stops the thread. */
+    /** Stops after the submitted tasks have run, and waits for them unless called from a task. */
     void stop() {
         pool.shutdown();
         if (Thread.currentThread().equals(thread)) {
             return;
         }
         try {
-            if (!pool.awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!pool.awaitTermination(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 pool.shutdownNow();
             }
         } catch (InterruptedException interrupted) {

@@ -17,19 +17,21 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the members of one cluster in one JVM share: the agreed log, the members' list, who leads in which term, and which members reach each other.
+ * The state shared by the members of an in-memory cluster: the committed log, the configuration, the leader and term,
+ * and network partitions.
  *
- * <p>It keeps Raft's promises without Raft's messages. An entry is agreed on at the moment at which a leader that reaches a majority of the voters
- * appends it; a leader cut off from them keeps what it is given until it reaches them again or gives up after the election timeout. Members learn of
- * agreed entries when the leader reaches them. The leader is the first voter, in the order of the members' list, on the side that holds a majority; one
- * that leads goes on leading as long as it reaches a majority. Nothing depends on chance or on real time, so that a run on a manual clock and a
- * deterministic executor repeats exactly.
+ * <p>It provides Raft's guarantees without exchanging messages. An entry commits as soon as a leader that can reach a
+ * quorum appends it. A leader without a quorum holds its proposals until the partition heals or the election timeout
+ * expires. Members learn of committed entries when the leader can reach them. An election picks the first voter, in
+ * configuration order, that can reach a quorum, and a leader stays in office for as long as it can reach one. Nothing
+ * depends on randomness or real time, so a run with a manual clock and a deterministic executor is exactly
+ * reproducible.
  *
- * <p>State is guarded by this object's lock, under which no code of others runs.
+ * <p>Guarded by this object's lock, which is never held during callbacks.
  */
 public final class LocalCluster {
 
-    /** Consul's first election gives term 2, the configuration that starts a cluster has term 1. */
+    /** As in Consul, the bootstrap configuration has term 1 and the first election has term 2. */
     private static final long BOOTSTRAP_TERM = 1;
 
     private static final int KEPT_ENTRIES = 10_000;
@@ -41,23 +43,23 @@ public final class LocalCluster {
     private final LocalLog log = new LocalLog();
     private final SequencedMap<String, Member> members = new LinkedHashMap<>();
     private final Map<String, LocalConsensus> running = new HashMap<>();
-    /** Members of different sides do not reach each other; who is not named is on side 0. */
+    /** The partition of each member, 0 by default. Members in different partitions cannot reach each other. */
     private final Map<String, Integer> sides = new HashMap<>();
-    /** Up to where a running member knows the agreed log. */
+    /** The commit index known to each running member. */
     private final Map<String, Long> known = new HashMap<>();
-    /** When a running member last reached a leader, monotonic nanoseconds. */
+    /** When each running member last had contact with a leader, in monotonic nanoseconds. */
     private final Map<String, Long> lastContact = new HashMap<>();
 
     private long term = BOOTSTRAP_TERM;
     private long termStart;
     private String leader = "";
     private boolean electionPending;
-    /** The leader as long as it reaches a majority; follows from the fields above, set whenever they change. */
+    /** The leader while it can reach a quorum. Derived from the fields above and updated whenever they change. */
     private volatile @Nullable Working working;
 
     private record Working(String leader, long term) {}
 
-    /** A cluster of the given members, none of them running yet. Clock and timers must belong together. */
+    /** Creates a cluster whose members are not running yet. The timers must use the given clock. */
     public LocalCluster(Collection<Member> initial, Clock clock, Timers timers, Duration electionTimeout) {
         this.clock = clock;
         this.timers = timers;
@@ -68,7 +70,7 @@ public final class LocalCluster {
         log.append(BOOTSTRAP_TERM, null);
     }
 
-    /** Cuts the given members off from all others; they still reach each other. */
+    /** Partitions the given members from the rest. They can still reach each other. */
     public void isolate(Collection<String> ids) {
         change(() -> {
             int side = sides.values().stream().mapToInt(Integer::intValue).max().orElse(0) + 1;
@@ -76,12 +78,14 @@ public final class LocalCluster {
         });
     }
 
-    /** All members reach each other again. */
+    /** Removes all partitions. */
     public void heal() {
         change(sides::clear);
     }
 
-    /** Forgets the log behind what the running members have applied, so that who starts or comes back later gets a snapshot. */
+    /**
+     * Discards the entries that all running members have applied, so that a member that starts later needs a snapshot.
+     */
     void truncate() {
         synchronized (this) {
             log.truncate(neededFrom() - 1);
@@ -111,7 +115,7 @@ public final class LocalCluster {
         List<LocalConsensus> toWake;
         synchronized (this) {
             mutation.run();
-            spread();
+            replicate();
             settle();
             working = hasWorkingLeader() ? new Working(leader, term) : null;
             toWake = List.copyOf(running.values());
@@ -119,7 +123,7 @@ public final class LocalCluster {
         toWake.forEach(LocalConsensus::wake);
     }
 
-    /** The only voter need not wait for others' silence; several elect when the election timeout has passed. */
+    /** Elects a sole voter immediately. With several voters, schedules an election after the timeout. */
     private void settle() {
         if (hasWorkingLeader() || electionPending) {
             return;
@@ -159,7 +163,7 @@ public final class LocalCluster {
         leader = id;
         term++;
         termStart = log.append(term, null);
-        spread();
+        replicate();
     }
 
     private long voters() {
@@ -177,7 +181,10 @@ public final class LocalCluster {
         return running.containsKey(to) && side(from) == side(to);
     }
 
-    /** Whether a running member has, or can replay, everything agreed: one that came back without its memory needs another's state first. */
+    /**
+     * Returns whether a running member has or can replay all committed entries. A member that restarted empty may need
+     * a snapshot first.
+     */
     private boolean hasState(String id) {
         LocalConsensus node = running.get(id);
         return node != null && node.appliedIndex() + 1 >= log.firstIndex();
@@ -187,8 +194,8 @@ public final class LocalCluster {
         return sides.getOrDefault(id, 0);
     }
 
-    /** Lets the members that a working leader reaches know the whole log. */
-    private void spread() {
+    /** Replicates the log to every member that a leader with a quorum can reach. */
+    private void replicate() {
         if (!hasWorkingLeader()) {
             return;
         }
@@ -203,7 +210,8 @@ public final class LocalCluster {
     /**
      * Appends a leader's proposals.
      *
-     * @return the index of the first one, or 0 when the leader reaches no majority now, or -1 when it does not lead in that term any more
+     * @return the index of the first entry, 0 if the leader cannot reach a quorum, or -1 if it is no longer the leader
+     *     in that term
      */
     long append(String id, long inTerm, List<Proposal> proposals) {
         List<LocalConsensus> toWake;
@@ -219,7 +227,7 @@ public final class LocalCluster {
             for (Proposal proposal : proposals) {
                 log.append(inTerm, proposal.command());
             }
-            spread();
+            replicate();
             toWake = others(id);
         }
         toWake.forEach(LocalConsensus::wake);
@@ -239,13 +247,16 @@ public final class LocalCluster {
         return leader.equals(id) && term == inTerm;
     }
 
-    /** Whether the member leads in that term and reaches a majority now. Takes no lock, for every consistent read asks. */
+    /**
+     * Returns whether the member is the leader in that term and can reach a quorum. Lock-free, because every consistent
+     * read calls it.
+     */
     boolean confirms(String id, long inTerm) {
         Working now = working;
         return now != null && now.term() == inTerm && now.leader().equals(id);
     }
 
-    /** What a member that has applied all up to an index is to do next. */
+    /** Returns the next step for a member that has applied the log up to {@code applied}. */
     synchronized Step next(String id, long applied, int limit) {
         long through = known.getOrDefault(id, 0L);
         if (applied >= through) {
@@ -258,7 +269,7 @@ public final class LocalCluster {
         return new Step.Apply(log.read(applied + 1, through, limit));
     }
 
-    /** A member has applied all up to an index: what nobody needs is forgotten. */
+    /** Called after a member applies entries. Discards the entries that are no longer needed. */
     synchronized void applied() {
         log.truncate(Math.max(neededFrom() - 1, log.lastIndex() - KEPT_ENTRIES));
     }
@@ -271,7 +282,7 @@ public final class LocalCluster {
         return needed + 1;
     }
 
-    /** Who leads, as that member sees it, {@code leading} given that it has applied all up to an index. */
+    /** Returns the leadership as seen by a member that has applied the log up to {@code applied}. */
     synchronized Leadership leadership(String id, long applied) {
         if (leader.isEmpty() || !(leader.equals(id) || reaches(leader, id))) {
             return new Leadership(term, "", false);
@@ -283,7 +294,7 @@ public final class LocalCluster {
         return List.copyOf(members.values());
     }
 
-    /** Up to where a member knows the agreed log. */
+    /** Returns the commit index known to a member. */
     synchronized long knownIndex(String id) {
         return known.getOrDefault(id, 0L);
     }
@@ -292,7 +303,10 @@ public final class LocalCluster {
         return log.lastTerm();
     }
 
-    /** Since that member last reached a leader; 0 when it leads, -1 when it never did. */
+    /**
+     * Returns the milliseconds since a member's last contact with a leader: 0 on the leader, and -1 if there has been
+     * no contact.
+     */
     synchronized long lastContactMillis(String id) {
         if (leader.equals(id) || (hasWorkingLeader() && reaches(leader, id))) {
             return 0;
@@ -302,9 +316,9 @@ public final class LocalCluster {
     }
 
     /**
-     * Changes the list of members as a leader's log entry.
+     * Changes the configuration by appending an entry as the leader.
      *
-     * @return what hinders it, or null when it is done
+     * @return the error, or null on success
      */
     @Nullable
     String reconfigure(String id, long inTerm, Reconfiguration change) {
@@ -320,7 +334,7 @@ public final class LocalCluster {
         change(() -> {
             change.apply(members);
             log.append(term, null);
-            spread();
+            replicate();
             Member self = members.get(leader);
             if (self == null || !self.voter()) {
                 leader = "";
@@ -330,9 +344,9 @@ public final class LocalCluster {
     }
 
     /**
-     * Moves leadership, to the next voter when no target is named.
+     * Transfers leadership to the target, or to the next voter if the target is empty.
      *
-     * @return what hinders it, or null when it is done
+     * @return the error, or null on success
      */
     @Nullable
     String transfer(String id, long inTerm, String target) {
@@ -364,21 +378,21 @@ public final class LocalCluster {
         return null;
     }
 
-    /** What a member does next. */
+    /** A member's next step. */
     sealed interface Step {
 
-        /** Nothing: it has applied all that it knows of. */
+        /** The member has applied all entries it knows of. */
         enum Idle implements Step {
             INSTANCE
         }
 
-        /** These entries follow. */
+        /** The member applies these entries. */
         record Apply(List<LocalEntry> entries) implements Step {}
 
-        /** The log does not reach back far enough: it takes over the state of another member. */
+        /** The member installs another member's state, because the entries it needs were discarded. */
         record Install(LocalConsensus source) implements Step {}
     }
 
-    /** A state with the index of the log entry that it contains last. */
+    /** A state with the index and term of the last log entry it includes. */
     record Published(StateSnapshot snapshot, long raftIndex, long raftTerm) {}
 }

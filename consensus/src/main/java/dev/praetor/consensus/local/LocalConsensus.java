@@ -35,26 +35,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member of a {@link LocalCluster}: keeps everything in memory, acknowledges what a majority of the running members knows.
+ * An in-memory member of a {@link LocalCluster}. It acknowledges a write once the write has reached a quorum.
  *
- * <p>Callers queue proposals; one loop on the member's executor takes up to {@value #BATCH} of them at a time, has the cluster append them, applies what is
- * agreed, publishes one snapshot, tells the listener once, then answers. The state machine and the collections below belong to that loop.
+ * <p>Callers queue proposals. A single loop on the member's executor takes up to {@value #BATCH} at a time, appends
+ * them to the cluster's log, applies the committed entries, publishes one snapshot, notifies the listener once, and
+ * completes the proposals. The state machine and the collections are confined to that loop.
  */
 public final class LocalConsensus implements Consensus {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
     private static final int BATCH = 1024;
-    /** Unanswered proposals beyond which new ones are refused. */
+    /** The limit on pending proposals. Further proposals are rejected. */
     private static final int CAPACITY = 16_384;
 
     private static final String NOT_LEADER = "node is not the leader";
     private static final String SHUTDOWN = "raft is already shutdown";
 
-    /** A proposal in the agreed log. */
+    /** A committed proposal. */
     private record InLog(long index, Proposal proposal) {}
 
-    private record Answer(Proposal proposal, Submission submission) {}
+    private record Completion(Proposal proposal, Submission submission) {}
 
     private final String id;
     private final LocalCluster cluster;
@@ -65,8 +66,8 @@ public final class LocalConsensus implements Consensus {
     private final Runnable stopExecutor;
 
     private final Queue<Proposal> queue = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger unanswered = new AtomicInteger();
-    /** Proposals that this leader cannot get agreed on as long as it reaches no majority, all of {@link #waitingTerm}. */
+    private final AtomicInteger inFlight = new AtomicInteger();
+    /** Proposals held until this leader can reach a quorum. All belong to {@link #waitingTerm}. */
     private final List<Proposal> waiting = new ArrayList<>();
 
     private final ArrayDeque<InLog> inLog = new ArrayDeque<>();
@@ -95,7 +96,7 @@ public final class LocalConsensus implements Consensus {
         published = new LocalCluster.Published(machine.snapshot(), 0, 0);
     }
 
-    /** Starts a member of a cluster on an executor that may be shared with others; it leads or follows as soon as the executor runs it. */
+    /** Starts a member on an executor, which may be shared. It becomes leader or follower once the executor runs it. */
     public static LocalConsensus start(
             String id, LocalCluster cluster, StateMachine machine, CommitListener listener, Executor executor) {
         LocalConsensus member = new LocalConsensus(id, cluster, machine, listener, executor, () -> {});
@@ -103,7 +104,10 @@ public final class LocalConsensus implements Consensus {
         return member;
     }
 
-    /** Starts the only member of a cluster, on an apply thread of its own: the dev agent's consensus. Leads at once, in term 2. */
+    /**
+     * Starts a single-member cluster on its own apply thread, as used by the dev agent. It becomes leader immediately,
+     * in term 2.
+     */
     public static LocalConsensus alone(
             Member self, StateMachine machine, CommitListener listener, Clock clock, Timers timers) {
         LocalCluster cluster = new LocalCluster(List.of(self), clock, timers, Duration.ofSeconds(1));
@@ -125,7 +129,7 @@ public final class LocalConsensus implements Consensus {
         loop.wake();
     }
 
-    /** Once the member is closed its executor may be gone: what is left is answered on the thread at hand. */
+    /** Runs the task on the calling thread after close, because the executor may have stopped. */
     private void execute(Executor executor, Runnable task) {
         if (closed) {
             task.run();
@@ -138,7 +142,7 @@ public final class LocalConsensus implements Consensus {
         }
     }
 
-    /** The members of a cluster in memory are known from the start. */
+    /** Does nothing, because an in-memory cluster is created with its members. */
     @Override
     public boolean bootstrap(List<Member> voters) {
         return false;
@@ -154,8 +158,8 @@ public final class LocalConsensus implements Consensus {
         if (closed) {
             return Reply.of(new Submission.NotAccepted(SHUTDOWN));
         }
-        if (unanswered.incrementAndGet() > CAPACITY) {
-            unanswered.decrementAndGet();
+        if (inFlight.incrementAndGet() > CAPACITY) {
+            inFlight.decrementAndGet();
             return Reply.of(
                     new Submission.NotAccepted("the log is overloaded: " + CAPACITY + " commands wait to be applied"));
         }
@@ -176,8 +180,8 @@ public final class LocalConsensus implements Consensus {
                 propose();
             } while (advance());
         } catch (RuntimeException broken) {
-            // The state may hold half a command: going on would spread it.
-            LOG.error("this member cannot go on: a command could not be applied", broken);
+            // The command may be half applied, and continuing would spread the corrupt state.
+            LOG.error("stopping this member: failed to apply a command", broken);
             closed = true;
             cluster.leave(this);
             shutDown();
@@ -187,12 +191,12 @@ public final class LocalConsensus implements Consensus {
     private void followLeadership() {
         Leadership now = cluster.leadership(id, appliedIndex());
         if (!waiting.isEmpty() && !(now.leaderId().equals(id) && now.term() == waitingTerm)) {
-            refuseAll(waiting, new Submission.Unknown("leadership lost while committing log"));
+            failAll(waiting, new Submission.Unknown("leadership lost while committing log"));
         }
         feed.publish(now);
     }
 
-    /** Moves queued proposals, and those that waited for a majority, into the log. */
+    /** Appends queued proposals, and those that were waiting for a quorum, to the log. */
     private void propose() {
         Leadership now = feed.newest();
         boolean leads = now.leaderId().equals(id);
@@ -209,7 +213,7 @@ public final class LocalConsensus implements Consensus {
                 refused.add(proposal);
             }
         }
-        refuseAll(refused, new Submission.NotAccepted(leads ? "the leader's term changed" : NOT_LEADER));
+        failAll(refused, new Submission.NotAccepted(leads ? "the leader's term changed" : NOT_LEADER));
         if (waiting.isEmpty()) {
             return;
         }
@@ -222,16 +226,16 @@ public final class LocalConsensus implements Consensus {
         }
     }
 
-    private void refuseAll(List<Proposal> proposals, Submission submission) {
+    private void failAll(List<Proposal> proposals, Submission submission) {
         List<Proposal> refused = List.copyOf(proposals);
         proposals.clear();
         for (Proposal proposal : refused) {
-            unanswered.decrementAndGet();
+            inFlight.decrementAndGet();
             proposal.answer(submission);
         }
     }
 
-    /** Applies what is agreed; false when there is nothing more to do. */
+    /** Applies committed entries. Returns false if there is no more work. */
     private boolean advance() {
         switch (cluster.next(id, appliedIndex(), BATCH)) {
             case LocalCluster.Step.Idle _ -> {
@@ -246,18 +250,18 @@ public final class LocalConsensus implements Consensus {
 
     private void apply(List<LocalEntry> entries) {
         List<ChangeSet> changes = new ArrayList<>(entries.size());
-        List<Answer> answers = new ArrayList<>(entries.size());
+        List<Completion> completions = new ArrayList<>(entries.size());
         try {
             for (LocalEntry entry : entries) {
-                apply(entry, changes, answers);
+                apply(entry, changes, completions);
             }
         } catch (RuntimeException broken) {
-            answers.forEach(answer -> answer.proposal().answer(new Submission.Unknown(SHUTDOWN)));
+            completions.forEach(answer -> answer.proposal().answer(new Submission.Unknown(SHUTDOWN)));
             throw broken;
         }
         publish(entries.getLast(), changes);
-        unanswered.addAndGet(-answers.size());
-        for (Answer answer : answers) {
+        inFlight.addAndGet(-completions.size());
+        for (Completion answer : completions) {
             answer.proposal().answer(answer.submission());
         }
     }
@@ -270,12 +274,12 @@ public final class LocalConsensus implements Consensus {
         }
     }
 
-    private void apply(LocalEntry entry, List<ChangeSet> changes, List<Answer> answers) {
+    private void apply(LocalEntry entry, List<ChangeSet> changes, List<Completion> completions) {
         if (entry.command() == null) {
             return;
         }
         if (entry.command().type() == MessageType.RESTORE && !changes.isEmpty()) {
-            // It may replace the state: what came before it is told first.
+            // A restore may replace the state, so publish the earlier changes first.
             publish(new LocalEntry(entry.index() - 1, published.raftTerm(), null), changes);
             changes.clear();
         }
@@ -290,8 +294,8 @@ public final class LocalConsensus implements Consensus {
         long waited = proposal == null ? -1 : proposal.waitedNanos(begin);
         listener.applied(entry.command(), waited, System.nanoTime() - begin);
         if (proposal != null) {
-            answers.add(
-                    new Answer(proposal, new Submission.Applied(machine.clientIndex(entry.index()), applied.result())));
+            completions.add(new Completion(
+                    proposal, new Submission.Applied(machine.clientIndex(entry.index()), applied.result())));
         }
     }
 
@@ -312,7 +316,7 @@ public final class LocalConsensus implements Consensus {
         while (!inLog.isEmpty() && inLog.getFirst().index() <= state.raftIndex()) {
             covered.add(inLog.removeFirst().proposal());
         }
-        refuseAll(covered, new Submission.Unknown("leadership lost while committing log"));
+        failAll(covered, new Submission.Unknown("leadership lost while committing log"));
     }
 
     private void shutDown() {
@@ -324,13 +328,13 @@ public final class LocalConsensus implements Consensus {
         for (Proposal proposal = queue.poll(); proposal != null; proposal = queue.poll()) {
             pending.add(proposal);
         }
-        refuseAll(pending, new Submission.Unknown(SHUTDOWN));
+        failAll(pending, new Submission.Unknown(SHUTDOWN));
     }
 
     @Override
     public Reply<Void> readIndex() {
         Leadership now = feed.newest();
-        // What was acknowledged is published here already, for a leader publishes before it answers.
+        // A leader publishes each write before acknowledging it, so there is nothing to wait for.
         boolean confirmed = !closed && now.leading() && cluster.confirms(id, now.term());
         return confirmed ? Reply.done() : notLeader(NOT_LEADER);
     }
@@ -384,7 +388,7 @@ public final class LocalConsensus implements Consensus {
         return asLeader(term -> cluster.transfer(id, term, memberId));
     }
 
-    /** An action of a leader in its term, that says what hinders it. */
+    /** A leader operation that returns an error message, or null on success. */
     private interface LeaderAction {
         @Nullable
         String run(long term);
@@ -395,13 +399,11 @@ public final class LocalConsensus implements Consensus {
         if (closed || !now.leaderId().equals(id)) {
             return notLeader(NOT_LEADER);
         }
-        String hindrance = action.run(now.term());
-        if (hindrance == null) {
+        String error = action.run(now.term());
+        if (error == null) {
             return Reply.done();
         }
-        return hindrance.equals(NOT_LEADER)
-                ? notLeader(NOT_LEADER)
-                : Reply.failed(new IllegalArgumentException(hindrance));
+        return error.equals(NOT_LEADER) ? notLeader(NOT_LEADER) : Reply.failed(new IllegalArgumentException(error));
     }
 
     @Override
@@ -425,7 +427,7 @@ public final class LocalConsensus implements Consensus {
                 cluster.lastTerm(),
                 lastIndex,
                 state.raftIndex(),
-                unanswered.get(),
+                inFlight.get(),
                 snapshotIndex,
                 snapshotTerm,
                 cluster.lastContactMillis(id));

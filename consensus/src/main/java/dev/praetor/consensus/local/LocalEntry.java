@@ -4,8 +4,8 @@ import dev.praetor.state.command.Command;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One agreed entry of the log in memory.
+ * A committed entry in the in-memory log.
  *
- * @param command null for what changes no state: the start of a term, a change of the members
+ * @param command null for entries that change no state: the start of a term, or a configuration change
  */
 record LocalEntry(long index, long term, @Nullable Command command) {}

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The tail of the agreed log that some member may still need. Guarded by the lock of the {@link LocalCluster} that owns it. */
+/**
+ * The tail of the committed log that members may still need. Guarded by the lock of the owning {@link LocalCluster}.
+ */
 final class LocalLog {
 
     private final ArrayDeque<LocalEntry> entries = new ArrayDeque<>();
@@ -21,7 +23,7 @@ final class LocalLog {
         return lastTerm;
     }
 
-    /** The index of the oldest entry that is kept; one more than the last index when none is. */
+    /** Returns the index of the oldest retained entry, or the last index plus one if there is none. */
     long firstIndex() {
         return lastIndex - entries.size() + 1;
     }
@@ -33,7 +35,7 @@ final class LocalLog {
         return lastIndex;
     }
 
-    /** Up to {@code limit} entries from one index to another, both included; the first must be kept still. */
+    /** Returns up to {@code limit} entries in an inclusive range. The first entry must still be retained. */
     List<LocalEntry> read(long from, long to, int limit) {
         int count = (int) Math.min(limit, to - from + 1);
         List<LocalEntry> result = new ArrayList<>(Math.max(0, count));
@@ -49,7 +51,7 @@ final class LocalLog {
         return result;
     }
 
-    /** Forgets all up to an index. */
+    /** Discards the entries up to and including an index. */
     void truncate(long through) {
         while (!entries.isEmpty() && entries.getFirst().index() <= through) {
             entries.removeFirst();

@@ -4,10 +4,10 @@ import dev.praetor.consensus.Member;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/** A change of the list of members. */
+/** A configuration change. */
 sealed interface Reconfiguration {
 
-    /** What forbids it, or null. */
+    /** Returns the reason the change is not allowed, or null if it is. */
     @Nullable
     String hindrance(SequencedMap<String, Member> members);
 

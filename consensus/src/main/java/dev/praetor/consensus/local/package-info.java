@@ -1,4 +1,4 @@
-/** Consensus in memory, deterministic: for the dev agent, embedding and simulation. */
+/** Deterministic in-memory consensus, for the dev agent, embedded servers and simulations. */
 @NullMarked
 package dev.praetor.consensus.local;
 

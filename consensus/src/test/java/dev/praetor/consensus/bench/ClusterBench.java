@@ -21,9 +21,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts three members as processes and measures. Arguments: an empty directory, then {@code rate WRITERS SECONDS} (writes a second, CPU of all three for
- * each), {@code kill WRITERS COUNT} (from kill -9 of the leader to the next write that was acknowledged) or {@code quiet WRITERS SECONDS} (elections that
- * nobody caused).
+ * Benchmarks three members in separate processes. The arguments are an empty directory followed by one of {@code rate
+ * WRITERS SECONDS} (writes per second, and total CPU per write), {@code kill WRITERS COUNT} (time from kill -9 of the
+ * leader to the next acknowledged write) or {@code quiet WRITERS SECONDS} (spurious elections).
  */
 final class ClusterBench {
 
@@ -104,7 +104,7 @@ final class ClusterBench {
         });
     }
 
-    /** Waits for a line of a kind; its last word. */
+    /** Waits for a line that starts with {@code kind} and returns its last word as a number. */
     private long until(String kind, long seconds) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (true) {

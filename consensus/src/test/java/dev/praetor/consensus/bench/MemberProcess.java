@@ -39,9 +39,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One of several members on 127.0.0.1. Arguments: its directory, its ID, the number of writers, then all members as {@code ID=PORT}. While it leads, the
- * writers write, each one a key after the other. Prints {@code ready ID} once it knows its leader, {@code leading TERM MICROS}, {@code first MICROS} at the first write that it has acknowledged in a
- * term, and every second {@code rate COUNT}.
+ * Runs one member on 127.0.0.1. The arguments are its directory, its ID, the number of writers, and all members as
+ * {@code ID=PORT}. While it is the leader, each writer writes one key at a time. It prints {@code ready ID} once it
+ * knows a leader, {@code leading TERM MICROS} when elected, {@code first MICROS} at the first acknowledged write of a
+ * term, and {@code rate COUNT} every second.
  */
 final class MemberProcess {
 

@@ -1,4 +1,4 @@
-/** Three members as three processes: rates, CPU, and how long a dead leader is missed. By hand, see {@code ClusterBench}. */
+/** A manually run benchmark of throughput, CPU use and failover time with three processes. See {@code ClusterBench}. */
 @NullMarked
 package dev.praetor.consensus.bench;
 

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Large entries in pieces (ARCHITECTURE.md section 5; wire-rpc.md section 7 tells how Consul does it). */
+/**
+ * Tests the chunking of large entries (ARCHITECTURE.md section 5; wire-rpc.md section 7 describes Consul's approach).
+ */
 class ChunkAssemblerTest {
 
     private final ChunkAssembler assembler = new ChunkAssembler();
@@ -27,7 +29,7 @@ class ChunkAssemblerTest {
     }
 
     @Test
-    void putsTogetherWhatWasSplit() {
+    void reassemblesChunks() {
         for (int length : new int[] {Chunks.LARGEST_WHOLE + 1, 3 << 19, (3 << 19) + 1, 5_000_000}) {
             byte[] entry = large(length);
             List<byte[]> pieces = Chunks.split(7, entry);
@@ -42,7 +44,7 @@ class ChunkAssemblerTest {
     }
 
     @Test
-    void dropsPiecesWhenTheTermChanges() {
+    void dropsChunksWhenTheTermChanges() {
         List<byte[]> pieces = Chunks.split(7, large(2 << 20));
         add(1, pieces.get(0));
         assembler.enter(2);
@@ -53,7 +55,7 @@ class ChunkAssemblerTest {
     }
 
     @Test
-    void dropsACommandOfWhichAPieceIsMissing() {
+    void dropsACommandWithAMissingChunk() {
         List<byte[]> broken = Chunks.split(7, large(2 << 20));
         byte[] entry = large((2 << 20) + 5);
         add(1, broken.get(0));
@@ -68,7 +70,7 @@ class ChunkAssemblerTest {
     }
 
     @Test
-    void goesOnFromASnapshot() {
+    void resumesFromASnapshot() {
         byte[] entry = large(2 << 20);
         List<byte[]> pieces = Chunks.split(7, entry);
         add(3, pieces.get(0));
@@ -81,7 +83,7 @@ class ChunkAssemblerTest {
     }
 
     @Test
-    void refusesADamagedPiece() {
+    void rejectsACorruptChunk() {
         byte[] piece = Chunks.split(7, large(2 << 20)).getFirst();
         assertThatThrownBy(() -> assembler.add(1, ByteBuffer.wrap(piece, 0, 10)))
                 .isInstanceOf(MsgpackException.class);

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Java deserialisation on a cluster port was a remote code execution elsewhere: what would bring it is not even there (ARCHITECTURE.md section 5). */
+/**
+ * Java deserialization on a cluster port has allowed remote code execution in other projects, so the libraries that do
+ * it must not be on the class path (ARCHITECTURE.md section 5).
+ */
 class ClassPathTest {
 
     @ParameterizedTest
@@ -25,18 +28,21 @@ class ClassPathTest {
                 "com.sun.jna.Native",
                 "org.objectweb.asm.ClassReader"
             })
-    void doesNotHoldTheEnginesOwnNetworkLayer(String className) {
+    void excludesJRaftsNetworkLayer(String className) {
         assertThatThrownBy(() -> Class.forName(className)).isInstanceOf(ClassNotFoundException.class);
     }
 
     @Test
-    void makesTheEngineUseOurTransport() {
+    void jraftUsesPraetorsTransport() {
         assertThat(RpcFactoryHelper.rpcFactory()).isInstanceOf(TransportFactory.class);
     }
 
-    /** Parsers of old generations are constructors that read; they can be made to take far more memory than the message has. */
+    /**
+     * Older generated protobuf code parses in constructors, which crafted input can make use far more memory than the
+     * message size.
+     */
     @Test
-    void holdsMessagesWhoseParsersHaveNoKnownFault() {
+    void messagesDoNotUseVulnerableParsers() {
         assertThat(List.of(RaftOutter.EntryMeta.class, RpcRequests.AppendEntriesRequest.class))
                 .flatExtracting(message -> List.of(message.getDeclaredConstructors()))
                 .noneMatch(

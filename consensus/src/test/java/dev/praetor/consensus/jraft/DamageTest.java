@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a start does with files that a crash or a bad disk left (ARCHITECTURE.md section 8): it recovers or refuses with the file's name. */
+/**
+ * Tests startup after a crash or disk corruption (ARCHITECTURE.md section 8). A member either recovers or fails with an
+ * error that names the file.
+ */
 class DamageTest {
 
     @TempDir
@@ -88,25 +91,25 @@ class DamageTest {
     }
 
     @Test
-    void findsEverythingAgainAfterAnOrderlyStop() {
+    void keepsDataAfterACleanShutdown() {
         write(0, 50);
         write(50, 100);
         assertThat(keys()).isEqualTo(100);
     }
 
     @Test
-    void dropsARecordThatWasCutShortAtTheVeryEndAndKeepsAllBefore() throws IOException {
+    void dropsOnlyATruncatedFinalRecord() throws IOException {
         write(0, 100);
         Path tail = largest(files(raft().resolve("log"), ".log"));
         try (RandomAccessFile access = new RandomAccessFile(tail.toFile(), "rw")) {
             access.setLength(access.length() - 3);
         }
-        // Whatever was cut off is at most the last entry.
+        // At most the last entry was truncated.
         assertThat(keys()).isBetween(99, 100);
     }
 
     @Test
-    void refusesALogWithADamagedRecordInTheMiddle() throws IOException {
+    void rejectsACorruptRecordInTheMiddleOfTheLog() throws IOException {
         write(0, 100);
         Path log = largest(files(raft().resolve("log"), ".log"));
         flip(log, Files.size(log) / 2);
@@ -116,9 +119,9 @@ class DamageTest {
                 .hasMessageContaining("checksum mismatch");
     }
 
-    /** RocksDB alone takes such a record for one that a crash cut short, and drops what follows. */
+    /** On its own, RocksDB would treat this record as truncated by a crash and drop everything after it. */
     @Test
-    void refusesARecordWhoseLengthLeadsBeyondTheEndOfTheLog() throws IOException {
+    void rejectsARecordWhoseLengthRunsPastTheEndOfTheLog() throws IOException {
         write(0, 50);
         Path log = files(raft().resolve("log"), ".log").getFirst();
         flip(log, 5);
@@ -129,9 +132,9 @@ class DamageTest {
     }
 
     @Test
-    void eitherRefusesOrFindsEverythingWhenAnyByteIsDamaged() throws IOException {
+    void neverLosesDataSilentlyWhenAByteIsCorrupt() throws IOException {
         write(0, 200);
-        // Starting again moved what was written to a table file; now the log has both kinds.
+        // The restart flushed the earlier entries to a table file, so the log now has both kinds of file.
         write(200, 300);
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
@@ -143,7 +146,7 @@ class DamageTest {
                     .filter(file -> size(file) > 0 && !isJournal(file))
                     .toList();
             Path damaged = files.get(random.nextInt(files.size()));
-            // The end of the write-ahead log may be the cut-off record of a crash.
+            // Avoid the end of the write-ahead log, where corruption looks like a crash.
             long position = random.nextLong(Math.max(1, size(damaged) - 200));
             flip(damaged, position);
             String where = "seed %d trial %d: byte %d of %s".formatted(seed, trial, position, damaged);
@@ -158,7 +161,7 @@ class DamageTest {
         }
     }
 
-    /** RocksDB's own text log. */
+    /** Matches RocksDB's info log. */
     private static boolean isJournal(Path file) {
         return file.getFileName().toString().startsWith("LOG");
     }
@@ -169,7 +172,7 @@ class DamageTest {
     }
 
     @Test
-    void refusesADirectoryThatAnotherServerUses() {
+    void rejectsADirectoryInUse() {
         try (DurableNode node = new DurableNode(raft())) {
             node.leading();
             assertThatThrownBy(() -> new DurableNode(raft()).close())
@@ -180,7 +183,7 @@ class DamageTest {
     }
 
     @Test
-    void refusesADamagedTermAndVote() throws IOException {
+    void rejectsACorruptTermFile() throws IOException {
         write(0, 1);
         flip(raft().resolve("raft_meta"), 6);
         assertThatThrownBy(() -> new DurableNode(raft()).close())
@@ -191,7 +194,7 @@ class DamageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft_meta", "cluster"})
-    void namesASmallFileThatIsCutShortAndRecoversOnceItIsDeleted(String name) throws IOException {
+    void namesATruncatedMetadataFileAndRecoversOnceItIsDeleted(String name) throws IOException {
         write(0, 5);
         write(5, 10);
         Path file = raft().resolve(name);
@@ -236,7 +239,7 @@ class DamageTest {
     }
 
     @Test
-    void refusesADamagedSnapshot() throws IOException {
+    void rejectsACorruptSnapshot() throws IOException {
         try (DurableNode node = new DurableNode(raft())) {
             Commands.await(node.leading().apply(Commands.set("a", "v"), Consensus.ANY_TERM));
             Commands.await(node.leading().takeSnapshot());
@@ -250,7 +253,7 @@ class DamageTest {
     }
 
     @Test
-    void keepsItsFilesFromOtherUsers() throws IOException {
+    void restrictsFilesToTheOwner() throws IOException {
         try (DurableNode node = new DurableNode(raft())) {
             Commands.await(node.leading().apply(Commands.set("a", "v"), Consensus.ANY_TERM));
             Commands.await(node.leading().takeSnapshot());

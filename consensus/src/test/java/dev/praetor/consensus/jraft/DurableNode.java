@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 
-/** The only member of a cluster, on a directory, for tests. It makes a snapshot after every few hundred entries. */
+/** A durable single-member cluster for tests. It takes a snapshot every few hundred entries. */
 final class DurableNode implements AutoCloseable {
 
     private static final CommitListener NOBODY = new CommitListener() {
@@ -59,7 +59,7 @@ final class DurableNode implements AutoCloseable {
         }
     }
 
-    /** The node once it leads, which means that it has applied its whole log. */
+    /** Waits until the node is the leader, which means it has applied its whole log, and returns it. */
     Consensus leading() {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nothing acknowledged is lost when the process is killed at any moment (ARCHITECTURE.md section 8). {@code -Dpraetor.kill.rounds=100} makes it longer,
- * {@code -Dpraetor.seed} repeats a run's moments.
+ * Checks that no acknowledged write is lost when the process is killed at a random moment (ARCHITECTURE.md section 8).
+ * Use {@code -Dpraetor.kill.rounds=100} for a longer run and {@code -Dpraetor.seed} to repeat the timing.
  */
 class KillTest {
 
@@ -53,7 +53,7 @@ class KillTest {
         Random random = new Random(seed);
         int ready = 0;
         for (int round = 0; round < ROUNDS; round++) {
-            // Every third process is killed while it starts, the others while they write.
+            // Kill every third process during startup and the others during writes.
             boolean whileStarting = round % 3 == 2;
             int moment = whileStarting ? random.nextInt(900) : 20 + random.nextInt(700);
             ready += run("r" + round, whileStarting, moment, seed) ? 1 : 0;
@@ -87,7 +87,7 @@ class KillTest {
                     .as("seed %d: %s came up; it said %s", seed, round, unexpected)
                     .isTrue();
         }
-        // The moment of the kill is the point of the test; nothing is expected of it.
+        // This wait only picks the moment of the kill; no assertion depends on it.
         process.waitFor(moment, TimeUnit.MILLISECONDS);
         process.destroyForcibly();
         process.waitFor();
@@ -119,9 +119,9 @@ class KillTest {
                 Integer.toString(padding));
     }
 
-    /** A limit on the size of files stands for a full disk: the write of an entry fails in the same way. */
+    /** A file size limit simulates a full disk, because appends fail in the same way. */
     @Test
-    void endsWithTheCauseWhenTheDiskIsFullAndKeepsWhatWasAcknowledged() throws Exception {
+    void exitsWithTheCauseOnAFullDiskAndKeepsAcknowledgedWrites() throws Exception {
         List<String> limited = new ArrayList<>(List.of("bash", "-c", "ulimit -f 14500; exec \"$@\"", "bash"));
         limited.addAll(command("full", 4_000));
         Process process = new ProcessBuilder(limited).redirectErrorStream(true).start();
@@ -142,7 +142,7 @@ class KillTest {
         }
     }
 
-    /** Where this class came from: a launcher may have a loader of its own. */
+    /** Returns this class's class path, which may come from a launcher's own class loader. */
     private static String classPath() {
         if (KillTest.class.getClassLoader() instanceof URLClassLoader loader) {
             return Stream.of(loader.getURLs())
@@ -164,7 +164,7 @@ class KillTest {
                         readyOrEnded.countDown();
                     }
                     case "acknowledged" -> {
-                        // The last line may be cut short by the kill.
+                        // The kill may truncate the last line.
                         if (words.length == 3) {
                             acknowledged.add(words[1]);
                         }

@@ -20,22 +20,22 @@ final class ReadRoundsTest {
 
     private static final long SEED = Long.getLong("praetor.seed", 1);
 
-    /** The time, which the tests push: the beginning of each read and of each round has one of its own. */
+    /** A logical clock that gives the start of each read and round a distinct time. */
     private long now;
 
-    /** When the newest round began that confirmed the leadership. */
+    /** The start time of the latest round that confirmed leadership. */
     private long confirmedAt;
 
     private int answered;
     private final List<Round> rounds = new ArrayList<>();
-    private final List<Place> places = List.of(new Place(), new Place());
-    private Executor caller = places.getFirst();
+    private final List<ManualLoop> loops = List.of(new ManualLoop(), new ManualLoop());
+    private Executor caller = loops.getFirst();
     private final ReadRounds reads = new ReadRounds(this::ask, () -> caller);
 
     private record Round(long began, PendingReply<Boolean> answer) {}
 
-    /** An event loop whose tasks run when the test says so. */
-    private static final class Place implements Executor {
+    /** An event loop that runs tasks only when the test asks it to. */
+    private static final class ManualLoop implements Executor {
 
         private final Queue<Runnable> tasks = new ArrayDeque<>();
 
@@ -57,7 +57,7 @@ final class ReadRoundsTest {
         return round.answer();
     }
 
-    /** A read, and what became of it. */
+    /** A read and its outcome. */
     private final class Read {
 
         private final long began = ++now;
@@ -78,18 +78,18 @@ final class ReadRoundsTest {
     }
 
     @Test
-    void readsThatComeDuringARoundShareTheNextOne() {
+    void readsDuringARoundShareTheNextRound() {
         Read first = new Read();
         Read second = new Read();
         Read third = new Read();
         assertThat(rounds).hasSize(1);
         answer(true);
-        places.getFirst().runAll();
+        loops.getFirst().runAll();
         assertThat(first.outcomes).containsExactly(Outcome.done());
         assertThat(second.outcomes).isEmpty();
         assertThat(rounds).hasSize(2);
         answer(true);
-        places.getFirst().runAll();
+        loops.getFirst().runAll();
         assertThat(second.outcomes).containsExactly(Outcome.done());
         assertThat(third.outcomes).containsExactly(Outcome.done());
         assertThat(rounds).hasSize(2);
@@ -99,7 +99,7 @@ final class ReadRoundsTest {
     void failsReadsWhenTheMemberDoesNotLead() {
         Read read = new Read();
         answer(false);
-        places.getFirst().runAll();
+        loops.getFirst().runAll();
         assertThat(read.outcomes)
                 .singleElement()
                 .isInstanceOfSatisfying(
@@ -108,7 +108,7 @@ final class ReadRoundsTest {
     }
 
     @Test
-    void goesOnWhenAnEventLoopHasStopped() {
+    void completesReadsAfterAnEventLoopStops() {
         caller = _ -> {
             throw new RejectedExecutionException();
         };
@@ -138,16 +138,16 @@ final class ReadRoundsTest {
         assertThat(outcomes).last().isEqualTo(Outcome.done());
     }
 
-    /** The oracle is the time: a read is answered after a round that began after it has confirmed the leadership. */
+    /** A read may succeed only after a round that started later has confirmed leadership. */
     @Test
-    void confirmsNoReadByARoundThatBeganBeforeIt() {
+    void neverConfirmsAReadWithAnEarlierRound() {
         SplittableRandom random = new SplittableRandom(SEED);
         List<Read> pending = new ArrayList<>();
         int confirmed = 0;
         for (int step = 0; step < 20_000; step++) {
             switch (random.nextInt(4)) {
                 case 0, 1 -> {
-                    caller = places.get(random.nextInt(places.size()));
+                    caller = loops.get(random.nextInt(loops.size()));
                     pending.add(new Read());
                 }
                 case 2 -> {
@@ -155,7 +155,7 @@ final class ReadRoundsTest {
                         answer(random.nextInt(4) > 0);
                     }
                 }
-                default -> places.get(random.nextInt(places.size())).runAll();
+                default -> loops.get(random.nextInt(loops.size())).runAll();
             }
             for (Read read : List.copyOf(pending)) {
                 if (read.outcomes.equals(List.of(Outcome.done()))) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Recovery of a lost quorum by {@code raft/peers.json}; the texts are those of a Consul 1.21.4. */
+/** Tests recovery from quorum loss with {@code raft/peers.json}. The messages match Consul 1.21.4. */
 class RecoveryTest {
 
     private static final CommitListener NOBODY = new CommitListener() {
@@ -119,7 +119,7 @@ class RecoveryTest {
     }
 
     @Test
-    void letsTheOnlySurvivorGoOnAlone() throws IOException {
+    void recoversASingleSurvivor() throws IOException {
         threeWithData();
         recover("b", "[{\"id\":\"b\",\"address\":\"b:8300\"}]");
         JRaftConsensus alone = start("b");
@@ -137,9 +137,9 @@ class RecoveryTest {
     }
 
     @Test
-    void letsTwoSurvivorsGoOnTogetherThoughOneKnowsMore() throws IOException {
+    void recoversTwoSurvivorsWithDifferentLogs() throws IOException {
         threeWithData();
-        // The log of one goes on without the other.
+        // Advance one survivor's log past the other's.
         JRaftConsensus c = start("c");
         JRaftConsensus b = start("b");
         set(leader(List.of(b, c)), "more");
@@ -179,7 +179,7 @@ class RecoveryTest {
     }
 
     @Test
-    void goesOnWithARecoveryThatACrashCutShort() throws IOException {
+    void resumesRecoveryAfterACrash() throws IOException {
         JRaftConsensus alone = start("a", "a");
         leader(List.of(alone));
         set(alone, "k");
@@ -205,7 +205,7 @@ class RecoveryTest {
         [{"id":"","address":"b:1"}] | failed to parse peers.json: empty ID in configuration: {[{Voter  b:1}]}
         [{"id":"x","address":""}] | failed to parse peers.json: empty address in configuration: {Voter x }
         """)
-    void refusesAListThatMakesNoSenseAndKeepsItForTheOperator(String json, String text) throws IOException {
+    void rejectsAndKeepsAnInvalidPeersFile(String json, String text) throws IOException {
         JRaftConsensus alone = start("a", "a");
         leader(List.of(alone));
         alone.close();
@@ -248,7 +248,7 @@ class RecoveryTest {
     }
 
     @Test
-    void refusesToRecoverAServerThatHasNothing() throws IOException {
+    void refusesToRecoverAServerWithoutData() throws IOException {
         start("a").close();
         recover("a", "[{\"id\":\"a\",\"address\":\"a:8300\"}]");
         assertThatThrownBy(() -> start("a"))
@@ -258,7 +258,7 @@ class RecoveryTest {
     }
 
     @Test
-    void deletesAListThatWasThereBeforeTheServerFirstStarted() throws IOException {
+    void deletesAPeersFileThatPredatesTheFirstStart() throws IOException {
         Files.createDirectories(peers("a").getParent());
         recover("a", "[{\"id\":\"a\",\"address\":\"a:8300\"}]");
         start("a");

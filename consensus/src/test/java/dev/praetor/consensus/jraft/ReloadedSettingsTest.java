@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What may change while a member runs (config.md section 9). */
+/** Tests the settings that can be reloaded at runtime (config.md section 9). */
 class ReloadedSettingsTest {
 
     @TempDir
@@ -22,7 +22,7 @@ class ReloadedSettingsTest {
     }
 
     @Test
-    void leaderLeadsOnWithAnotherElectionTimeout() {
+    void changingTheElectionTimeoutKeepsTheLeader() {
         try (DurableNode node = new DurableNode(directory.resolve("raft"))) {
             Consensus consensus = node.leading();
             long term = consensus.leadership().term();

@@ -12,13 +12,14 @@ import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 
 /**
- * Writes keys until it is killed. Prints each key that is there when it has started ({@code had KEY}), then {@code ready}, then each key as it is
- * acknowledged ({@code acknowledged KEY INDEX}). When it cannot go on it prints why ({@code fatal MESSAGE}) and ends with status 3.
+ * Writes keys until it is killed. It prints each existing key at startup ({@code had KEY}), then {@code ready}, then
+ * each acknowledged key ({@code acknowledged KEY INDEX}). On a fatal error it prints {@code fatal MESSAGE} and exits
+ * with status 3.
  */
 final class WriterProcess {
 
     private static final int OUTSTANDING = 32;
-    /** So many keys a process, then it writes them again, so that long runs do not become slow. */
+    /** Each process cycles through this many keys, so that long runs do not slow down. */
     private static final int KEYS = 2_000;
 
     private WriterProcess() {}
@@ -39,9 +40,9 @@ final class WriterProcess {
         }
         out.println("ready");
         out.flush();
-        Semaphore places = new Semaphore(OUTSTANDING);
+        Semaphore permits = new Semaphore(OUTSTANDING);
         for (int number = 0; ; number++) {
-            places.acquire();
+            permits.acquire();
             String key = round + "/" + number % KEYS;
             consensus
                     .apply(Commands.set(key, "value of " + key + padding), Consensus.ANY_TERM)
@@ -50,7 +51,7 @@ final class WriterProcess {
                             out.println("acknowledged " + key + " " + applied.index());
                             out.flush();
                         }
-                        places.release();
+                        permits.release();
                     });
         }
     }

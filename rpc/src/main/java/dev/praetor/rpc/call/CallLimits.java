@@ -1,15 +1,19 @@
 package dev.praetor.rpc.call;
 
 /**
- * Bounds on calls that come in.
+ * Limits on inbound calls.
  *
- * @param largestRequest bytes of a request with its header
- * @param incoming what all requests that are not complete may take together
- * @param outgoing what all replies that their callers do not fetch may take together; a reply above it is replaced by an error
+ * @param largestRequest the maximum size of a request in bytes, including its header
+ * @param incoming the budget for all partially received requests
+ * @param outgoing the budget for all responses that callers have not read yet; a response that exceeds it is replaced
+ *     by an error
  */
 public record CallLimits(int largestRequest, MemoryBudget incoming, MemoryBudget outgoing) {
 
-    /** 64 MiB a request: values and transactions are bounded far below that by {@code limits.kv_max_value_size} and {@code limits.txn_max_req_len}. */
+    /**
+     * Allows 64 MiB per request. {@code limits.kv_max_value_size} and {@code limits.txn_max_req_len} keep values and
+     * transactions far below that.
+     */
     public static CallLimits ofProcess() {
         return new CallLimits(64 << 20, MemoryBudget.ofProcess(), MemoryBudget.ofProcess());
     }

@@ -1,17 +1,23 @@
 package dev.praetor.rpc.call;
 
-/** Where the replies of a sequence of calls go. Owned by the connection's event loop, as the sequence is. */
+/** The destination for the responses of a call sequence. Confined to the connection's event loop. */
 interface CallSink {
 
-    /** Sends a reply; the arrays are the sink's from now on. False, without effect, when too much waits to be fetched already. */
+    /**
+     * Sends a response and takes ownership of the arrays. Returns false and does nothing if too much data is already
+     * unread.
+     */
     boolean write(byte[] head, byte[] body);
 
-    /** Whether what was written has gone out, so that the next call may begin. When it has later, {@link CallSequence#drained} is to be called. */
+    /**
+     * Returns whether all written data has been sent, so that the next call can start. If it has not, the sink must
+     * call {@link CallSequence#drained} later.
+     */
     boolean isDrained();
 
-    /** As many bytes that came in were used up. */
+    /** Reports that this many inbound bytes were consumed. */
     void consumed(int bytes);
 
-    /** No more calls are answered: what was written still goes out, then the stream ends. */
+    /** Closes the stream after sending the data already written. */
     void end();
 }

@@ -2,10 +2,10 @@ package dev.praetor.rpc.call;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Memory that all connections of a port share for what has come in and cannot be used yet. Any thread. */
+/** A memory budget that all connections of a port share for buffered data. Thread-safe. */
 public final class MemoryBudget {
 
-    private static final long LEAST = 64L << 20;
+    private static final long MIN_BYTES = 64L << 20;
 
     private final long limit;
     private final AtomicLong taken = new AtomicLong();
@@ -14,12 +14,12 @@ public final class MemoryBudget {
         this.limit = limit;
     }
 
-    /** A quarter of what the process may have, at least 64 MiB. */
+    /** Returns a budget of a quarter of the maximum heap, and at least 64 MiB. */
     public static MemoryBudget ofProcess() {
-        return new MemoryBudget(Math.max(LEAST, Runtime.getRuntime().maxMemory() / 4));
+        return new MemoryBudget(Math.max(MIN_BYTES, Runtime.getRuntime().maxMemory() / 4));
     }
 
-    /** Takes some; false, without any, when that is more than is left. */
+    /** Reserves bytes. Returns false and reserves nothing if that would exceed the limit. */
     public boolean take(long bytes) {
         if (taken.addAndGet(bytes) <= limit) {
             return true;
@@ -28,12 +28,12 @@ public final class MemoryBudget {
         return false;
     }
 
-    /** Gives back what was taken. */
+    /** Releases reserved bytes. */
     public void give(long bytes) {
         taken.addAndGet(-bytes);
     }
 
-    /** How much is taken. */
+    /** Returns the number of reserved bytes. */
     public long taken() {
         return taken.get();
     }

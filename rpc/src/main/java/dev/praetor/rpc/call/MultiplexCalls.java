@@ -12,7 +12,7 @@ import io.netty.channel.Channel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has the calls of each stream of a multiplexed connection answered. Owned by the connection's event loop. */
+/** Serves the calls on each stream of a multiplexed connection. Confined to the connection's event loop. */
 public final class MultiplexCalls implements SessionListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.rpc");
@@ -32,7 +32,7 @@ public final class MultiplexCalls implements SessionListener {
         this.limits = limits;
     }
 
-    /** Serves a connection from now on; on its event loop. */
+    /** Starts serving a connection. Call on its event loop. */
     public static void serve(
             Channel channel, CallHandler handler, CallOrigin origin, RpcObserver observer, CallLimits limits) {
         MultiplexCalls calls = new MultiplexCalls(channel, handler, origin, observer, limits);

@@ -15,10 +15,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of a connection that carries nothing else (first bytes 0 and 7). A client that has more under way than is read is not read from; one that fetches
- * nothing, or stops within a request, for {@link #PATIENCE_SECONDS} is hung up on. Owned by the connection's event loop.
+ * Serves the calls on a connection that is not multiplexed (first bytes 0 and 7). Reading pauses when a client
+ * pipelines too much data. A client that stops reading responses, or stalls within a request, is disconnected after
+ * {@link #PATIENCE_SECONDS}. Confined to the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a write that fails ends the connection, which is heard of
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 public final class SingleCalls extends ChannelInboundHandlerAdapter implements CallSink {
 
     static final int PATIENCE_SECONDS = 30;
@@ -29,11 +30,11 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
     private final CallSequence sequence;
     private final MemoryBudget outgoing;
     private final ByteQueue queue = new ByteQueue();
-    private long owed;
+    private long reserved;
     private boolean reading;
     private boolean ending;
-    private boolean moved;
-    private @Nullable Future<?> look;
+    private boolean progressed;
+    private @Nullable Future<?> stallCheck;
 
     private SingleCalls(
             Channel channel, CallHandler handler, CallOrigin origin, RpcObserver observer, CallLimits limits) {
@@ -42,7 +43,7 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
         this.sequence = new CallSequence(handler, origin, this, channel.eventLoop(), observer, limits);
     }
 
-    /** Serves a connection from now on; on its event loop. */
+    /** Starts serving a connection. Call on its event loop. */
     public static void serve(
             Channel channel, CallHandler handler, CallOrigin origin, RpcObserver observer, CallLimits limits) {
         channel.pipeline().addLast(new SingleCalls(channel, handler, origin, observer, limits));
@@ -52,7 +53,7 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         reading = true;
-        moved = true;
+        progressed = true;
         try {
             sequence.data(bytes, bytes.readerIndex(), bytes.writerIndex());
         } finally {
@@ -74,7 +75,7 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
         if (!outgoing.take(size)) {
             return false;
         }
-        owed += size;
+        reserved += size;
         queue.add(head);
         queue.add(body);
         pump();
@@ -88,11 +89,11 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
             ByteBuf chunk = channel.alloc().directBuffer(size);
             queue.take(size, (bytes, from, to) -> chunk.writeBytes(bytes, from, to - from));
             channel.write(chunk);
-            moved = true;
+            progressed = true;
         }
         if (queue.isEmpty()) {
-            outgoing.give(owed);
-            owed = 0;
+            outgoing.give(reserved);
+            reserved = 0;
         }
         if (!reading) {
             channel.flush();
@@ -138,11 +139,11 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
-    /** Looks again after a while when something is awaited from the client. */
+    /** Schedules a stall check if the server is waiting for the client. */
     private void watch() {
-        if (look == null && isAwaiting()) {
-            moved = false;
-            look = channel.eventLoop().schedule(this::lookAgain, PATIENCE_SECONDS, TimeUnit.SECONDS);
+        if (stallCheck == null && isAwaiting()) {
+            progressed = false;
+            stallCheck = channel.eventLoop().schedule(this::checkStalled, PATIENCE_SECONDS, TimeUnit.SECONDS);
         }
     }
 
@@ -150,12 +151,12 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
         return !queue.isEmpty() || !channel.isWritable() || sequence.isWithinRequest();
     }
 
-    private void lookAgain() {
-        look = null;
+    private void checkStalled() {
+        stallCheck = null;
         if (!isAwaiting()) {
             return;
         }
-        if (!moved) {
+        if (!progressed) {
             channel.close();
             return;
         }
@@ -174,13 +175,13 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
     }
 
     private void gone() {
-        Future<?> pending = look;
+        Future<?> pending = stallCheck;
         if (pending != null) {
             pending.cancel(false);
         }
         queue.clear();
-        outgoing.give(owed);
-        owed = 0;
+        outgoing.give(reserved);
+        reserved = 0;
         sequence.close();
     }
 

@@ -9,14 +9,15 @@ import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.EventExecutor;
 
 /**
- * The calls of one yamux stream. When the other side closes the stream it has given up: the call under way is cancelled. Owned by the connection's event loop.
+ * Serves the calls on one yamux stream. If the peer closes the stream, the call in flight is canceled. Confined to the
+ * connection's event loop.
  */
 final class StreamCalls implements StreamHandler, CallSink {
 
     private final Stream stream;
     private final MemoryBudget outgoing;
     private final CallSequence sequence;
-    private long owed;
+    private long reserved;
 
     StreamCalls(
             Stream stream,
@@ -39,19 +40,19 @@ final class StreamCalls implements StreamHandler, CallSink {
     @Override
     public void finished() {
         sequence.close();
-        repay();
+        releaseBudget();
         stream.close();
     }
 
     @Override
     public void drained() {
-        repay();
+        releaseBudget();
         sequence.drained();
     }
 
     @Override
     public void broken(String reason) {
-        repay();
+        releaseBudget();
         sequence.close();
     }
 
@@ -62,18 +63,18 @@ final class StreamCalls implements StreamHandler, CallSink {
             if (!outgoing.take(size)) {
                 return false;
             }
-            owed += size;
+            reserved += size;
         }
         stream.write(head, body);
         if (stream.pending() == 0) {
-            repay();
+            releaseBudget();
         }
         return true;
     }
 
-    private void repay() {
-        outgoing.give(owed);
-        owed = 0;
+    private void releaseBudget() {
+        outgoing.give(reserved);
+        reserved = 0;
     }
 
     @Override

@@ -3,31 +3,32 @@ package dev.praetor.rpc.call;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Finds the end of a msgpack value in bytes that come in pieces, without keeping or decoding them. Nesting costs nothing here: values that are still to come
- * are only counted; how deep they nest is bounded by whoever decodes them. Owned by one thread.
+ * Finds the end of a msgpack value in fragmented input, without buffering or decoding it. It only counts the remaining
+ * values, so nesting uses no memory; the decoder limits the depth. Not thread-safe.
  */
 public final class ValueScanner {
 
     private static final int NOT_FOUND = -1;
 
-    /** How many values are to come until the outermost one has ended. */
+    /** The number of values remaining until the outermost value ends. */
     private long values = 1;
-    /** How many bytes of content to pass over. */
+    /** The number of content bytes to skip. */
     private long content;
-    /** How many bytes of a length are missing, and the length so far. */
+    /** The number of length bytes still to read, and the length read so far. */
     private int lengthBytes;
 
     private long length;
-    /** By how much a length that is complete counts as values; 0 when it counts as content. */
+    /** The number of values per unit of length, or 0 if the length counts content bytes. */
     private int valuesEach;
 
     private int extraContent;
 
     /**
-     * Goes through the next piece.
+     * Scans the next fragment.
      *
-     * @return the index after the value's last byte; -1 when the piece ends before the value does. After an end the next piece begins a new value
-     * @throws UndecodableException when a byte begins no value
+     * @return the index after the value's last byte, or -1 if the value is incomplete. After a complete value, the next
+     *     call starts a new one
+     * @throws UndecodableException if a type byte is invalid
      */
     public int scan(ByteBuf bytes, int from, int to) throws UndecodableException {
         int at = from;
@@ -63,7 +64,7 @@ public final class ValueScanner {
         }
     }
 
-    /** The least number of bytes that the value still needs. */
+    /** Returns the minimum number of bytes needed to complete the value. */
     public long needs() {
         return values + content + lengthBytes;
     }

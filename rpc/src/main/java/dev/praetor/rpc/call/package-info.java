@@ -1,4 +1,4 @@
-/** Go's net/rpc with msgpack bodies: calls and replies on a stream of bytes (wire-rpc.md section 3). */
+/** Go's net/rpc with msgpack bodies: requests and responses on a byte stream (wire-rpc.md section 3). */
 @NullMarked
 package dev.praetor.rpc.call;
 

@@ -10,8 +10,8 @@ import io.netty.channel.Channel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Opens exchanges of archives with other servers' ports. Blocks: for virtual threads. */
-@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
+/** Opens snapshot connections to other servers. Blocks, so call it on a virtual thread. */
+@SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing
 public final class ArchiveDialer {
 
     private final Dialer dialer;
@@ -21,10 +21,11 @@ public final class ArchiveDialer {
     }
 
     /**
-     * Opens an exchange. The caller writes the request and for a restore the archive, closes the output, reads the reply with {@link ArchiveExchange#readValue}
-     * and for a save the archive; then it closes the exchange.
+     * Opens an exchange. The caller writes the request, followed by the snapshot for a restore, and closes the output.
+     * It then reads the response with {@link ArchiveExchange#readValue}, followed by the snapshot for a save, and
+     * closes the exchange.
      *
-     * @throws CallFailedException when there is no connection; nothing happened on the server
+     * @throws CallFailedException if the connection fails, in which case the server did nothing
      */
     public ArchiveExchange open(ServerAddress server) throws CallFailedException {
         CompletableFuture<ArchiveExchange> opened = new CompletableFuture<>();

@@ -12,7 +12,7 @@ import dev.praetor.rpc.yamux.StreamHandler;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** A stream on which calls are made one after another. Owned by the connection's event loop. */
+/** A stream that carries one call at a time. Confined to the connection's event loop. */
 final class CallStream implements StreamHandler {
 
     private final Link link;
@@ -47,7 +47,7 @@ final class CallStream implements StreamHandler {
         return call;
     }
 
-    /** Sends a call; there is none under way. */
+    /** Sends a call. No other call may be in flight. */
     void start(PendingCall next, long number) {
         call = next;
         next.stream = this;
@@ -56,7 +56,7 @@ final class CallStream implements StreamHandler {
         stream().write(Headers.request(next.method, number), next.body);
     }
 
-    /** Whether anything of the present call has gone to the connection. */
+    /** Returns whether any part of the current call has been written to the connection. */
     boolean transmitted() {
         return stream().transmitted();
     }
@@ -70,7 +70,7 @@ final class CallStream implements StreamHandler {
                 finish(used == to);
             }
         } catch (UndecodableException | MsgpackException cause) {
-            spoilt(String.valueOf(cause.getMessage()), cause);
+            abort(String.valueOf(cause.getMessage()), cause);
         }
     }
 
@@ -80,7 +80,7 @@ final class CallStream implements StreamHandler {
         reader.next();
         PendingCall done = call;
         if (done == null || header.seq() != sequence || !last) {
-            spoilt("an answer came that belongs to no call", null);
+            abort("received a response that matches no call", null);
             return;
         }
         call = null;
@@ -89,25 +89,25 @@ final class CallStream implements StreamHandler {
             done.complete(new Outcome.Success<>(body));
             return;
         }
-        // Consul closes a stream after an error, since it cannot tell those that leave it in order.
+        // Consul closes a stream after any error, because it cannot tell which errors leave the stream usable.
         stream().close();
         link.finished(done, this, false);
         done.complete(new Outcome.Failure<>(new RemoteException(header.error())));
     }
 
-    private void spoilt(String text, @Nullable Throwable cause) {
+    private void abort(String text, @Nullable Throwable cause) {
         stream().reset();
         lost(text, cause);
     }
 
-    /** The caller is no longer interested: closing the stream tells the server, for which Consul's clients have no other way. */
+    /** Abandons the call. Closing the stream is the only way for a Consul client to tell the server. */
     void giveUp() {
         call = null;
         reader.release();
         stream().close();
     }
 
-    /** Lets go of an idle stream. */
+    /** Closes an idle stream. */
     void close() {
         stream().close();
     }

@@ -12,29 +12,29 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Calls servers on connections that are kept: one multiplexed connection a server, dialed when it is first needed and again when it broke, one stream a call
- * under way (wire-rpc.md section 2). A call that is made on one of the event loops stays on it and uses a connection of that loop; calls from other threads share
- * one. Any thread; never blocks.
+ * Makes RPCs over pooled connections: one multiplexed connection per server, dialed on first use and after a failure,
+ * with one stream per call in flight (wire-rpc.md section 2). A call made on an event loop stays on that loop and uses
+ * its connection; calls from other threads share one connection. Thread-safe and non-blocking.
  */
 public final class ConnectionPool implements CallClient {
 
-    private static final int LARGEST_REPLY = 1 << 30;
+    private static final int MAX_REPLY_SIZE = 1 << 30;
 
     static final String SHUT_DOWN = "rpc pool is shut down";
 
-    private record Place(ServerAddress server, EventLoop loop) {}
+    private record PeerKey(ServerAddress server, EventLoop loop) {}
 
     private final Dialer dialer;
     private final Loops loops;
     private final Limits limits;
-    private final ConcurrentMap<Place, Peer> peers = new ConcurrentHashMap<>();
+    private final ConcurrentMap<PeerKey, Peer> peers = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     public ConnectionPool(Dialer dialer, PoolSettings settings) {
         this.dialer = dialer;
         this.loops = dialer.loops();
         MemoryBudget replies = new MemoryBudget(Runtime.getRuntime().maxMemory() / 2);
-        this.limits = new Limits(settings.idleStreams(), settings.idleTime(), LARGEST_REPLY, replies);
+        this.limits = new Limits(settings.idleStreams(), settings.idleTime(), MAX_REPLY_SIZE, replies);
     }
 
     @Override
@@ -54,28 +54,28 @@ public final class ConnectionPool implements CallClient {
             call.reply.fail(CallFailedException.unconnected(SHUT_DOWN, null));
             return;
         }
-        Place place = new Place(call.server, loop);
-        Peer known = peers.get(place);
+        PeerKey peerKey = new PeerKey(call.server, loop);
+        Peer known = peers.get(peerKey);
         Peer peer = known != null
                 ? known
-                : peers.computeIfAbsent(place, key -> new Peer(this, key.server(), key.loop(), dialer, limits));
+                : peers.computeIfAbsent(peerKey, key -> new Peer(this, key.server(), key.loop(), dialer, limits));
         call.peer(peer);
         if (!peer.run(() -> peer.submit(call))) {
             call.reply.fail(CallFailedException.unconnected(SHUT_DOWN, null));
         }
     }
 
-    /** Gives a call to the present peer of its server; on the event loop of the one that had it. */
+    /** Resubmits a call to its server's current peer. Runs on the event loop of the previous peer. */
     void submitAgain(PendingCall call) {
         EventLoop here = loops.current();
         submit(call, here == null ? loops.of(call.server.hashCode()) : here);
     }
 
     void forget(ServerAddress server, EventLoop loop, Peer peer) {
-        peers.remove(new Place(server, loop), peer);
+        peers.remove(new PeerKey(server, loop), peer);
     }
 
-    /** How many servers there are connections to, or calls waiting for one, counted once for each event loop. */
+    /** Returns the number of servers with a connection or with calls waiting for one, counted once per event loop. */
     public int size() {
         return peers.size();
     }

@@ -9,8 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the time of calls. There is one timer for all of them, at the earliest deadline, since nearly every call is answered long before its own; a look at
- * all calls when it runs out costs less than a timer each. Owned by an event loop.
+ * Enforces call deadlines with a single timer, set to the earliest deadline. Nearly every call completes long before
+ * its deadline, so scanning all calls when the timer fires is cheaper than one timer per call. Confined to an event
+ * loop.
  */
 final class Deadlines {
 
@@ -37,7 +38,7 @@ final class Deadlines {
         }
     }
 
-    /** Without effect on a call that is not watched. */
+    /** Does nothing if the call is not tracked. */
     void remove(PendingCall call) {
         int place = call.place;
         if (place < 0) {
@@ -57,10 +58,10 @@ final class Deadlines {
 
     private void schedule(long deadline) {
         timerAt = deadline;
-        timer = loop.schedule(this::look, Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+        timer = loop.schedule(this::sweep, Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
     }
 
-    private void look() {
+    private void sweep() {
         timer = null;
         long now = System.nanoTime();
         List<PendingCall> late = new ArrayList<>();

@@ -12,12 +12,15 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Why a connection could not be made, in Go's words. */
+/** Formats dial errors as Go does. */
 final class DialErrors {
 
     private DialErrors() {}
 
-    /** {@code failed to get conn: dial tcp 10.0.0.1:0->10.0.0.2:8300: connect: connection refused}. */
+    /**
+     * Returns an error such as {@code failed to get conn: dial tcp 10.0.0.1:0->10.0.0.2:8300: connect: connection
+     * refused}.
+     */
     static CallFailedException of(@Nullable InetAddress source, InetSocketAddress server, Throwable cause) {
         String from = source == null ? "<nil>" : GoAddress.text(new InetSocketAddress(source, 0));
         String to =
@@ -26,7 +29,7 @@ final class DialErrors {
                 "failed to get conn: dial tcp " + from + "->" + to + ": " + reason(cause), cause);
     }
 
-    /** The same for a connection on which TLS failed. */
+    /** Returns the error for a failed TLS handshake. */
     static CallFailedException ofTls(String reason, SSLException cause) {
         return CallFailedException.unconnected("failed to get conn: " + reason, cause);
     }

@@ -3,15 +3,16 @@ package dev.praetor.rpc.client;
 import dev.praetor.rpc.CallFailedException;
 import io.netty.channel.Channel;
 
-/** Gets the outcome of a dial: exactly one of its methods is called, once, on the event loop of the connection. */
+/** Receives the result of a dial. Exactly one method is called, once, on the connection's event loop. */
 public interface DialListener {
 
     /**
-     * The connection is there, TLS done, the type byte written. Handlers added at the end of the pipeline before this returns see every byte that comes. What
-     * is written here goes out together with the type byte. The connection is the listener's from now on.
+     * Called after connecting, completing any TLS handshake and writing the protocol byte. Handlers appended to the
+     * pipeline before this returns see all inbound bytes. Data written here is sent together with the protocol byte.
+     * The listener now owns the connection.
      */
     void connected(Channel channel);
 
-    /** There is no connection, and no byte was sent that the server could act on. */
+    /** Called when the dial fails. The server received nothing that it could act on. */
     void failed(CallFailedException cause);
 }

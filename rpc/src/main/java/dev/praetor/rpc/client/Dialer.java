@@ -17,13 +17,13 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes connections to server ports (wire-rpc.md section 1, dialing): TCP with keep-alive and without delay, TLS behind byte 3 where the settings ask for it,
- * then the type byte. Within {@link #TIMEOUT} altogether. Any thread; never blocks.
+ * Connects to server ports (wire-rpc.md section 1, dialing): TCP with keep-alive and no delay, then byte 3 and TLS if
+ * configured, then the protocol byte, all within {@link #TIMEOUT}. Thread-safe and non-blocking.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
+@SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing
 public final class Dialer {
 
-    /** How long a connection may take to be made, TLS included. */
+    /** The timeout for connecting, including the TLS handshake. */
     public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Loops loops;
@@ -31,15 +31,15 @@ public final class Dialer {
     private final @Nullable InetAddress source;
     private final Duration timeout;
 
-    /** Connections leave from whichever address the system picks. */
+    /** Creates a dialer that lets the system choose the source address. */
     public Dialer(Loops loops, TransportSecurity security) {
         this(loops, security, null);
     }
 
     /**
-     * Connections that leave from an address.
+     * Creates a dialer with a source address.
      *
-     * @param source {@code bind_addr}; null or the wildcard for the system's choice
+     * @param source {@code bind_addr}; null or a wildcard lets the system choose
      */
     public Dialer(Loops loops, TransportSecurity security, @Nullable InetAddress source) {
         this(loops, security, source, TIMEOUT);
@@ -56,12 +56,12 @@ public final class Dialer {
         return loops;
     }
 
-    /** Makes a connection on any of the event loops. */
+    /** Connects on any event loop. */
     public void dial(ServerAddress server, PortProtocol protocol, DialListener listener) {
         dial(server, protocol, loops.group().next(), listener);
     }
 
-    /** Makes a connection on an event loop of the dialer's own. */
+    /** Connects on the given loop, which must be one of the dialer's loops. */
     public void dial(ServerAddress server, PortProtocol protocol, EventLoop loop, DialListener listener) {
         InetSocketAddress address = server.address();
         Bootstrap bootstrap = new Bootstrap()

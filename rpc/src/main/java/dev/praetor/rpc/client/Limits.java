@@ -4,9 +4,9 @@ import dev.praetor.rpc.call.MemoryBudget;
 import java.time.Duration;
 
 /**
- * What a pool keeps and takes in.
+ * The limits of a connection pool.
  *
- * @param largestReply bytes of a reply with its header
- * @param replies what all replies that are not complete may take together
+ * @param largestReply the maximum size of a response in bytes, including its header
+ * @param replies the budget for all partially received responses
  */
 record Limits(int idleStreams, Duration idleTime, int largestReply, MemoryBudget replies) {}

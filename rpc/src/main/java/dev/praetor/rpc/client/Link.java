@@ -11,7 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** One multiplexed connection to a server, with the streams that calls are made on. Owned by the connection's event loop. */
+/** One multiplexed connection to a server, and its call streams. Confined to the connection's event loop. */
 final class Link implements SessionListener {
 
     private final Peer peer;
@@ -26,7 +26,7 @@ final class Link implements SessionListener {
         channel.pipeline().addLast(handler);
     }
 
-    /** Whether new calls may be given to it. */
+    /** Returns whether the connection accepts new calls. */
     boolean isUsable() {
         return handler.session().isUsable();
     }
@@ -39,7 +39,7 @@ final class Link implements SessionListener {
         return lastUsed;
     }
 
-    /** Begins a call; false when there is no stream for it now. */
+    /** Starts a call. Returns false if no stream is available. */
     boolean start(PendingCall call) {
         CallStream stream = idle.pollLast();
         if (stream == null) {
@@ -57,7 +57,7 @@ final class Link implements SessionListener {
         return true;
     }
 
-    /** A call was answered; its stream is kept when it may be used again. */
+    /** Called when a call gets its response. Keeps the stream if it is reusable. */
     void finished(PendingCall call, CallStream stream, boolean reusable) {
         active--;
         lastUsed = System.nanoTime();
@@ -77,7 +77,7 @@ final class Link implements SessionListener {
         }
     }
 
-    /** A stream has ended by itself. */
+    /** Called when a stream closes unexpectedly. */
     void lost(CallStream stream, @Nullable PendingCall call) {
         if (call == null) {
             idle.remove(stream);
@@ -88,7 +88,7 @@ final class Link implements SessionListener {
         closeWhenUnused();
     }
 
-    /** The caller of a call gave up. */
+    /** Called when a call is canceled or times out. */
     void giveUp(CallStream stream) {
         active--;
         lastUsed = System.nanoTime();
@@ -99,7 +99,7 @@ final class Link implements SessionListener {
 
     @Override
     public StreamHandler accepted(Stream stream) {
-        // Servers do not call back; whoever tries is told so.
+        // Servers never open streams, so reset any that they do.
         stream.reset();
         return new CallStream(this, new MessageReader(0, peer.settings().replies()));
     }
@@ -127,7 +127,7 @@ final class Link implements SessionListener {
         }
     }
 
-    /** Closes the connection; calls under way fail. */
+    /** Closes the connection and fails the calls in flight. */
     void close(String reason) {
         handler.session().end(reason);
     }

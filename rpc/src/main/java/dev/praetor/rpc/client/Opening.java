@@ -12,8 +12,10 @@ import java.time.Duration;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** What happens between the connect and the first byte of a protocol. Owned by the channel's event loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // what is written to a connection that breaks is told by the connection
+/**
+ * Performs the TLS handshake and writes the protocol byte on a new connection. Confined to the channel's event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which its handlers see
 final class Opening {
 
     private final Channel channel;
@@ -61,7 +63,7 @@ final class Opening {
             }
             announce();
         });
-        // The byte that announces TLS is not part of it: it goes out before the handler is there.
+        // The TLS byte is sent in plaintext, so write it before adding the handler.
         channel.write(oneByte(protocol == PortProtocol.INSECURE ? PortProtocol.INSECURE.code() : PortProtocol.TLS));
         channel.pipeline().addLast(tls, new TlsReasons(security));
     }

@@ -16,13 +16,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All calls to one server from one event loop: the connection that new calls use, those that only end what they carry, and the calls that wait for one. Owned by
- * that event loop.
+ * All calls to one server from one event loop: the current connection, the connections that are draining, and the calls
+ * waiting for a connection. Confined to that event loop.
  */
 final class Peer implements DialListener {
 
-    /** Calls that may wait for a connection, or for a stream of one. */
-    private static final int MOST_WAITING = 16_384;
+    /** The limit on calls waiting for a connection or a stream. */
+    private static final int MAX_WAITING = 16_384;
 
     private final ConnectionPool pool;
     private final ServerAddress server;
@@ -47,7 +47,7 @@ final class Peer implements DialListener {
         this.deadlines = new Deadlines(loop, this::expired);
     }
 
-    /** Runs something on the event loop; false when that has ended, and with it all connections. */
+    /** Runs a task on the event loop. Returns false if the loop has shut down, which closes all connections. */
     boolean run(Runnable task) {
         if (loop.inEventLoop()) {
             task.run();
@@ -65,15 +65,15 @@ final class Peer implements DialListener {
         return settings;
     }
 
-    /** Makes a call, now or as soon as there is a connection. */
+    /** Starts a call now, or as soon as there is a connection. */
     void submit(PendingCall call) {
         if (closed) {
-            // Between the look into the pool and now this one was found idle; there may be a new one.
+            // This peer was closed as idle after the pool lookup, and may have been replaced.
             pool.submitAgain(call);
             return;
         }
-        if (waiting.size() >= MOST_WAITING) {
-            call.fail("too many calls wait for a connection", null);
+        if (waiting.size() >= MAX_WAITING) {
+            call.fail("too many calls waiting for a connection", null);
             return;
         }
         deadlines.add(call);
@@ -119,7 +119,7 @@ final class Peer implements DialListener {
         closeWhenUnused();
     }
 
-    /** Gives waiting calls to the connection for as long as it takes them. */
+    /** Starts waiting calls for as long as the connection accepts them. */
     void serveWaiting() {
         Link link = current;
         if (serving || link == null || waiting.isEmpty()) {
@@ -139,7 +139,7 @@ final class Peer implements DialListener {
         }
     }
 
-    /** A call has its answer or will get none. */
+    /** Called when a call completes or fails. */
     void finished(PendingCall call) {
         deadlines.remove(call);
     }
@@ -150,7 +150,7 @@ final class Peer implements DialListener {
         release(call, stream);
     }
 
-    /** The caller of a call has cancelled it. */
+    /** Called when the caller cancels a call. */
     void giveUp(PendingCall call) {
         deadlines.remove(call);
         release(call, call.stream);
@@ -164,7 +164,7 @@ final class Peer implements DialListener {
         }
     }
 
-    /** New calls use another connection from now on. */
+    /** Stops using a connection for new calls. */
     void retire(Link link) {
         if (current == link) {
             current = null;
@@ -174,7 +174,7 @@ final class Peer implements DialListener {
         }
     }
 
-    /** A connection is over. */
+    /** Called when a connection closes. */
     void ended(Link link) {
         links.remove(link);
         retire(link);
@@ -186,10 +186,10 @@ final class Peer implements DialListener {
         if (before != null) {
             before.cancel(false);
         }
-        idleTimer = loop.schedule(this::lookWhetherIdle, Math.max(1, nanos), TimeUnit.NANOSECONDS);
+        idleTimer = loop.schedule(this::closeIfIdle, Math.max(1, nanos), TimeUnit.NANOSECONDS);
     }
 
-    private void lookWhetherIdle() {
+    private void closeIfIdle() {
         idleTimer = null;
         Link link = current;
         if (link == null) {
@@ -221,7 +221,7 @@ final class Peer implements DialListener {
         pool.forget(server, loop, this);
     }
 
-    /** Ends everything; calls fail. */
+    /** Closes all connections and fails all calls. */
     void close() {
         if (closed) {
             return;
@@ -235,7 +235,7 @@ final class Peer implements DialListener {
         }
     }
 
-    /** How many connections there are. */
+    /** Returns the number of connections. */
     int links() {
         return links.size();
     }

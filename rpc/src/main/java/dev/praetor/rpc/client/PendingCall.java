@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A call under way. Made on any thread, from then on owned by the event loop of its {@link Peer}. */
+/** A call in flight. Created on any thread, then confined to the event loop of its {@link Peer}. */
 final class PendingCall {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.rpc");
@@ -19,10 +19,10 @@ final class PendingCall {
     final byte[] body;
     final long deadline;
     final PendingReply<byte[]> reply;
-    /** Where it was sent; null while it waits for a connection or a stream. */
+    /** The stream it was sent on, or null while it waits for a connection or stream. */
     @Nullable
     CallStream stream;
-    /** Its place among the calls whose time is watched; -1 before and after. */
+    /** Its index in the deadline list, or -1 if it is not tracked. */
     int place = -1;
 
     private volatile @Nullable Peer peer;
@@ -35,7 +35,7 @@ final class PendingCall {
         this.reply = new PendingReply<>(this::cancelled);
     }
 
-    /** Says whose call it is; before that peer gets it. */
+    /** Sets the owning peer. Call before submitting the call to that peer. */
     void peer(Peer next) {
         peer = next;
     }
@@ -52,12 +52,12 @@ final class PendingCall {
         complete(new Outcome.Failure<>(new CallFailedException(text, used != null && used.transmitted(), cause)));
     }
 
-    /** Tells the caller; what goes wrong there is not the connection's fault, which others use too. */
+    /** Completes the reply. An exception from the caller's callback must not break the shared connection. */
     void complete(Outcome<byte[]> outcome) {
         try {
             reply.complete(outcome);
         } catch (RuntimeException fault) {
-            LOG.atError().addKeyValue("method", method).setCause(fault).log("a reply could not be used");
+            LOG.atError().addKeyValue("method", method).setCause(fault).log("RPC response callback threw an exception");
         }
     }
 }

@@ -7,8 +7,9 @@ import io.netty.handler.codec.DecoderException;
 import javax.net.ssl.SSLException;
 
 /**
- * Puts failures of TLS on an open connection into words before the protocol above learns of them. A server that refuses the client's certificate says so only
- * after the client has finished its handshake (TLS 1.3). Owned by the channel's event loop.
+ * Rewrites TLS errors on an open connection into readable messages before the protocol above sees them. With TLS 1.3, a
+ * server's rejection of the client certificate arrives only after the client has finished its handshake. Confined to
+ * the channel's event loop.
  */
 final class TlsReasons extends ChannelInboundHandlerAdapter {
 

@@ -1,4 +1,4 @@
-/** Connections to other servers' ports: dialing, and the pool that calls are made on. */
+/** Outbound server connections: the dialer and the connection pool. */
 @NullMarked
 package dev.praetor.rpc.client;
 

@@ -4,12 +4,12 @@ import java.net.InetAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** Counts the connections of each source address. Any thread. */
+/** Counts connections per source address. Thread-safe. */
 final class ConnectionCounts {
 
     private final ConcurrentMap<InetAddress, Integer> counts = new ConcurrentHashMap<>();
 
-    /** Counts a new connection in; false when the address has as many as it may. A counted connection is to be released. */
+    /** Counts a new connection, which must be released later. Returns false if the address is at its limit. */
     boolean acquire(InetAddress client, int limit) {
         boolean[] accepted = new boolean[1];
         counts.compute(client, (ignored, before) -> {
@@ -24,7 +24,7 @@ final class ConnectionCounts {
         counts.computeIfPresent(client, (ignored, count) -> count == 1 ? null : Integer.valueOf(count - 1));
     }
 
-    /** How many connections an address has. */
+    /** Returns the number of connections from an address. */
     int of(InetAddress client) {
         return counts.getOrDefault(client, 0);
     }

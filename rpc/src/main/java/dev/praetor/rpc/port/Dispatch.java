@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives a connection whose protocol is known to whoever serves it. Any event loop. */
+/** Hands a connection to the handler for its protocol. Called on any event loop. */
 final class Dispatch {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.rpc");
@@ -41,7 +41,7 @@ final class Dispatch {
         };
     }
 
-    /** Adds the handlers of a protocol to the end of the pipeline; false when the connection is to be closed. */
+    /** Appends a protocol's handlers to the pipeline. Returns false if the connection must be closed. */
     boolean accept(Channel channel, PortProtocol protocol, @Nullable SSLSession session) {
         CallOrigin origin =
                 new CallOrigin((InetSocketAddress) channel.remoteAddress(), protocol == PortProtocol.INSECURE);

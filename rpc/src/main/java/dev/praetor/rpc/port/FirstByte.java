@@ -21,21 +21,22 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The first handler of a connection to the server port: reads the type byte, puts TLS below itself when the byte asks for it, and gives way to the handlers of
- * the protocol that was chosen. From the first moment on the client has a limited time until that is settled. Owned by the connection's event loop.
+ * The initial handler of a server port connection. It reads the protocol byte, inserts TLS if the byte requests it, and
+ * then replaces itself with the protocol's handlers. The handshake timeout covers all of this. Confined to the
+ * connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
+@SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing
 final class FirstByte extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.rpc");
 
-    /** The largest type byte; what is above may be the start of a TLS record. */
-    private static final int LARGEST = 9;
+    /** The highest protocol byte. A higher value may start a TLS record. */
+    private static final int MAX_PROTOCOL_BYTE = 9;
 
-    /** Name of the handler below TLS. */
+    /** The name of the handler below TLS. */
     private static final String LOWEST = "request end";
 
-    private enum Place {
+    private enum Layer {
         PLAIN(Start.ANNOUNCED),
         TLS(Start.ANNOUNCED),
         INSECURE_TLS(Start.INSECURE),
@@ -43,33 +44,33 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
 
         private final Start start;
 
-        Place(Start start) {
+        Layer(Start start) {
             this.start = start;
         }
     }
 
     private final TransportSecurity security;
     private final Dispatch dispatch;
-    private final long patienceMillis;
-    private Place place = Place.PLAIN;
+    private final long timeoutMillis;
+    private Layer layer = Layer.PLAIN;
     private @Nullable SslHandler tls;
     private @Nullable Future<?> deadline;
     private boolean settled;
 
-    FirstByte(TransportSecurity security, Dispatch dispatch, long patienceMillis) {
+    FirstByte(TransportSecurity security, Dispatch dispatch, long timeoutMillis) {
         this.security = security;
         this.dispatch = dispatch;
-        this.patienceMillis = patienceMillis;
+        this.timeoutMillis = timeoutMillis;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        if (patienceMillis > 0) {
-            deadline = context.executor().schedule(() -> tooLate(context), patienceMillis, TimeUnit.MILLISECONDS);
+        if (timeoutMillis > 0) {
+            deadline = context.executor().schedule(() -> onTimeout(context), timeoutMillis, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void tooLate(ChannelHandlerContext context) {
+    private void onTimeout(ChannelHandlerContext context) {
         LOG.atError()
                 .addKeyValue("conn", from(context))
                 .addKeyValue("error", "read tcp " + ends(context) + ": i/o timeout")
@@ -85,26 +86,26 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
             return;
         }
         int code = bytes.getUnsignedByte(bytes.readerIndex());
-        if (place == Place.PLAIN && code > LARGEST && security.offered()) {
-            secure(context, Place.NATIVE_TLS, bytes);
+        if (layer == Layer.PLAIN && code > MAX_PROTOCOL_BYTE && security.offered()) {
+            secure(context, Layer.NATIVE_TLS, bytes);
             return;
         }
         bytes.skipBytes(1);
-        if (place == Place.PLAIN) {
+        if (layer == Layer.PLAIN) {
             plain(context, code, bytes);
             return;
         }
-        // Within TLS without a type byte the protocol is settled before anything can be read.
+        // With insecure and native TLS, the protocol is chosen at the end of the handshake, before any data is read.
         inside(context, code, bytes);
     }
 
     private void plain(ChannelHandlerContext context, int code, ByteBuf rest) {
         if (code == PortProtocol.TLS) {
-            secure(context, Place.TLS, rest);
+            secure(context, Layer.TLS, rest);
             return;
         }
         if (code == PortProtocol.INSECURE.code()) {
-            secure(context, Place.INSECURE_TLS, rest);
+            secure(context, Layer.INSECURE_TLS, rest);
             return;
         }
         if (security.required()) {
@@ -131,7 +132,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
     private void chosen(ChannelHandlerContext context, int code, ByteBuf rest) {
         PortProtocol protocol = PortProtocol.of(code);
         if (protocol == null || !dispatch.serves(protocol)) {
-            // A protocol of Consul's that is not built is tried by its agents again and again.
+            // Consul agents keep retrying protocols that Praetor does not implement, so log those at debug level.
             LOG.atLevel(protocol == null ? Level.ERROR : Level.DEBUG)
                     .addKeyValue("byte", code)
                     .addKeyValue("conn", from(context))
@@ -143,7 +144,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
         handOver(context, protocol, rest);
     }
 
-    private void secure(ChannelHandlerContext context, Place kind, ByteBuf rest) {
+    private void secure(ChannelHandlerContext context, Layer kind, ByteBuf rest) {
         SSLEngine engine;
         try {
             engine = security.incoming(kind.start);
@@ -156,15 +157,15 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
             end(context);
             return;
         }
-        place = kind;
-        if (kind == Place.NATIVE_TLS) {
+        layer = kind;
+        if (kind == Layer.NATIVE_TLS) {
             engine.setHandshakeApplicationProtocolSelector((ignored, names) -> servedName(names));
         }
         SslHandler handler = new SslHandler(engine);
         tls = handler;
-        // The deadline of this handler covers the handshake too.
+        // This handler's deadline also covers the TLS handshake.
         handler.setHandshakeTimeoutMillis(0);
-        handler.handshakeFuture().addListener(done -> handshaken(context, done.isSuccess() ? null : done.cause()));
+        handler.handshakeFuture().addListener(done -> onHandshakeDone(context, done.isSuccess() ? null : done.cause()));
         RequestEnd lowest = new RequestEnd();
         context.pipeline().addBefore(context.name(), LOWEST, lowest);
         context.pipeline().addBefore(context.name(), "tls", handler);
@@ -177,12 +178,12 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
             lowest.channelRead(below, rest);
             lowest.channelReadComplete(below);
         } catch (Exception cause) {
-            // The outcome of the handshake has told why.
+            // The handshake listener has already logged the reason.
             end(context);
         }
     }
 
-    /** The first of the client's names that is served; null, which is TLS alert no_application_protocol, when none is. */
+    /** Returns the client's first supported ALPN name, or null, which sends the no_application_protocol alert. */
     private @Nullable String servedName(List<String> names) {
         for (String name : names) {
             PortProtocol protocol = PortProtocol.ofAlpn(name);
@@ -193,7 +194,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
         return null;
     }
 
-    private void handshaken(ChannelHandlerContext context, @Nullable Throwable failure) {
+    private void onHandshakeDone(ChannelHandlerContext context, @Nullable Throwable failure) {
         SslHandler handler = tls;
         if (settled || handler == null) {
             return;
@@ -202,15 +203,15 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
             LOG.atError()
                     .addKeyValue("conn", from(context))
                     .addKeyValue("error", reason(failure))
-                    .log(place == Place.NATIVE_TLS ? "TLS handshake failed" : "failed to read byte");
+                    .log(layer == Layer.NATIVE_TLS ? "TLS handshake failed" : "failed to read byte");
             end(context);
             return;
         }
-        if (place == Place.INSECURE_TLS) {
+        if (layer == Layer.INSECURE_TLS) {
             handOver(context, PortProtocol.INSECURE, context.alloc().buffer(0));
             return;
         }
-        if (place == Place.NATIVE_TLS) {
+        if (layer == Layer.NATIVE_TLS) {
             String name = handler.engine().getApplicationProtocol();
             PortProtocol protocol = name == null ? null : PortProtocol.ofAlpn(name);
             if (protocol == null) {
@@ -262,7 +263,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // A failed handshake is logged by its own outcome, a reset connection is nobody's fault here.
+        // The handshake listener logs handshake failures, and a connection reset is not worth logging.
         end(context);
     }
 

@@ -3,10 +3,12 @@ package dev.praetor.rpc.port;
 import java.time.Duration;
 
 /**
- * What clients of the server port may take.
+ * Limits on clients of the server port.
  *
- * @param handshakeTimeout until the type byte is there, TLS included ({@code limits.rpc_handshake_timeout}); zero for no limit
- * @param connectionsPerClient connections of one source address ({@code limits.rpc_max_conns_per_client}); zero or less for no limit
+ * @param handshakeTimeout the time allowed to send the protocol byte, including TLS
+ *     ({@code limits.rpc_handshake_timeout}); zero for no limit
+ * @param connectionsPerClient the maximum connections per source address ({@code limits.rpc_max_conns_per_client});
+ *     zero or less for no limit
  */
 public record PortLimits(Duration handshakeTimeout, int connectionsPerClient) {
 

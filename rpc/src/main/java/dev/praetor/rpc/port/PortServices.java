@@ -8,25 +8,30 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who answers what at a server port. Filled before the port is bound; protocols without anybody are closed as unknown ones. */
+/**
+ * The handlers for each protocol on a server port. Register them before binding the port. A protocol without a handler
+ * is treated as unknown, and its connections are closed.
+ */
 public final class PortServices {
 
     private final CallHandler calls;
     private final Map<PortProtocol, ChannelTakeover> takeovers = new EnumMap<>(PortProtocol.class);
     private volatile @Nullable ArchiveHandler archives;
 
-    /** With the handler of all calls, on whatever transport they come. */
+    /**
+     * @param calls handles all RPCs, whatever their transport
+     */
     public PortServices(CallHandler calls) {
         this.calls = calls;
     }
 
-    /** Has somebody take over connections of a protocol: {@link PortProtocol#RAFT} or {@link PortProtocol#GRPC}. */
+    /** Registers the handler for {@link PortProtocol#RAFT} or {@link PortProtocol#GRPC} connections. */
     public synchronized PortServices takeover(PortProtocol protocol, ChannelTakeover takeover) {
         takeovers.put(protocol, takeover);
         return this;
     }
 
-    /** Sets who answers snapshot connections. */
+    /** Sets the handler for snapshot connections. */
     public PortServices archives(ArchiveHandler handler) {
         archives = handler;
         return this;

@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The server port ({@code ports.server}, 8300): one listener for calls, Raft and snapshots (wire-rpc.md section 1). Any thread.
+ * The server port ({@code ports.server}, 8300): one listener for RPC, Raft and snapshots (wire-rpc.md section 1).
+ * Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
+@SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing
 public final class ServerPort implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.rpc");
@@ -39,9 +40,9 @@ public final class ServerPort implements AutoCloseable {
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     /**
-     * Makes a port that does not listen yet.
+     * Creates an unbound port.
      *
-     * @param limits asked at every connection, so that a reload takes effect with the next one
+     * @param limits consulted for every connection, so that a reload applies to the next one
      */
     public ServerPort(
             Loops loops,
@@ -59,8 +60,8 @@ public final class ServerPort implements AutoCloseable {
     /**
      * Listens on an address.
      *
-     * @return the address, with the port that was chosen when 0 was asked for
-     * @throws IOException when the address cannot be had
+     * @return the bound address, including the chosen port if 0 was requested
+     * @throws IOException if the address cannot be bound
      */
     public InetSocketAddress bind(InetSocketAddress address) throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap()
@@ -85,24 +86,24 @@ public final class ServerPort implements AutoCloseable {
         }
     }
 
-    /** How many connections a source address has. */
+    /** Returns the number of connections from a source address. */
     public int connectionsOf(InetAddress client) {
         return counts.of(client);
     }
 
-    /** Stops listening and closes all connections; calls under way are cancelled. Idempotent. */
+    /** Stops listening, closes all connections and cancels the calls in flight. Idempotent. */
     @Override
     public void close() {
         channels.close().awaitUninterruptibly();
     }
 
-    /** Prepares an accepted connection, or turns its client away. */
+    /** Sets up an accepted connection, or closes it if the client is over its limit. */
     private final class Acceptor extends ChannelInitializer<Channel> {
 
         @Override
         protected void initChannel(Channel channel) {
             if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
-                // The client is gone already.
+                // The client has already disconnected.
                 channel.close();
                 return;
             }

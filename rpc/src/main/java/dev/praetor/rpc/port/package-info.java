@@ -1,4 +1,4 @@
-/** The listener of the server port: limits, the first byte, TLS and whom a connection goes to (wire-rpc.md section 1). */
+/** The server port listener: limits, protocol byte, TLS and dispatch (wire-rpc.md section 1). */
 @NullMarked
 package dev.praetor.rpc.port;
 

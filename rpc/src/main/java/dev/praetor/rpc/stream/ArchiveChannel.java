@@ -23,18 +23,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An exchange over a connection. Made on its event loop; the streams are for other threads.
+ * A snapshot exchange over a channel. Created on the channel's event loop; its streams are used from other threads.
  *
- * <p>The end of a direction is a half-close of TCP, over TLS the alert close_notify: there the end of TCP alone is a break. An exchange that ends otherwise is
- * reset, so that the other side does not take what it has for everything.
+ * <p>Each direction ends with a TCP half-close, or with close_notify over TLS, where a bare TCP close counts as a
+ * failure. An exchange that ends in any other way is reset, so that the peer does not mistake partial data for a
+ * complete snapshot.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
+@SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing
 public final class ArchiveChannel extends ChannelInboundHandlerAdapter implements ArchiveExchange {
 
-    /** How long either side may be silent: a restore of a large archive answers only when it is done. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    /** The idle timeout. It is long because a large restore responds only when it is done. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
-    /** How long a closed exchange waits for the other side to end. */
+    /** How long a closed exchange waits for the peer to close. */
     private static final Duration LINGER = Duration.ofSeconds(5);
 
     private final Channel channel;
@@ -50,15 +51,16 @@ public final class ArchiveChannel extends ChannelInboundHandlerAdapter implement
         this.channel = channel;
         this.origin = origin;
         this.tls = channel.pipeline().get(SslHandler.class);
-        this.input = new ArchiveInput(channel, PATIENCE.toMillis(), this::readOn);
+        this.input = new ArchiveInput(channel, IDLE_TIMEOUT.toMillis(), this::resumeReading);
         this.halfClosed = channel.eventLoop().newPromise();
-        this.output = new ArchiveOutput(channel, PATIENCE.toMillis(), this::halfClose, input::distrust);
+        this.output = new ArchiveOutput(channel, IDLE_TIMEOUT.toMillis(), this::halfClose, input::distrust);
     }
 
-    /** Takes a connection for an exchange; on its event loop. */
+    /** Starts an exchange on a connection. Call on its event loop. */
     public static ArchiveChannel over(Channel channel, CallOrigin origin) {
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-        // Whoever refuses an archive answers and hangs up: a write that fails then must not lose the answer.
+        // A peer that rejects a snapshot responds and disconnects. A write that fails then must not discard the
+        // response.
         channel.config().setOption(ChannelOption.AUTO_CLOSE, false);
         ArchiveChannel exchange = new ArchiveChannel(channel, origin);
         channel.pipeline().addLast(exchange);
@@ -92,7 +94,7 @@ public final class ArchiveChannel extends ChannelInboundHandlerAdapter implement
         return input.value(limit);
     }
 
-    /** After what was written, since both take the same way. */
+    /** Half-closes after all pending writes, which go through the same event loop. */
     private void halfClose() {
         onLoop(() -> {
             if (tls != null) {
@@ -103,8 +105,11 @@ public final class ArchiveChannel extends ChannelInboundHandlerAdapter implement
         });
     }
 
-    /** Decided on the event loop: Netty's epoll transport answers a wish to read after the end with an error that ends the connection. */
-    private void readOn() {
+    /**
+     * Checks on the event loop, because Netty's epoll transport fails the connection if a read is requested after end
+     * of input.
+     */
+    private void resumeReading() {
         onLoop(() -> {
             if (!ended) {
                 channel.config().setAutoRead(true);
@@ -116,7 +121,7 @@ public final class ArchiveChannel extends ChannelInboundHandlerAdapter implement
         try {
             channel.eventLoop().execute(task);
         } catch (RejectedExecutionException ended) {
-            // The loop has ended, and with it the connection.
+            // The event loop has shut down, so the connection is closed.
         }
     }
 
@@ -138,7 +143,9 @@ public final class ArchiveChannel extends ChannelInboundHandlerAdapter implement
         halfClosed.addListener(done -> closeSoon());
     }
 
-    /** Closing while the other side still sends would reset the connection under what it has not read yet. */
+    /**
+     * Closing while the peer is still sending would reset the connection and discard data that the peer has not read.
+     */
     private void closeSoon() {
         closing = true;
         if (ended) {
@@ -148,7 +155,7 @@ public final class ArchiveChannel extends ChannelInboundHandlerAdapter implement
         }
     }
 
-    /** Ends the connection in a way that the other side notices. */
+    /** Aborts the connection with a reset. */
     void breakOff() {
         input.discard();
         output.fail("closed");
@@ -160,7 +167,7 @@ public final class ArchiveChannel extends ChannelInboundHandlerAdapter implement
             if (channel.isOpen()) {
                 channel.config().setOption(ChannelOption.SO_LINGER, 0);
             }
-            // Below TLS, which would say close_notify.
+            // Close below the TLS handler, which would otherwise send close_notify.
             ChannelHandlerContext below =
                     tls == null ? null : channel.pipeline().context(tls);
             if (below == null) {
@@ -193,7 +200,7 @@ public final class ArchiveChannel extends ChannelInboundHandlerAdapter implement
         }
     }
 
-    /** The other side says no more. */
+    /** Called at the end of the peer's data. */
     private void inputEnded() {
         ended = true;
         input.finish();

@@ -6,14 +6,14 @@ import io.netty.channel.Channel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has connections of first byte 5 answered, each on a virtual thread of its own. */
+/** Serves snapshot connections (first byte 5), each on its own virtual thread. */
 public final class ArchiveConnections {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.rpc");
 
     private ArchiveConnections() {}
 
-    /** Serves a connection from now on, on its event loop. */
+    /** Starts serving a connection. Call on its event loop. */
     public static void serve(Channel channel, ArchiveHandler handler, CallOrigin origin) {
         ArchiveChannel exchange = ArchiveChannel.over(channel, origin);
         Thread.ofVirtual().name("archive-" + origin.address()).start(() -> run(exchange, handler));

@@ -16,13 +16,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came in and was not read yet. When it is much the connection is not read from until some of it is gone. State is guarded by this object's lock; the event
- * loop puts in, one thread takes out.
+ * Buffers inbound data, pausing reads from the connection while the buffer is full. The event loop writes and one
+ * thread reads. Guarded by this object's lock.
  */
 final class ArchiveInput extends InputStream {
 
     private final Channel channel;
-    private final long patienceMillis;
+    private final long timeoutMillis;
     private final Runnable resume;
     private final Deque<byte[]> chunks = new ArrayDeque<>();
     private int at;
@@ -33,14 +33,12 @@ final class ArchiveInput extends InputStream {
     private @Nullable String failure;
 
     /**
-     * Makes the input of a connection.
-     *
-     * @param resume has the connection read again; from any thread
+     * @param resume resumes reading from the connection; called from any thread
      */
-    ArchiveInput(Channel channel, long patienceMillis, Runnable resume) {
+    ArchiveInput(Channel channel, long timeoutMillis, Runnable resume) {
         this.channel = channel;
         this.resume = resume;
-        this.patienceMillis = patienceMillis;
+        this.timeoutMillis = timeoutMillis;
     }
 
     synchronized void put(ByteBuf bytes) {
@@ -57,7 +55,10 @@ final class ArchiveInput extends InputStream {
         notifyAll();
     }
 
-    /** The other side has sent everything, unless the connection was broken already: the system tells of that only once. */
+    /**
+     * Marks the end of input. If the connection already broke, this is a failure, because the OS reports the error only
+     * once.
+     */
     synchronized void finish() {
         if (failure == null && broken == null) {
             finished = true;
@@ -67,12 +68,15 @@ final class ArchiveInput extends InputStream {
         notifyAll();
     }
 
-    /** The connection cannot be written to any more: its end will be no proper one. What the other side said before may still come. */
+    /**
+     * Records a write failure, so that the end of input is treated as an error. Data that the peer sent earlier may
+     * still arrive.
+     */
     synchronized void distrust(String reason) {
         broken = reason;
     }
 
-    /** Nothing more will come; what is here can be read, and then the failure. */
+    /** Fails the stream once the buffered data has been read. */
     synchronized void fail(String reason) {
         if (!finished && failure == null) {
             failure = reason;
@@ -99,7 +103,7 @@ final class ArchiveInput extends InputStream {
         byte[] first = chunks.getFirst();
         int count = Math.min(length, first.length - at);
         System.arraycopy(first, at, target, offset, count);
-        pass(count);
+        advance(count);
         return count;
     }
 
@@ -121,7 +125,7 @@ final class ArchiveInput extends InputStream {
             int end = scan(scanner, first, from);
             int to = end < 0 ? first.length : end;
             value.write(first, from, to - from);
-            pass(to - from);
+            advance(to - from);
             if (value.size() + (end < 0 ? scanner.needs() : 0) > limit) {
                 throw new IOException("a message of more than " + limit + " bytes is not taken");
             }
@@ -139,9 +143,9 @@ final class ArchiveInput extends InputStream {
         }
     }
 
-    /** Waits until there is a chunk; false when there will be none. */
+    /** Waits for a chunk. Returns false at the end of input. */
     private boolean await() throws IOException {
-        long deadline = System.nanoTime() + patienceMillis * 1_000_000;
+        long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
         while (chunks.isEmpty()) {
             if (failure != null) {
                 throw new IOException(failure);
@@ -165,7 +169,7 @@ final class ArchiveInput extends InputStream {
         return true;
     }
 
-    private void pass(int count) {
+    private void advance(int count) {
         at += count;
         held -= count;
         if (at == chunks.getFirst().length) {
@@ -173,19 +177,19 @@ final class ArchiveInput extends InputStream {
             at = 0;
         }
         if (held < ArchiveExchange.BUFFER / 2) {
-            readOn();
+            resumeReading();
         }
     }
 
-    private void readOn() {
+    private void resumeReading() {
         if (!finished && failure == null && !channel.config().isAutoRead()) {
             resume.run();
         }
     }
 
-    /** Lets go of what is held; the exchange is closed. */
+    /** Releases the buffered data when the exchange is closed. */
     synchronized void discard() {
-        readOn();
+        resumeReading();
         closed = true;
         failure = "closed";
         finished = false;

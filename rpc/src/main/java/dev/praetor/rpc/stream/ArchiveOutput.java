@@ -12,33 +12,33 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers what is written and sends it; waits while much of it has not gone out. State is guarded by this object's lock; one thread writes, the event loop tells
- * what went out.
+ * Buffers and sends outbound data, blocking while too much is in flight. One thread writes and the event loop reports
+ * completions. Guarded by this object's lock.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // each write's outcome is listened to
+@SuppressWarnings("FutureReturnValueIgnored") // every write has a listener
 final class ArchiveOutput extends OutputStream {
 
-    private static final int GATHERED = 32 * 1024;
+    private static final int BUFFER_SIZE = 32 * 1024;
 
     private final Channel channel;
-    private final long patienceMillis;
+    private final long timeoutMillis;
     private final Runnable halfClose;
     private final Consumer<String> broken;
-    private final byte[] gathered = new byte[GATHERED];
+    private final byte[] buffer = new byte[BUFFER_SIZE];
     private int size;
-    private long underway;
+    private long inFlight;
     private boolean closed;
     private @Nullable String failure;
 
     /**
-     * Makes the output of a connection.
+     * Creates the output stream.
      *
-     * @param halfClose ends this direction of the connection, after what was written; called once
-     * @param broken hears why nothing can be written any more
+     * @param halfClose closes this direction after the pending writes; called once
+     * @param broken receives the reason when a write fails
      */
-    ArchiveOutput(Channel channel, long patienceMillis, Runnable halfClose, Consumer<String> broken) {
+    ArchiveOutput(Channel channel, long timeoutMillis, Runnable halfClose, Consumer<String> broken) {
         this.channel = channel;
-        this.patienceMillis = patienceMillis;
+        this.timeoutMillis = timeoutMillis;
         this.halfClose = halfClose;
         this.broken = broken;
     }
@@ -57,12 +57,12 @@ final class ArchiveOutput extends OutputStream {
         int from = offset;
         int left = length;
         while (left > 0) {
-            int count = Math.min(left, GATHERED - size);
-            System.arraycopy(source, from, gathered, size, count);
+            int count = Math.min(left, BUFFER_SIZE - size);
+            System.arraycopy(source, from, buffer, size, count);
             size += count;
             from += count;
             left -= count;
-            if (size == GATHERED) {
+            if (size == BUFFER_SIZE) {
                 flush();
             }
         }
@@ -79,9 +79,9 @@ final class ArchiveOutput extends OutputStream {
         await();
         int count = size;
         ByteBuf chunk = channel.alloc().buffer(count);
-        chunk.writeBytes(gathered, 0, count);
+        chunk.writeBytes(buffer, 0, count);
         size = 0;
-        underway += count;
+        inFlight += count;
         channel.writeAndFlush(chunk).addListener(done -> sent(count, done.cause()));
     }
 
@@ -92,15 +92,15 @@ final class ArchiveOutput extends OutputStream {
             fail(reason);
         }
         synchronized (this) {
-            underway -= count;
+            inFlight -= count;
             notifyAll();
         }
     }
 
-    /** Waits until not too much is under way. */
+    /** Waits until the data in flight is below the limit. */
     private void await() throws IOException {
-        long deadline = System.nanoTime() + patienceMillis * 1_000_000;
-        while (underway >= ArchiveExchange.BUFFER && failure == null) {
+        long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
+        while (inFlight >= ArchiveExchange.BUFFER && failure == null) {
             long left = (deadline - System.nanoTime()) / 1_000_000;
             if (left <= 0) {
                 throw new IOException("i/o timeout");

@@ -6,28 +6,30 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands below TLS on a connection that came in, and keeps a client's close_notify of TLS 1.2 from the engine once an archive is exchanged: Java's engine
- * answers it with its own at once (RFC 5246 section 7.2.1), and nothing could be said to a request that ends with it. The end is told to the exchange instead.
- * Owned by the connection's event loop; whoever settles what else the connection is for removes it.
+ * Sits below TLS on an inbound connection and, during a snapshot exchange, hides a TLS 1.2 client's close_notify from
+ * the engine. Java's engine would reply with its own close_notify immediately (RFC 5246 section 7.2.1), making it
+ * impossible to respond to the request. The exchange is notified instead. Confined to the connection's event loop, and
+ * removed if the connection uses another protocol.
  *
- * <p>All alerts of TLS 1.2 look alike before they are deciphered, and this one never is. So an end is not proven to be the client's: a request is a whole value
- * and an archive has sums of its own, which a cut one does not pass.
+ * <p>Encrypted TLS 1.2 alerts are indistinguishable, and this one is never decrypted, so the end of input is not
+ * authenticated. Truncation is still detected, because a request is a complete msgpack value and a snapshot has its own
+ * checksums.
  */
 public final class RequestEnd extends ChannelInboundHandlerAdapter {
 
     private static final int ALERT = 21;
     private static final int HEADER = 5;
 
-    /** Length of the record that is passing, header included, as far as it is known. */
+    /** The length of the current record including its header, as far as it is known. */
     private int length = HEADER;
 
-    /** How much of that has passed. */
+    /** The number of bytes of the current record seen so far. */
     private int passed;
 
     private @Nullable Runnable listener;
     private boolean ended;
 
-    /** From now on the end is not passed on but told, once. */
+    /** Intercepts the next alert and runs the listener once instead of forwarding it. */
     void tell(Runnable ended) {
         listener = ended;
     }
@@ -45,7 +47,7 @@ public final class RequestEnd extends ChannelInboundHandlerAdapter {
                 context.fireChannelRead(bytes);
                 return;
             }
-            // What comes before may be what has somebody listen.
+            // Forward the preceding records first, because they may cause the listener to be registered.
             if (records > 0) {
                 context.fireChannelRead(bytes.readRetainedSlice(records));
             }
@@ -61,7 +63,7 @@ public final class RequestEnd extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** How many bytes come before the next alert. */
+    /** Returns the number of bytes before the next alert. */
     private int untilAlert(ByteBuf bytes) {
         int at = bytes.readerIndex();
         int end = bytes.writerIndex();
@@ -86,7 +88,7 @@ public final class RequestEnd extends ChannelInboundHandlerAdapter {
     }
 
     private void pass(byte next) {
-        // The last two bytes of the header say how long the rest is.
+        // The last two header bytes hold the record length.
         if (passed == HEADER - 2) {
             length += (next & 0xff) << 8;
         } else if (passed == HEADER - 1) {

@@ -1,4 +1,4 @@
-/** Connections of first byte 5, on which an archive goes one way or the other (wire-rpc.md section 8). */
+/** Snapshot connections (first byte 5), which stream a snapshot in either direction (wire-rpc.md section 8). */
 @NullMarked
 package dev.praetor.rpc.stream;
 

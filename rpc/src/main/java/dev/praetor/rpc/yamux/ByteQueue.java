@@ -3,7 +3,7 @@ package dev.praetor.rpc.yamux;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Bytes that wait to be sent, first in, first out, without copying them. Owned by one thread. */
+/** A FIFO queue of bytes to send that does not copy them. Not thread-safe. */
 public final class ByteQueue {
 
     private static final class Piece {
@@ -15,7 +15,7 @@ public final class ByteQueue {
         }
     }
 
-    /** Takes bytes out of a queue. */
+    /** Receives bytes removed from a queue. */
     @FunctionalInterface
     public interface Taker {
         void take(byte[] bytes, int from, int to);
@@ -24,7 +24,7 @@ public final class ByteQueue {
     private final Deque<Piece> pieces = new ArrayDeque<>(4);
     private long size;
 
-    /** Adds all of an array, which nobody changes from now on. */
+    /** Appends an array, which must not be modified afterwards. */
     public void add(byte[] bytes) {
         if (bytes.length > 0) {
             pieces.add(new Piece(bytes));
@@ -45,7 +45,7 @@ public final class ByteQueue {
         size = 0;
     }
 
-    /** Takes out the next {@code count} bytes, of which there must be as many. */
+    /** Removes the next {@code count} bytes. The queue must hold at least that many. */
     public void take(int count, Taker taker) {
         size -= count;
         int left = count;

@@ -3,7 +3,10 @@ package dev.praetor.rpc.yamux;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a session's incoming bytes apart into frames; the payload of a frame is passed on in the pieces in which it comes. Owned by the session's owner. */
+/**
+ * Parses a session's inbound bytes into frames, passing payloads on in fragments as they arrive. Confined to the
+ * session's thread.
+ */
 final class FrameReader {
 
     private final Session session;

@@ -1,6 +1,9 @@
 package dev.praetor.rpc.yamux;
 
-/** The numbers of yamux's frame header: version, type, flags, stream, length; 12 bytes, big-endian (wire-rpc.md section 2). */
+/**
+ * Constants of the yamux frame header: version, type, flags, stream ID and length, in 12 big-endian bytes (wire-rpc.md
+ * section 2).
+ */
 final class Frames {
 
     static final int HEADER = 12;
@@ -16,10 +19,10 @@ final class Frames {
     static final int FIN = 4;
     static final int RST = 8;
 
-    /** What each side may send on a new stream before the other grants more. */
+    /** The initial window of a new stream, in each direction. */
     static final int INITIAL_WINDOW = 256 * 1024;
 
-    /** The most data that we put into one frame, so that streams take turns. */
+    /** The maximum payload of an outbound frame, so that streams share the connection fairly. */
     static final int MOST_DATA = 64 * 1024;
 
     private Frames() {}

@@ -1,14 +1,20 @@
 package dev.praetor.rpc.yamux;
 
-/** Where a session's frames go: to the connection, in order. Called by the session's owner only. */
+/** Writes a session's frames to the connection in order. Called only on the session's thread. */
 public interface Output {
 
-    /** The next frame's header. A data frame's payload follows in one or more calls of {@link #payload}, exactly {@code length} bytes. */
+    /**
+     * Writes a frame header. For a data frame, exactly {@code length} bytes follow in one or more calls to
+     * {@link #payload}.
+     */
     void header(int type, int flags, int stream, int length);
 
-    /** Part of a data frame's payload; copied or sent before it returns. */
+    /** Writes part of a data frame's payload, copying or sending it before returning. */
     void payload(byte[] bytes, int from, int to);
 
-    /** Whether the connection takes data now. When it does again, its owner calls {@link Session#writable}. Other frames go out regardless. */
+    /**
+     * Returns whether the connection accepts data frames. When it does again, its owner calls {@link Session#writable}.
+     * Control frames are sent regardless.
+     */
     boolean writable();
 }

@@ -11,19 +11,22 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * One end of a yamux connection as a state machine: bytes go in, frames come out, no input or output, thread or clock of its own (wire-rpc.md section 2). Owned
- * by one thread at a time, the connection's event loop.
+ * One end of a yamux connection, as a state machine: bytes go in and frames come out. It has no I/O, thread or clock of
+ * its own (wire-rpc.md section 2). Confined to the connection's event loop.
  *
- * <p>Memory: a stream costs some hundred bytes whether it is used or not, and there are at most {@link YamuxSettings#mostStreams} of them. Bytes that come in
- * go straight to the streams' handlers; the windows bound what a handler that does not read has to keep. What streams write waits in them, see {@link Stream}.
+ * <p>Each stream uses a few hundred bytes even when idle, and there are at most {@link YamuxSettings#mostStreams}
+ * streams. Inbound bytes go straight to the stream handlers, and the receive window bounds what a slow handler must
+ * buffer. Outbound data is queued in each {@link Stream}.
  */
 public final class Session {
 
-    /** Pings that wait to be answered while the connection takes nothing; more of them are a flood and not answered. */
-    private static final int MOST_UNANSWERED = 8;
+    /**
+     * The number of pings queued while the connection is unwritable. Further pings are treated as a flood and ignored.
+     */
+    private static final int MAX_PENDING_PINGS = 8;
 
-    /** How often streams that wait for the other side are looked at. */
-    private static final Duration LOOK = Duration.ofSeconds(5);
+    /** How often to check streams that are waiting for the peer. */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private static final int NORMAL = 0;
     private static final int PROTOCOL_ERROR = 1;
@@ -40,8 +43,8 @@ public final class Session {
     private final Deque<Integer> unansweredPings = new ArrayDeque<>();
     private long nextId;
     private int unacknowledged;
-    private boolean refusing;
-    private boolean otherRefuses;
+    private boolean localGoAway;
+    private boolean remoteGoAway;
     private boolean ended;
     private boolean servingTurns;
     private int pingId;
@@ -49,9 +52,9 @@ public final class Session {
     private long pingedAt;
 
     /**
-     * Begins a session.
+     * Starts a session.
      *
-     * @param dialer whether this side made the connection: its streams are odd
+     * @param dialer whether this side dialed the connection, and so uses odd stream IDs
      * @param clock monotonic nanoseconds
      */
     public Session(
@@ -73,7 +76,7 @@ public final class Session {
         return clock.getAsLong();
     }
 
-    /** How many streams there are, also those that wait for the other side's FIN. */
+    /** Returns the number of streams, including those waiting for the peer's FIN. */
     public int streams() {
         return streams.size();
     }
@@ -82,17 +85,20 @@ public final class Session {
         return ended;
     }
 
-    /** Whether a stream may be opened now: the session lasts, the other side takes streams and is not behind with acknowledging them. */
+    /**
+     * Returns whether a stream can be opened now: the session is usable, and neither the accept backlog nor the stream
+     * limit is reached.
+     */
     public boolean mayOpen() {
         return isUsable() && unacknowledged < settings.backlog() && streams.size() < settings.mostStreams();
     }
 
-    /** Whether streams may be opened at all, now or as soon as others are acknowledged. */
+    /** Returns whether streams can be opened now or once earlier ones are acknowledged. */
     public boolean isUsable() {
-        return !ended && !refusing && !otherRefuses && nextId <= 0xffff_ffffL;
+        return !ended && !localGoAway && !remoteGoAway && nextId <= 0xffff_ffffL;
     }
 
-    /** Opens a stream; only when {@link #mayOpen}. */
+    /** Opens a stream. Requires {@link #mayOpen}. */
     public Stream open(StreamHandler handler) {
         if (!mayOpen()) {
             throw new IllegalStateException("no stream may be opened now");
@@ -106,12 +112,12 @@ public final class Session {
         return stream;
     }
 
-    /** Takes in bytes as they come, in any pieces; all are read. */
+    /** Consumes all the given bytes, which may be fragmented in any way. */
     public void receive(ByteBuf bytes) {
         reader.read(bytes);
     }
 
-    /** The connection takes data again. */
+    /** Called when the connection becomes writable again. */
     public void writable() {
         while (!ended && output.writable() && !unansweredPings.isEmpty()) {
             output.header(Frames.PING, Frames.ACK, 0, unansweredPings.remove());
@@ -157,9 +163,9 @@ public final class Session {
     }
 
     /**
-     * Lets time count: pings, and ends what waits for the other side for too long.
+     * Sends keepalive pings and enforces timeouts.
      *
-     * @return how long the owner may wait until it calls this again
+     * @return how long the owner may wait before the next call
      */
     public Duration tick() {
         long now = now();
@@ -186,18 +192,18 @@ public final class Session {
         Duration next = pinging
                 ? settings.pingTimeout()
                 : settings.keepAlive().minusNanos(Math.min(settings.keepAlive().toNanos(), now - pingedAt));
-        return waiting && next.compareTo(LOOK) > 0 ? LOOK : next;
+        return waiting && next.compareTo(CHECK_INTERVAL) > 0 ? CHECK_INTERVAL : next;
     }
 
-    /** Tells the other side that no new streams are taken; those that there are go on. Idempotent. */
+    /** Tells the peer that no new streams are accepted. Existing streams continue. Idempotent. */
     public void goAway() {
-        if (!ended && !refusing) {
-            refusing = true;
+        if (!ended && !localGoAway) {
+            localGoAway = true;
             output.header(Frames.GO_AWAY, 0, 0, NORMAL);
         }
     }
 
-    /** Ends the session and all its streams, such as when the connection is closed. Idempotent. */
+    /** Ends the session and all its streams, for example when the connection closes. Idempotent. */
     public void end(String reason) {
         if (ended) {
             return;
@@ -213,7 +219,7 @@ public final class Session {
         listener.ended(reason);
     }
 
-    /** Ends the session because the other side broke the rules, and tells it. */
+    /** Reports a protocol error to the peer and ends the session. */
     void violated(String reason) {
         if (!ended) {
             output.header(Frames.GO_AWAY, 0, 0, PROTOCOL_ERROR);
@@ -221,7 +227,7 @@ public final class Session {
         }
     }
 
-    /** A ping came in. */
+    /** Handles a ping frame. */
     void pinged(int flags, int id) {
         if ((flags & Frames.SYN) == 0) {
             if (pinging && id == pingId) {
@@ -231,17 +237,17 @@ public final class Session {
         }
         if (output.writable()) {
             output.header(Frames.PING, Frames.ACK, 0, id);
-        } else if (unansweredPings.size() < MOST_UNANSWERED) {
+        } else if (unansweredPings.size() < MAX_PENDING_PINGS) {
             unansweredPings.add(id);
         }
     }
 
-    /** The other side goes away. */
+    /** Handles a GoAway frame. */
     void wentAway(int code) {
         switch (code) {
             case NORMAL -> {
-                if (!otherRefuses) {
-                    otherRefuses = true;
+                if (!remoteGoAway) {
+                    remoteGoAway = true;
                     listener.goingAway();
                 }
             }
@@ -252,8 +258,8 @@ public final class Session {
     }
 
     /**
-     * The stream of a data or window frame, after its flags but FIN were acted upon; null when there is none (any more), so that what the frame brings is passed
-     * over.
+     * Applies the flags of a data or window update frame, except FIN, and returns its stream. Returns null if the
+     * stream does not exist, in which case the frame is skipped.
      */
     @org.jspecify.annotations.Nullable
     Stream streamOf(int id, int flags) {
@@ -277,14 +283,14 @@ public final class Session {
     private boolean accept(int id) {
         boolean odd = (id & 1) == 1;
         if (id == 0 || odd == dialer) {
-            violated("stream " + Integer.toUnsignedString(id) + " is not the other side's to open");
+            violated("stream " + Integer.toUnsignedString(id) + " cannot be opened by the peer");
             return false;
         }
         if (streams.containsKey(id)) {
             violated("duplicate stream initiated");
             return false;
         }
-        if (refusing || streams.size() >= settings.mostStreams()) {
+        if (localGoAway || streams.size() >= settings.mostStreams()) {
             output.header(Frames.WINDOW_UPDATE, Frames.RST, id, 0);
             return false;
         }

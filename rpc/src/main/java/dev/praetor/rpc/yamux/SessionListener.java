@@ -1,17 +1,22 @@
 package dev.praetor.rpc.yamux;
 
-/** Whoever owns a session. Called from within the session's own methods. */
+/** Receives session events. Called synchronously from the session's methods. */
 public interface SessionListener {
 
-    /** The other side opened a stream. Answers who uses it. */
+    /** Called when the peer opens a stream. Returns the stream's handler. */
     StreamHandler accepted(Stream stream);
 
-    /** The other side takes no new streams any more; those that there are go on. */
+    /** Called when the peer stops accepting new streams. Existing streams continue. */
     default void goingAway() {}
 
-    /** A stream that was opened here was acknowledged or ended, so that another one may be opened where {@link Session#mayOpen} said no. */
+    /**
+     * Called when a locally opened stream is acknowledged or ends, which may make {@link Session#mayOpen} true again.
+     */
     default void openingEased() {}
 
-    /** The session is over and all its streams with it: the connection is to be closed once what was put out is sent. Called once. */
+    /**
+     * Called once when the session and all its streams have ended. The connection must be closed after the pending
+     * output is sent.
+     */
     void ended(String reason);
 }

@@ -3,19 +3,20 @@ package dev.praetor.rpc.yamux;
 import io.netty.buffer.ByteBuf;
 
 /**
- * One stream of a session. Its two directions end apart from each other: ours by {@link #close}, the other's by its FIN. Owned by the session's owner.
+ * One stream of a session. Each direction closes independently: the local side with {@link #close}, and the peer with
+ * its FIN. Confined to the session's thread.
  *
- * <p>What is written waits here, as arrays that nobody changes, until the other side's window and the connection take it; {@link #pending} tells how much that
- * is, and whoever writes is to wait for {@link StreamHandler#drained} before it makes more.
+ * <p>Written arrays are queued without copying until the send window and the connection have room. {@link #pending}
+ * returns the queued size, and writers should wait for {@link StreamHandler#drained} before writing more.
  */
 public final class Stream {
 
-    /** What the stream still may do, in the order in which it happens; a reset or the session's end leads to ENDED from anywhere. */
+    /** The stream states, in order. A reset or the end of the session leads to ENDED from any state. */
     private enum Phase {
         OPEN,
-        /** Closed here: the rest goes out, then FIN; what comes in is thrown away. */
+        /** Closed locally. Queued data is sent, followed by FIN, and inbound data is discarded. */
         CLOSING,
-        /** FIN is out; the other side's is awaited. */
+        /** FIN was sent, and the peer's FIN has not arrived. */
         CLOSED,
         ENDED
     }
@@ -30,12 +31,12 @@ public final class Stream {
     private int receiveWindow = Frames.INITIAL_WINDOW;
     private int unannounced;
     private boolean acknowledged;
-    private boolean otherFinished;
+    private boolean remoteFinished;
     private boolean inTurn;
     private boolean transmitted;
-    /** Since when the phase, the acknowledgement or the output waits for the other side. */
+    /** When the stream started waiting for the peer's FIN, ACK or window update. */
     private long waitingSince;
-    /** Whether the other side has begun something that it is to complete, and since when nothing came. */
+    /** Whether the peer has sent a partial message, and when its data last arrived. */
     private boolean inputAwaited;
 
     private long inputSince;
@@ -53,7 +54,7 @@ public final class Stream {
         return id;
     }
 
-    /** Says who uses the stream from now on. */
+    /** Replaces the stream's handler. */
     public void handler(StreamHandler next) {
         handler = next;
     }
@@ -62,27 +63,29 @@ public final class Stream {
         return handler;
     }
 
-    /** Whether bytes may be written. */
+    /** Returns whether the stream accepts writes. */
     public boolean isOpen() {
         return phase == Phase.OPEN;
     }
 
-    /** Bytes that were written and have not gone to the connection yet. */
+    /** Returns the number of bytes queued but not yet written to the connection. */
     public long pending() {
         return queue.size();
     }
 
-    /** Whether any byte has gone to the connection since the last call of {@link #markUntransmitted}. */
+    /**
+     * Returns whether any data has been written to the connection since the last call to {@link #markUntransmitted}.
+     */
     public boolean transmitted() {
         return transmitted;
     }
 
-    /** Begins to watch for {@link #transmitted} anew. */
+    /** Resets {@link #transmitted}. */
     public void markUntransmitted() {
         transmitted = false;
     }
 
-    /** Whether as many bytes would go to the connection at once. */
+    /** Returns whether this many bytes would be written to the connection immediately. */
     public boolean takesAtOnce(int size) {
         return phase == Phase.OPEN
                 && queue.isEmpty()
@@ -90,7 +93,7 @@ public final class Stream {
                 && session.takesData();
     }
 
-    /** Sends two arrays, one after the other; they are the stream's from now on. Without effect on a stream that is not open. */
+    /** Sends two arrays in order and takes ownership of them. Does nothing unless the stream is open. */
     public void write(byte[] head, byte[] body) {
         if (phase != Phase.OPEN) {
             return;
@@ -121,7 +124,7 @@ public final class Stream {
         }
     }
 
-    /** Sends one frame; called when it is this stream's turn. */
+    /** Sends one frame. Called when it is this stream's turn. */
     void serveTurn() {
         inTurn = false;
         if (phase == Phase.ENDED || queue.isEmpty() || sendWindow <= 0) {
@@ -149,7 +152,7 @@ public final class Stream {
     }
 
     /**
-     * The reader has used up bytes that it was given: the other side may send as many more. Told to it as soon as half of the window has been used up.
+     * Reports that the reader has consumed bytes. A window update is sent once half of the window has been consumed.
      */
     public void consumed(int bytes) {
         if (phase == Phase.OPEN) {
@@ -159,7 +162,7 @@ public final class Stream {
     }
 
     private void announce() {
-        if (unannounced >= Frames.INITIAL_WINDOW / 2 && !otherFinished) {
+        if (unannounced >= Frames.INITIAL_WINDOW / 2 && !remoteFinished) {
             receiveWindow += unannounced;
             session.output().header(Frames.WINDOW_UPDATE, 0, id, unannounced);
             unannounced = 0;
@@ -167,8 +170,8 @@ public final class Stream {
     }
 
     /**
-     * Says, whenever bytes came in, whether more of them must follow, such as the rest of a message. A stream on which then nothing comes for {@link
-     * YamuxSettings#stallTimeout} is reset.
+     * Records, after data arrives, whether more must follow, such as the rest of a message. If none arrives within
+     * {@link YamuxSettings#stallTimeout}, the stream is reset.
      */
     public void awaitInput(boolean awaited) {
         inputAwaited = awaited;
@@ -177,7 +180,9 @@ public final class Stream {
         }
     }
 
-    /** Ends both directions: what was written still goes out, then FIN; what comes in from now on is thrown away. Idempotent. */
+    /**
+     * Closes both directions: queued data is sent, followed by FIN, and further inbound data is discarded. Idempotent.
+     */
     public void close() {
         if (phase != Phase.OPEN) {
             return;
@@ -194,12 +199,12 @@ public final class Stream {
         phase = Phase.CLOSED;
         waitingSince = session.now();
         session.output().header(Frames.WINDOW_UPDATE, Frames.FIN, id, 0);
-        if (otherFinished) {
+        if (remoteFinished) {
             end();
         }
     }
 
-    /** Ends the stream at once; the other side hears of it. Idempotent. */
+    /** Ends the stream immediately and sends RST. Idempotent. */
     public void reset() {
         if (phase == Phase.ENDED) {
             return;
@@ -218,13 +223,13 @@ public final class Stream {
         if (phase == Phase.OPEN) {
             handler.data(bytes, from, to);
         } else {
-            // Nobody reads it any more, but a close in the middle of a long answer should not hold the other side up
-            // until it is reset.
+            // Keep updating the window, so that closing in the middle of a long response does not stall the peer until
+            // a reset.
             discard();
         }
     }
 
-    /** All that came in counts as used up, also what the handler had left. */
+    /** Treats all received data as consumed, including data that the handler had not consumed. */
     private void discard() {
         if (phase != Phase.ENDED) {
             unannounced = Frames.INITIAL_WINDOW - receiveWindow;
@@ -232,7 +237,7 @@ public final class Stream {
         }
     }
 
-    /** Whether the other side may send that many bytes, which are then taken off its window. */
+    /** Deducts bytes from the receive window. Returns false if they exceed it. */
     boolean take(int size) {
         if (Integer.compareUnsigned(size, receiveWindow) > 0) {
             return false;
@@ -250,7 +255,7 @@ public final class Stream {
         session.serveTurns();
     }
 
-    /** Notes the other side's acknowledgement; false when there was nothing to acknowledge. */
+    /** Records the peer's ACK. Returns false if the stream was already acknowledged. */
     boolean acknowledge() {
         boolean first = !acknowledged;
         acknowledged = true;
@@ -262,10 +267,10 @@ public final class Stream {
     }
 
     void receivedFinish() {
-        if (otherFinished || phase == Phase.ENDED) {
+        if (remoteFinished || phase == Phase.ENDED) {
             return;
         }
-        otherFinished = true;
+        remoteFinished = true;
         if (phase == Phase.CLOSED) {
             end();
             return;
@@ -275,7 +280,7 @@ public final class Stream {
         }
     }
 
-    /** The other side reset the stream, or the session is over. */
+    /** Called when the peer resets the stream or the session ends. */
     void breakOff(String reason) {
         if (phase == Phase.ENDED) {
             return;
@@ -287,20 +292,20 @@ public final class Stream {
         }
     }
 
-    /** Whether something is awaited from the other side, so that time counts. */
+    /** Returns whether the stream is waiting for the peer, so that timeouts apply. */
     boolean isWaiting() {
         return !queue.isEmpty() || inputAwaited || phase == Phase.CLOSED || isUnacknowledged();
     }
 
-    /** Resets the stream when it has waited too long; false when that means the end of the session. */
+    /** Resets the stream if it has timed out. Returns false if the timeout must end the whole session. */
     boolean expire(long now, YamuxSettings settings) {
         long waited = now - waitingSince;
         if (isUnacknowledged() && waited >= settings.openTimeout().toNanos()) {
             return false;
         }
-        long patience = settings.stallTimeout().toNanos();
-        boolean unfetched = !queue.isEmpty() && sendWindow <= 0 && waited >= patience;
-        boolean incomplete = phase == Phase.OPEN && inputAwaited && now - inputSince >= patience;
+        long stallNanos = settings.stallTimeout().toNanos();
+        boolean unfetched = !queue.isEmpty() && sendWindow <= 0 && waited >= stallNanos;
+        boolean incomplete = phase == Phase.OPEN && inputAwaited && now - inputSince >= stallNanos;
         if (unfetched || incomplete) {
             session.output().header(Frames.WINDOW_UPDATE, Frames.RST, id, 0);
             breakOff("i/o deadline reached");

@@ -3,22 +3,23 @@ package dev.praetor.rpc.yamux;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Whoever uses a stream. Called by the session's owner; it may write to the stream, close it or reset it meanwhile, after which nothing is called any more.
+ * Receives the events of a stream on the session's thread. A callback may write to, close or reset the stream. No
+ * callbacks follow a close or reset.
  */
 public interface StreamHandler {
 
     /**
-     * Bytes came in: those from one index to another of a buffer that is valid until this returns. Whoever keeps them grants more only when they are used
-     * up, by {@link Stream#consumed}; at most 256 KiB come without.
+     * Receives a range of a buffer that is valid only during the call. The handler must report bytes with
+     * {@link Stream#consumed} once it has used them; the peer sends at most 256 KiB without that.
      */
     void data(ByteBuf bytes, int from, int to);
 
-    /** The other side sends no more. */
+    /** Called when the peer has sent FIN. */
     void finished();
 
-    /** Everything that was written has gone to the connection. */
+    /** Called when all queued data has been written to the connection. */
     default void drained() {}
 
-    /** The stream was reset, or the session ended. */
+    /** Called when the stream is reset or the session ends. */
     void broken(String reason);
 }

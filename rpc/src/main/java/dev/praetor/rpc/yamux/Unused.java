@@ -2,7 +2,7 @@ package dev.praetor.rpc.yamux;
 
 import io.netty.buffer.ByteBuf;
 
-/** The handler of a stream that nobody uses yet. */
+/** A placeholder for a stream that has no handler yet. */
 final class Unused implements StreamHandler {
 
     static final StreamHandler HANDLER = new Unused();

@@ -12,18 +12,21 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins a session to a connection. Frames are gathered in one buffer and sent once for everything that one read, or one round of the event loop, brought about.
- * Owned by the connection's event loop.
+ * Connects a session to a channel. Frames are collected in one buffer and flushed once per read or per event loop
+ * iteration. Confined to the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a write that fails ends the connection, which the session hears of
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which ends the session
 public final class YamuxHandler extends ChannelInboundHandlerAdapter implements Output {
 
-    /** When the buffer is handed on to the connection, whose own marks then tell whether more is taken. */
+    /** The size at which the buffer is passed to the channel, whose water marks then control writability. */
     private static final int FULL = 64 * 1024;
 
     private static final int FIRST_SIZE = 2048;
 
-    /** What may wait for a connection that takes nothing: frames that are answers to frames, so that only a flood gets there. */
+    /**
+     * The limit on output queued for an unwritable connection. Only replies to the peer's frames accumulate, so only a
+     * flood reaches it.
+     */
     private static final long FLOOD = 8L << 20;
 
     private final boolean dialer;
@@ -36,18 +39,18 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
     private boolean reading;
     private boolean flushAwaited;
 
-    /** A handler whose session begins when it is added to a pipeline. */
+    /** Creates a handler whose session starts when it is added to a pipeline. */
     public YamuxHandler(boolean dialer, YamuxSettings settings, SessionListener listener) {
         this.dialer = dialer;
         this.settings = settings;
         this.listener = listener;
     }
 
-    /** The session; only after the handler was added. */
+    /** Returns the session. Valid only after the handler has been added. */
     public Session session() {
         Session current = session;
         if (current == null) {
-            throw new IllegalStateException("the session has not begun");
+            throw new IllegalStateException("the session has not started");
         }
         return current;
     }
@@ -55,7 +58,7 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
     private ChannelHandlerContext context() {
         ChannelHandlerContext current = context;
         if (current == null) {
-            throw new IllegalStateException("the session has not begun");
+            throw new IllegalStateException("the session has not started");
         }
         return current;
     }
@@ -150,7 +153,7 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
         ChannelHandlerContext current = context();
         current.writeAndFlush(out);
         if (!current.channel().isWritable() && current.channel().bytesBeforeWritable() > FLOOD) {
-            session().end("the other side does not read");
+            session().end("peer is not reading");
         }
     }
 
@@ -176,7 +179,7 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
         session().end(SocketErrors.reason(cause));
     }
 
-    /** Tells the listener, and closes the connection when the session has ended. */
+    /** Forwards events to the listener and closes the connection when the session ends. */
     private final class Closing implements SessionListener {
 
         @Override

@@ -3,15 +3,15 @@ package dev.praetor.rpc.yamux;
 import java.time.Duration;
 
 /**
- * Times and bounds of a session; nanoseconds are those of the times given to it.
+ * The timeouts and limits of a session, measured on the session's clock.
  *
- * @param keepAlive between two pings of ours
- * @param pingTimeout until a ping's answer; then the session is over
- * @param openTimeout until a stream that was opened is acknowledged; then the session is over
- * @param closeTimeout until the other side closes a stream that was closed here; then it is reset
- * @param stallTimeout how long a stream may wait for the other side to grant a window or to complete what it began to send; then it is reset
- * @param backlog streams opened here and not yet acknowledged
- * @param mostStreams streams at a time; one more that comes in is reset
+ * @param keepAlive the interval between keepalive pings
+ * @param pingTimeout how long to wait for a ping response before ending the session
+ * @param openTimeout how long to wait for a new stream's ACK before ending the session
+ * @param closeTimeout how long to wait for the peer's FIN before resetting a closed stream
+ * @param stallTimeout how long to wait for a window update or the rest of a message before resetting a stream
+ * @param backlog the limit on locally opened streams that are not yet acknowledged
+ * @param mostStreams the limit on concurrent streams; further inbound streams are reset
  */
 public record YamuxSettings(
         Duration keepAlive,
@@ -22,7 +22,10 @@ public record YamuxSettings(
         int backlog,
         int mostStreams) {
 
-    /** Consul's values (wire-rpc.md section 2), and our own bounds: 30 s for a stalled stream, 16,384 streams. */
+    /**
+     * Consul's values (wire-rpc.md section 2), plus Praetor's own limits of 30 s for a stalled stream and 16,384
+     * streams.
+     */
     public static final YamuxSettings DEFAULT = new YamuxSettings(
             Duration.ofSeconds(30),
             Duration.ofSeconds(10),

@@ -1,4 +1,4 @@
-/** yamux: many streams on one connection, as a state machine without input or output (wire-rpc.md section 2). */
+/** Yamux stream multiplexing, as a state machine without I/O (wire-rpc.md section 2). */
 @NullMarked
 package dev.praetor.rpc.yamux;
 

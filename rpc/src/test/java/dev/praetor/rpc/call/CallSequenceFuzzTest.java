@@ -22,8 +22,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Requests, damaged and whole, cut anywhere, answered at once, later or never: every call that is whole and comes before the first damage is answered in order,
- * nothing is thrown, and when the stream is closed nothing is held any more and every call that still waited is cancelled.
+ * Feeds valid and corrupt requests in random fragments, with replies that complete immediately, later or never. Every
+ * request before the first corruption must get its response in order, and nothing may throw. Closing the stream must
+ * release all memory and cancel all pending calls.
  */
 class CallSequenceFuzzTest {
 
@@ -33,7 +34,7 @@ class CallSequenceFuzzTest {
     private final MemoryBudget incoming = new MemoryBudget(1 << 20);
     private int answeredInAll;
 
-    /** A stream as the sequence sees it; takes what is written at once or later. */
+    /** A fake stream that sends written data immediately or later. */
     private final class World implements CallSink, CallHandler {
         final Random random;
         final Deque<PendingReply<byte[]>> waiting = new ArrayDeque<>();
@@ -145,7 +146,7 @@ class CallSequenceFuzzTest {
     }
 
     @Test
-    void wholeCallsAreAnsweredInOrderAndDamageHoldsNothing() {
+    void respondsInOrderAndReleasesMemoryAfterCorruption() {
         System.err.println("CallSequenceFuzzTest seed " + seed);
         for (int run = 0; run < Integer.getInteger("praetor.runs", 3000); run++) {
             new World(seed * 1_000_003 + run).play();

@@ -17,7 +17,7 @@ class MessageReaderTest {
     private final MemoryBudget budget = new MemoryBudget(100_000);
 
     @Test
-    void messagesComeOutAsTheyWereHoweverCut() throws Exception {
+    void reassemblesRandomlyFragmentedMessages() throws Exception {
         System.err.println("MessageReaderTest seed " + seed);
         Random random = new Random(seed);
         for (int run = 0; run < 300; run++) {
@@ -53,7 +53,7 @@ class MessageReaderTest {
     }
 
     @Test
-    void lengthThatIsNotThereTakesNoMemory() throws Exception {
+    void doesNotAllocateForDeclaredLength() throws Exception {
         MessageReader reader = new MessageReader(1 << 30, budget);
         byte[] start = HexFormat.of().parseHex("80db10000000");
         reader.read(Unpooled.wrappedBuffer(start), 0, start.length);
@@ -64,14 +64,14 @@ class MessageReaderTest {
     }
 
     @Test
-    void messageAboveTheLimitIsRefusedBeforeItCame() {
+    void rejectsOversizedMessageBeforeItArrives() {
         assertRefused(1000, "80db000003e8", "a message of more than 1000 bytes is not taken");
         assertRefused(1000, "ddffffffff", "a message of more than 1000 bytes is not taken");
         assertRefused(8, "80a9616161616161616161", "a message of more than 8 bytes is not taken");
     }
 
     @Test
-    void messagesTogetherAreBounded() {
+    void enforcesSharedMemoryBudget() {
         MemoryBudget small = new MemoryBudget(10);
         byte[] start = HexFormat.of().parseHex("80db10000000");
         MessageReader reader = new MessageReader(1 << 30, small);

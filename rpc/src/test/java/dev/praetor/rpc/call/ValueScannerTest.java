@@ -11,7 +11,10 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The end of a value is found where the reader of whole values finds it, however the bytes are cut (wire-rpc.md section 3.1). */
+/**
+ * Checks that the scanner ends each value where the msgpack reader does, however the input is fragmented (wire-rpc.md
+ * section 3.1).
+ */
 class ValueScannerTest {
 
     private final long seed = Long.getLong("praetor.seed", 1);
@@ -49,7 +52,7 @@ class ValueScannerTest {
     }
 
     @Test
-    void noiseIsRefusedOnlyWhereTheReaderRefusesIt() {
+    void agreesWithTheReaderOnRandomInput() {
         Random random = new Random(seed);
         for (int run = 0; run < 20_000; run++) {
             byte[] bytes = new byte[random.nextInt(40)];
@@ -73,14 +76,14 @@ class ValueScannerTest {
     }
 
     @Test
-    void namesTheByteThatBeginsNoValue() {
+    void reportsInvalidTypeByte() {
         assertThatThrownBy(() -> new ValueScanner().scan(Unpooled.wrappedBuffer(new byte[] {(byte) 0xc1}), 0, 1))
                 .hasMessage("codec.decoder: currentEncodedType: Undeciphered descriptor: Unrecognized descriptor byte: "
                         + "hex: c1, dec: 193");
     }
 
     @Test
-    void oneValueFollowsAnother() throws Exception {
+    void scansConsecutiveValues() throws Exception {
         ValueScanner scanner = new ValueScanner();
         ByteBuf bytes = Unpooled.wrappedBuffer(HexFormat.of().parseHex("81a161c00580"));
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Calls to our own server port, and to servers that behave badly (wire-rpc.md section 2, pool). */
+/** Tests calls to Praetor's server port and to misbehaving servers (wire-rpc.md section 2, pool). */
 class ConnectionPoolTest {
 
     private static final Duration LONG = Duration.ofSeconds(20);
@@ -113,7 +113,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void bodiesAboveTheWindowGoBothWays() throws Exception {
+    void transfersBodiesLargerThanTheWindow() throws Exception {
         byte[] body = raw(5_000_000, 1);
 
         assertThat(Arrays.equals(Calls.get(pool.call(server, "Test.Echo", body, LONG)), body))
@@ -133,7 +133,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void errorOfTheServerIsItsText() throws Exception {
+    void returnsTheServersErrorMessage() throws Exception {
         calls.on("Test.Fail", (method, body, origin) -> Reply.failed(new IOException("Permission denied")));
 
         assertThat(Calls.failure(pool.call(server, "Test.Fail", BODY, LONG)))
@@ -158,7 +158,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void callThatTakesTooLongFailsAndEndsOnTheServer() throws Exception {
+    void timeoutFailsTheCallAndCancelsItOnTheServer() throws Exception {
         Throwable failure = Calls.failure(pool.call(server, "Test.Wait", BODY, Duration.ofMillis(100)));
 
         assertThat(failure).isInstanceOfSatisfying(CallFailedException.class, cause -> {
@@ -169,7 +169,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void deadlinesAreKeptApart() throws Exception {
+    void deadlinesAreIndependent() throws Exception {
         CompletableFuture<byte[]> longer = Calls.future(pool.call(server, "Test.Wait", BODY, LONG));
         Throwable shorter = Calls.failure(pool.call(server, "Test.Wait", BODY, Duration.ofMillis(50)));
         assertThat(shorter).isInstanceOf(CallFailedException.class);
@@ -180,7 +180,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void serverThatIsNotThereDidNotGetTheCall() throws Exception {
+    void refusedConnectionReportsCallAsUnsent() throws Exception {
         int free;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             free = socket.getLocalPort();
@@ -198,7 +198,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void serverThatHangsUpAfterTheCallMayHaveGotIt() throws Exception {
+    void disconnectAfterRequestReportsCallAsSent() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             ServerAddress deaf =
                     new ServerAddress("dc1", "n1", new InetSocketAddress("127.0.0.1", socket.getLocalPort()), false);
@@ -219,7 +219,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void callBeyondTheWindowOfADeafServerWasSentInPart() throws Exception {
+    void largeCallTimesOutWhenTheServerDoesNotRead() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             ServerAddress deaf =
                     new ServerAddress("dc1", "n1", new InetSocketAddress("127.0.0.1", socket.getLocalPort()), false);
@@ -230,7 +230,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void callsWaitWhileTheServerIsBehindWithAcknowledging() throws Exception {
+    void callsWaitWhileTheAcceptBacklogIsFull() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             ServerAddress slow =
                     new ServerAddress("dc1", "n1", new InetSocketAddress("127.0.0.1", socket.getLocalPort()), false);
@@ -248,7 +248,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void connectsAgainAfterTheServerCameBack() throws Exception {
+    void reconnectsAfterServerRestart() throws Exception {
         assertThat(Calls.get(pool.call(server, "Test.Echo", BODY, LONG))).isEqualTo(BODY);
         port.close();
         await().until(() -> pool.size() == 0);
@@ -260,7 +260,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void callsUnderWayFailWhenTheConnectionBreaks() throws Exception {
+    void inFlightCallsFailWhenTheConnectionBreaks() throws Exception {
         CompletableFuture<byte[]> reply = Calls.future(pool.call(server, "Test.Wait", BODY, LONG));
         await().until(() -> calls.waiting.size() == 1);
         port.close();
@@ -281,7 +281,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void goAwayOfTheServerMovesNewCallsToANewConnection() throws Exception {
+    void goAwayMovesNewCallsToANewConnection() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
             ServerAddress leaving =
                     new ServerAddress("dc1", "n1", new InetSocketAddress("127.0.0.1", socket.getLocalPort()), false);
@@ -309,7 +309,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void callerThatFailsOnItsReplyDoesNotBreakTheConnection() throws Exception {
+    void throwingCallbackDoesNotBreakTheConnection() throws Exception {
         CompletableFuture<byte[]> other = Calls.future(pool.call(server, "Test.Wait", BODY, LONG));
         pool.call(server, "Test.Echo", BODY, LONG).whenDone(outcome -> {
             throw new IllegalStateException("thrown by the test");
@@ -332,7 +332,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void shutPoolMakesNoCalls() throws Exception {
+    void closedPoolRejectsCalls() throws Exception {
         CompletableFuture<byte[]> reply = Calls.future(pool.call(server, "Test.Wait", BODY, LONG));
         await().until(() -> calls.waiting.size() == 1);
         pool.close();
@@ -342,7 +342,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void leavesFromTheAddressThatIsConfigured() throws Exception {
+    void usesConfiguredSourceAddress() throws Exception {
         try (ConnectionPool bound = new ConnectionPool(
                 new Dialer(loops, TransportSecurity.PLAIN, InetAddress.getByName("127.0.0.9")), PoolSettings.CLIENT)) {
             Calls.get(bound.call(server, "Test.Echo", BODY, LONG));

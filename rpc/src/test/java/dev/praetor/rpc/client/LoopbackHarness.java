@@ -20,9 +20,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Measures calls over loop-back, by hand: {@code main CALLERS CALLS [foreign | HOST:PORT]}, with an address another process's
- * port. Prints calls a second and the CPU time of each thread per call. The request is that
- * of a KVS.Get, the reply one entry. Callers are on the client's event loop, or, with {@code foreign}, on a thread of their own, as where HTTP has loops of its own.
+ * A manually run loopback RPC benchmark: {@code main CALLERS CALLS [foreign | HOST:PORT]}, where an address selects
+ * another process's port. It prints calls per second and each thread's CPU time per call. The request is a KVS.Get and
+ * the response is the size of one entry. Callers run on the client's event loop or, with {@code foreign}, on a separate
+ * thread, as when HTTP has its own loops.
  */
 final class LoopbackHarness {
 

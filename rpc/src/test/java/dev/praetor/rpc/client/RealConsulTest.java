@@ -49,18 +49,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Our side of the server port with a real Consul at the other end: our calls to its server, and its client agent's calls to our port, which carries them on to
- * that server. Skipped, loudly, without {@code CONSUL_BINARY}.
+ * Tests the server port against Consul in both directions: calls to a Consul server, and calls from a Consul client
+ * agent that Praetor's port forwards to that server. Skipped with a message unless {@code CONSUL_BINARY} is set.
  */
 @Timeout(120)
 class RealConsulTest {
 
     private static final Duration LONG = Duration.ofSeconds(20);
-    /** Where the server listens. */
+    /** The protocol parameter that disables TLS. */
     private static final String PLAIN = "plain";
 
     private static final String SERVER = "127.0.0.71";
-    /** Where it says that it listens, and we do. */
+    /** The address that the Consul server advertises, where Praetor's port listens. */
     private static final String ADVERTISED = "127.0.0.72";
 
     private static final String CLIENT = "127.0.0.73";
@@ -80,7 +80,7 @@ class RealConsulTest {
         loops.close();
     }
 
-    /** The arguments by which an agent speaks TLS only, with a certificate of src/test/resources/tls. */
+    /** Returns the arguments that make an agent require TLS, with a certificate from src/test/resources/tls. */
     private List<String> tls(boolean secure, String certificate) throws Exception {
         if (!secure) {
             return List.of();
@@ -95,7 +95,7 @@ class RealConsulTest {
         String files = String.format(
                 "ca_file = \"%s/ca.pem\" cert_file = \"%s/%s.pem\" key_file = \"%s/%s.key\" ",
                 directory, directory, certificate, directory, certificate);
-        // The stanza came with 1.12.
+        // The tls stanza was added in 1.12.
         return List.of(
                 "-hcl",
                 Consul.minorRelease() < 12
@@ -157,7 +157,7 @@ class RealConsulTest {
 
     @ParameterizedTest
     @ValueSource(strings = {PLAIN, "TLSv1.2", "TLSv1.3"})
-    void serverAnswersOurCalls(String protocol) throws Exception {
+    void serverRespondsToOurCalls(String protocol) throws Exception {
         ServerAddress server = server(isSecure(protocol));
         ConnectionPool pool = pool(protocol);
         byte[] none = {(byte) 0x80};
@@ -201,7 +201,10 @@ class RealConsulTest {
         assertThat(pool.size()).isOne();
     }
 
-    /** Over TLS Consul hangs up without reading the close_notify of its client, so that what it said last may be lost to a reset; another attempt helps. */
+    /**
+     * Over TLS, Consul disconnects without reading the client's close_notify, so a reset can discard its last data.
+     * Callers retry.
+     */
     private static byte[] save(ArchiveDialer dialer, ServerAddress server) throws Exception {
         try (ArchiveExchange exchange = dialer.open(server)) {
             exchange.output().write(body(Map.of("AllowStale", false, "Datacenter", "dc1", "Op", 0L, "Token", "")));
@@ -213,13 +216,13 @@ class RealConsulTest {
 
     @ParameterizedTest
     @ValueSource(strings = {PLAIN, "TLSv1.2", "TLSv1.3"})
-    void serverSendsAndTakesItsSnapshot(String protocol) throws Exception {
+    void serverSavesAndRestoresASnapshot(String protocol) throws Exception {
         ServerAddress server = server(isSecure(protocol));
         ArchiveDialer dialer = new ArchiveDialer(new Dialer(loops, security(protocol)));
         byte[] archive = await().ignoreExceptions().until(() -> save(dialer, server), saved -> saved.length > 1000);
         assertThat(HexFormat.of().formatHex(archive, 0, 3)).isEqualTo("1f8b08");
         if (isSecure(protocol)) {
-            // See save: here a second attempt is none.
+            // The reset described at save() can also occur here, and a restore cannot simply be retried.
             return;
         }
         try (ArchiveExchange exchange = dialer.open(server)) {
@@ -246,7 +249,7 @@ class RealConsulTest {
                 loops,
                 new PortServices(calls)
                         .takeover(PortProtocol.GRPC, relay(server, security(protocol)))
-                        .archives(carry(server, security(protocol))),
+                        .archives(forwardSnapshots(server, security(protocol))),
                 () -> PortLimits.DEFAULT,
                 own,
                 RpcObserver.NONE);
@@ -293,8 +296,8 @@ class RealConsulTest {
         assertThat(methods).contains("KVS.Apply", "KVS.Get", "KVS.List", "Catalog.Register");
     }
 
-    /** Carries archives on to the server, and its answers back. */
-    private ArchiveHandler carry(ServerAddress server, TransportSecurity security) {
+    /** Forwards snapshot requests to the server and relays its responses. */
+    private ArchiveHandler forwardSnapshots(ServerAddress server, TransportSecurity security) {
         ArchiveDialer dialer = new ArchiveDialer(new Dialer(loops, security));
         return exchange -> {
             try (ArchiveExchange onwards = dialer.open(server)) {
@@ -309,23 +312,23 @@ class RealConsulTest {
         };
     }
 
-    /** Joins connections of a protocol with connections of our own to the server, byte for byte. */
+    /** Proxies a protocol's connections to the server byte for byte. */
     private ChannelTakeover relay(ServerAddress server, TransportSecurity security) {
         Dialer dialer = new Dialer(loops, security);
         return (client, origin) -> {
             client.config().setAutoRead(false);
             CompletableFuture<Channel> dialed = new CompletableFuture<>();
-            client.pipeline().addLast(new Joint(dialed));
+            client.pipeline().addLast(new Pipe(dialed));
             dialer.dial(server, PortProtocol.GRPC, client.eventLoop(), new DialListener() {
                 @Override
                 public void connected(Channel channel) {
-                    channel.pipeline().addLast(new Joint(CompletableFuture.completedFuture(client)));
+                    channel.pipeline().addLast(new Pipe(CompletableFuture.completedFuture(client)));
                     dialed.complete(channel);
                     client.config().setAutoRead(true);
                 }
 
                 @Override
-                @SuppressWarnings("FutureReturnValueIgnored") // the client sees it
+                @SuppressWarnings("FutureReturnValueIgnored") // the client sees the close
                 public void failed(CallFailedException cause) {
                     client.close();
                 }
@@ -333,11 +336,11 @@ class RealConsulTest {
         };
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a connection that fails is closed, which its other end sees
-    private static final class Joint extends ChannelInboundHandlerAdapter {
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed connection is closed, which its peer sees
+    private static final class Pipe extends ChannelInboundHandlerAdapter {
         private final CompletableFuture<Channel> other;
 
-        Joint(CompletableFuture<Channel> other) {
+        Pipe(CompletableFuture<Channel> other) {
             this.other = other;
         }
 

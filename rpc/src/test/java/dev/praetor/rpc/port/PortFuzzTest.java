@@ -25,7 +25,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Noise and damaged recordings at the port, and from a server that a pool calls: others' calls go on, and no connection outlives its client. */
+/**
+ * Sends random bytes and corrupted recordings to the port and to a pool. Other calls must keep working, and no
+ * connection may outlive its client.
+ */
 @Timeout(120)
 class PortFuzzTest {
 
@@ -37,7 +40,7 @@ class PortFuzzTest {
     private final long seed = Long.getLong("praetor.seed", 1);
     private final int runs = Integer.getInteger("praetor.runs", 100);
 
-    /** Bytes to be sent by a client, or by a server. */
+    /** Returns fuzzed bytes for a client or a server to send. */
     private static byte[] noise(Random random, boolean client) {
         if (random.nextInt(4) == 0) {
             byte[] bytes = new byte[random.nextInt(300)];
@@ -58,7 +61,7 @@ class PortFuzzTest {
     }
 
     @Test
-    void noiseAtThePortDoesNoHarm() throws Exception {
+    void portSurvivesRandomInput() throws Exception {
         System.err.println("PortFuzzTest seed " + seed);
         Random random = new Random(seed);
         FakeCalls calls = new FakeCalls();
@@ -82,7 +85,7 @@ class PortFuzzTest {
                         peer.send(noise(random, true));
                     }
                 } catch (IOException closed) {
-                    // The port may hang up in the middle of it.
+                    // The port may close the connection partway through.
                 }
                 assertThat(Calls.get(pool.call(server, "Test.Echo", BODY, LONG)))
                         .isEqualTo(BODY);
@@ -92,7 +95,7 @@ class PortFuzzTest {
     }
 
     @Test
-    void noiseFromAServerFailsItsCallsAndNothingElse() throws Exception {
+    void randomResponsesOnlyFailTheirCalls() throws Exception {
         Random random = new Random(seed);
         Loops loops = Loops.create(1);
         try (loops;
@@ -107,7 +110,7 @@ class PortFuzzTest {
                     accepted.getOutputStream().write(noise(random, false));
                     accepted.getOutputStream().flush();
                 } catch (IOException closed) {
-                    // The pool may hang up in the middle of it.
+                    // The pool may close the connection partway through.
                 }
                 assertThat(reply.handle((value, failure) -> true)).succeedsWithin(LONG);
                 await().pollInterval(Duration.ofMillis(2)).until(() -> pool.size() == 0);

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The server port with TLS (wire-rpc.md section 1). */
+/** Tests the server port with TLS (wire-rpc.md section 1). */
 class SecurePortTest {
 
     private static final Duration LONG = Duration.ofSeconds(20);
@@ -79,7 +79,7 @@ class SecurePortTest {
         return pool;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the client sees what is sent
+    @SuppressWarnings("FutureReturnValueIgnored") // the client checks the echo
     private static final class Echo extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
@@ -102,7 +102,7 @@ class SecurePortTest {
     }
 
     @Test
-    void plainConnectionIsClosedWhereCertificatesAreAskedFor() throws Exception {
+    void rejectsPlaintextWithVerifyIncoming() throws Exception {
         ServerAddress server = port(TestTls.of("client", "TLSv1.3"));
         for (int each : new int[] {0, 1, 4, 5, 8}) {
             try (Peer peer = Peer.connect(server.address()).send((byte) each)) {
@@ -113,7 +113,7 @@ class SecurePortTest {
     }
 
     @Test
-    void plainConnectionIsServedWhereTheyAreNot() throws Exception {
+    void acceptsPlaintextWithoutVerifyIncoming() throws Exception {
         ServerAddress server = port(new TestTls(TestTls.context("server"), TestTls.context(null), false, "TLSv1.3"));
 
         assertThat(Calls.get(pool(TransportSecurity.PLAIN).call(server, "Test.Echo", BODY, LONG)))
@@ -122,7 +122,7 @@ class SecurePortTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void clientWithoutCertificateIsTurnedAway(String protocol) throws Exception {
+    void rejectsClientWithoutCertificate(String protocol) throws Exception {
         ServerAddress server = port(TestTls.of("client", protocol));
 
         assertThat(Calls.failure(pool(TestTls.of(null, protocol)).call(server, "Test.Echo", BODY, LONG)))
@@ -131,7 +131,7 @@ class SecurePortTest {
     }
 
     @Test
-    void serverThatSpeaksNoTlsIsNotConnected() throws Exception {
+    void dialFailsWhenServerHasNoTls() throws Exception {
         ServerAddress server = port(TransportSecurity.PLAIN);
 
         assertThat(Calls.failure(pool(TestTls.of("client", "TLSv1.3")).call(server, "Test.Echo", BODY, LONG)))
@@ -158,7 +158,7 @@ class SecurePortTest {
     }
 
     @Test
-    void recordedCallWithinTlsIsAnswered() throws Exception {
+    void servesRecordedCallOverTls() throws Exception {
         Vector vector = Vector.read("tls-0x03-single");
         Peer peer = new Peer(tls(port(TestTls.of("client", "TLSv1.3")), "client", 3));
         byte[] request = vector.request();
@@ -175,7 +175,7 @@ class SecurePortTest {
     }
 
     @Test
-    void recordedCallOverAlpnIsAnswered() throws Exception {
+    void servesRecordedCallOverAlpn() throws Exception {
         Vector vector = Vector.read("tls-alpn-single");
         Peer peer = new Peer(tls(port(TestTls.of("client", "TLSv1.3")), "client", -1, "h2", "consul/rpc-single"));
         peer.send(vector.request());
@@ -183,9 +183,9 @@ class SecurePortTest {
         assertThat(peer.read(vector.reply().length)).isEqualTo(vector.reply());
     }
 
-    /** With the names that Consul's clients offer (wire-grpc.md section 2). */
+    /** Uses the ALPN names that Consul clients offer (wire-grpc.md section 2). */
     @Test
-    void grpcIsHandedOverByItsByteAndByItsName() throws Exception {
+    void selectsGrpcByProtocolByteOrAlpn() throws Exception {
         ServerAddress server = port(TestTls.of("client", "TLSv1.3"));
         Peer announced = new Peer(tls(server, "client", 3));
         assertThat(announced.send((byte) 8, (byte) 'a').read(1)).containsExactly('a');
@@ -194,7 +194,7 @@ class SecurePortTest {
     }
 
     @Test
-    void unknownAlpnIsRefusedWithAnAlert() throws Exception {
+    void rejectsUnknownAlpnWithAnAlert() throws Exception {
         SSLSocket socket = tls(port(TestTls.of("client", "TLSv1.3")), "client", -1, "h2");
 
         assertThat(org.assertj.core.api.Assertions.catchThrowable(socket::startHandshake))
@@ -210,14 +210,14 @@ class SecurePortTest {
     }
 
     @Test
-    void tlsWithinTlsIsRefused() throws Exception {
+    void rejectsNestedTls() throws Exception {
         Peer peer = new Peer(tls(port(TestTls.of("client", "TLSv1.3")), "client", 3));
 
         assertThat(peer.send((byte) 3).isHungUp()).isTrue();
     }
 
     @Test
-    void insecureTransportNeedsNoCertificateAndSaysSo() throws Exception {
+    void insecureTransportNeedsNoCertificateAndMarksTheOrigin() throws Exception {
         Vector vector = Vector.read("insecure-other-method");
         Peer peer = new Peer(tls(port(TestTls.of("client", "TLSv1.3")), null, 7));
         calls.on(
@@ -230,7 +230,7 @@ class SecurePortTest {
         assertThat(calls.seen.getFirst().origin().insecure()).isTrue();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the echo tells whether it was sent
+    @SuppressWarnings("FutureReturnValueIgnored") // the echo shows whether it was sent
     private Channel dialRaft(ServerAddress server, TransportSecurity security, Queue<String> heard) throws Exception {
         CompletableFuture<Channel> dialed = new CompletableFuture<>();
         new Dialer(loops, security).dial(server, PortProtocol.RAFT, new DialListener() {
@@ -257,7 +257,7 @@ class SecurePortTest {
     }
 
     @Test
-    void serversSpeakRaft() throws Exception {
+    void acceptsRaftWithServerCertificate() throws Exception {
         TestTls tls = TestTls.of("server", "TLSv1.3");
         Queue<String> heard = new ConcurrentLinkedQueue<>();
         Channel channel = dialRaft(port(tls), tls, heard);
@@ -267,7 +267,7 @@ class SecurePortTest {
     }
 
     @Test
-    void othersDoNot() throws Exception {
+    void rejectsRaftWithClientCertificate() throws Exception {
         TestTls tls = TestTls.of("client", "TLSv1.3");
         Queue<String> heard = new ConcurrentLinkedQueue<>();
         Channel channel = dialRaft(port(tls), tls, heard);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The server port without TLS, byte by byte (wire-rpc.md sections 1 to 3). */
+/** Tests the plaintext server port at the byte level (wire-rpc.md sections 1 to 3). */
 class ServerPortTest {
 
     private static final byte[] PING = request("Test.Echo", 2, "80");
@@ -86,8 +86,8 @@ class ServerPortTest {
         loops.close();
     }
 
-    /** Stands for Raft. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the client sees what is sent
+    /** A stand-in for Raft that echoes its input in uppercase. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the client checks the echo
     private static final class Upper extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
@@ -154,7 +154,7 @@ class ServerPortTest {
     }
 
     @Test
-    void recordedRequestsArriveAndRecordedRepliesGoOut() throws Exception {
+    void reproducesRecordedResponses() throws Exception {
         for (String name : List.of(
                 "single-ping",
                 "single-ping-nil-body",
@@ -182,7 +182,7 @@ class ServerPortTest {
         }
     }
 
-    /** What the fake is to say so that the reply is the recorded one. */
+    /** The handler result that reproduces a recorded response. */
     private static final class Recorded {
         final String method;
         private final String error;
@@ -202,7 +202,7 @@ class ServerPortTest {
     }
 
     @Test
-    void callsOfAConnectionAreAnsweredOneAfterAnother() throws Exception {
+    void servesPipelinedCallsInSequence() throws Exception {
         try (Peer peer = single()) {
             peer.send(join(request("Test.Wait", 1, "80"), PING, request("Test.Echo", 3, "a3616263")));
             await().until(() -> calls.waiting.size() == 1);
@@ -216,7 +216,7 @@ class ServerPortTest {
     }
 
     @Test
-    void requestMayComeByteByByte() throws Exception {
+    void acceptsRequestOneByteAtATime() throws Exception {
         try (Peer peer = connect()) {
             for (byte each : join(new byte[] {0}, PING)) {
                 peer.send(each);
@@ -226,7 +226,7 @@ class ServerPortTest {
     }
 
     @Test
-    void methodsOwnErrorLeavesConnectionUsable() throws Exception {
+    void methodErrorLeavesConnectionUsable() throws Exception {
         calls.on("Test.Fail", (method, body, origin) -> Reply.failed(new IOException("Permission denied")));
         try (Peer peer = single()) {
             peer.send(join(request("Test.Fail", 1, "80"), PING));
@@ -236,9 +236,9 @@ class ServerPortTest {
         assertThat(counts.undecodable).hasValue(0);
     }
 
-    /** As Consul 1.21.4 does: the answer comes, then the connection ends, though a call follows. */
+    /** As in Consul 1.21.4, the error is sent and the connection is closed, even if another call follows. */
     @Test
-    void callThatIsNoneEndsTheConnectionAfterItsAnswer() throws Exception {
+    void invalidCallClosesConnectionAfterTheError() throws Exception {
         calls.on("Test.Body", (method, body, origin) -> Reply.failed(new MsgpackException("codec.decoder: x")));
         List<byte[][]> cases = List.of(
                 new byte[][] {
@@ -260,7 +260,7 @@ class ServerPortTest {
     }
 
     @Test
-    void headerThatCannotBeReadEndsTheConnectionWithoutAnswer() throws Exception {
+    void malformedHeaderClosesConnectionWithoutResponse() throws Exception {
         for (String each : List.of(
                 "c1c1",
                 "82a3536571a178ad536572766963654d6574686f6401" + "80",
@@ -276,7 +276,7 @@ class ServerPortTest {
     }
 
     @Test
-    void closedConnectionCancelsTheCallUnderWay() throws Exception {
+    void closedConnectionCancelsTheCallInFlight() throws Exception {
         Peer peer = single();
         peer.send(request("Test.Wait", 1, "80"));
         await().until(() -> calls.waiting.size() == 1);
@@ -286,7 +286,7 @@ class ServerPortTest {
     }
 
     @Test
-    void clientThatDoesNotReadIsNotAnsweredFurther() throws Exception {
+    void appliesBackpressureToClientThatDoesNotRead() throws Exception {
         byte[] large = new byte[1 << 20];
         large[0] = (byte) 0xdb;
         large[1] = 0;
@@ -338,7 +338,7 @@ class ServerPortTest {
     }
 
     @Test
-    void replacesReplyByErrorOnlyOnItsStream() throws Exception {
+    void rejectedCallClosesOnlyItsStream() throws Exception {
         try (Peer peer = connect().send((byte) 4)) {
             peer.send(join(syn(1), data(1, request("Nope.Get", 1, "80"))));
             byte[] refusal = data(1, reply("rpc: can't find service Nope.Get", "Nope.Get", 1, "80"));
@@ -349,7 +349,7 @@ class ServerPortTest {
     }
 
     @Test
-    void brokenMultiplexingEndsTheConnection() throws Exception {
+    void yamuxProtocolErrorClosesTheConnection() throws Exception {
         try (Peer peer = connect().send((byte) 4)) {
             peer.send(hex("010000000000000000000000"));
             assertThat(peer.read(12)).isEqualTo(frame(3, 0, 0, 1));
@@ -358,7 +358,7 @@ class ServerPortTest {
     }
 
     @Test
-    void raftGetsEveryByteAfterItsOwn() throws Exception {
+    void raftReceivesAllBytesAfterTheProtocolByte() throws Exception {
         try (Peer peer = connect().send((byte) 1, (byte) 'a', (byte) 'b')) {
             assertThat(peer.read(2)).containsExactly('A', 'B');
             peer.send((byte) 'c');
@@ -368,7 +368,7 @@ class ServerPortTest {
     }
 
     @Test
-    void otherBytesAreClosedWithoutAnAnswer() throws Exception {
+    void closesConnectionWithUnsupportedProtocolByte() throws Exception {
         for (int each : new int[] {2, 3, 5, 6, 7, 8, 9, 22, 255}) {
             try (Peer peer = connect().send((byte) each)) {
                 assertThat(peer.isHungUp()).as("byte " + each).isTrue();
@@ -377,7 +377,7 @@ class ServerPortTest {
     }
 
     @Test
-    void clientThatSaysNothingIsClosed() throws Exception {
+    void closesSilentClientAfterHandshakeTimeout() throws Exception {
         limits = new PortLimits(Duration.ofMillis(100), 100);
         try (Peer peer = connect()) {
             assertThat(peer.isHungUp()).isTrue();
@@ -385,7 +385,7 @@ class ServerPortTest {
     }
 
     @Test
-    void clientAddressHasNoMoreConnectionsThanItMay() throws Exception {
+    void limitsConnectionsPerClient() throws Exception {
         limits = new PortLimits(Duration.ofSeconds(5), 3);
         List<Peer> peers = new ArrayList<>();
         for (int count = 0; count < 3; count++) {
@@ -409,7 +409,7 @@ class ServerPortTest {
     }
 
     @Test
-    void handlerLearnsWhereACallCameFrom() throws Exception {
+    void handlerReceivesTheCallOrigin() throws Exception {
         try (Peer peer = single().send(PING)) {
             peer.read(PONG.length);
             CallOrigin origin = calls.seen.getFirst().origin();

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Archives both ways over a server port (wire-rpc.md section 8). */
+/** Tests snapshot transfers in both directions over a server port (wire-rpc.md section 8). */
 class ArchiveExchangeTest {
 
     private static final byte[] REQUEST = {(byte) 0x81, (byte) 0xa2, 'O', 'p', 0};
@@ -71,7 +71,7 @@ class ArchiveExchangeTest {
         return exchange;
     }
 
-    private static byte[] archive() {
+    private static byte[] snapshot() {
         byte[] bytes = new byte[3_000_000];
         new Random(1).nextBytes(bytes);
         return bytes;
@@ -79,22 +79,22 @@ class ArchiveExchangeTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void savedArchiveComesAfterTheReply(TransportSecurity security) throws Exception {
-        byte[] archive = archive();
+    void savedSnapshotFollowsTheResponse(TransportSecurity security) throws Exception {
+        byte[] snapshot = snapshot();
         AtomicReference<byte[]> request = new AtomicReference<>();
         AtomicLong rest = new AtomicLong(-1);
         ServerAddress server = port(security, exchange -> {
             request.set(exchange.readValue(1000));
             rest.set(exchange.input().readAllBytes().length);
             exchange.output().write(REPLY);
-            exchange.output().write(archive);
+            exchange.output().write(snapshot);
         });
         try (ArchiveExchange exchange = dial(server, security)) {
             exchange.output().write(REQUEST);
             exchange.output().close();
 
             assertThat(exchange.readValue(1000)).isEqualTo(REPLY);
-            assertThat(Arrays.equals(exchange.input().readAllBytes(), archive)).isTrue();
+            assertThat(Arrays.equals(exchange.input().readAllBytes(), snapshot)).isTrue();
         }
         assertThat(request.get()).isEqualTo(REQUEST);
         assertThat(rest).hasValue(0);
@@ -102,8 +102,8 @@ class ArchiveExchangeTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void restoredArchiveComesAfterTheRequest(TransportSecurity security) throws Exception {
-        byte[] archive = archive();
+    void restoredSnapshotFollowsTheRequest(TransportSecurity security) throws Exception {
+        byte[] snapshot = snapshot();
         AtomicReference<byte[]> got = new AtomicReference<>();
         ServerAddress server = port(security, exchange -> {
             exchange.readValue(1000);
@@ -112,18 +112,18 @@ class ArchiveExchangeTest {
         });
         try (ArchiveExchange exchange = dial(server, security)) {
             exchange.output().write(REQUEST);
-            exchange.output().write(archive);
+            exchange.output().write(snapshot);
             exchange.output().close();
 
             assertThat(exchange.readValue(1000)).isEqualTo(REPLY);
             assertThat(exchange.input().read()).isEqualTo(-1);
         }
-        assertThat(Arrays.equals(got.get(), archive)).isTrue();
+        assertThat(Arrays.equals(got.get(), snapshot)).isTrue();
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void answerMayComeBeforeTheArchiveWasRead(TransportSecurity security) throws Exception {
+    void serverMayRespondBeforeReadingTheSnapshot(TransportSecurity security) throws Exception {
         ServerAddress server = port(security, exchange -> {
             exchange.readValue(1000);
             exchange.output().write(REPLY);
@@ -132,11 +132,11 @@ class ArchiveExchangeTest {
             exchange.output().write(REQUEST);
             try {
                 for (int count = 0; count < 10; count++) {
-                    exchange.output().write(archive());
+                    exchange.output().write(snapshot());
                 }
                 exchange.output().close();
             } catch (IOException held) {
-                // The other end need not wait for all of it.
+                // The peer may respond without reading everything.
             }
             assertThat(exchange.readValue(1000)).isEqualTo(REPLY);
         }
@@ -144,7 +144,7 @@ class ArchiveExchangeTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void archiveThatIsCutOffDoesNotPassForWhole(TransportSecurity security) throws Exception {
+    void truncatedSaveFails(TransportSecurity security) throws Exception {
         ServerAddress server = port(security, exchange -> {
             exchange.readValue(1000);
             exchange.output().write(REPLY);
@@ -166,7 +166,7 @@ class ArchiveExchangeTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void restoreThatIsBrokenOffIsNoEnd(TransportSecurity security) throws Exception {
+    void abortedRestoreIsNotACleanEndOfInput(TransportSecurity security) throws Exception {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         CountDownLatch begun = new CountDownLatch(1);
         ServerAddress server = port(security, exchange -> {
@@ -190,7 +190,7 @@ class ArchiveExchangeTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void writerIsHeldUpByReaderThatDoesNotRead(TransportSecurity security) throws Exception {
+    void slowReaderBlocksTheWriter(TransportSecurity security) throws Exception {
         AtomicLong written = new AtomicLong();
         CountDownLatch done = new CountDownLatch(1);
         int size = 64 << 20;
@@ -235,7 +235,7 @@ class ArchiveExchangeTest {
     }
 
     @Test
-    void valueThatIsTooLargeDamagedOrCutIsRefused() throws Exception {
+    void rejectsOversizedMalformedOrTruncatedValue() throws Exception {
         List<String> failures = new java.util.concurrent.CopyOnWriteArrayList<>();
         ServerAddress server = port(TransportSecurity.PLAIN, exchange -> {
             try {

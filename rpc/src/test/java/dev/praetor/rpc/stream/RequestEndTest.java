@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Records of TLS 1.2 (RFC 5246 section 6.2.1) in pieces of any size. */
+/** Tests TLS 1.2 records (RFC 5246 section 6.2.1) in fragments of any size. */
 class RequestEndTest {
 
     private static final int ALERT = 21;
@@ -54,7 +54,7 @@ class RequestEndTest {
     }
 
     @Test
-    void everythingPassesWhenNobodyListens() {
+    void forwardsEverythingWithoutAListener() {
         byte[] all =
                 joined(record(22, 300), record(DATA, 0), record(ALERT, 26), record(DATA, 20_000), record(ALERT, 2));
         channel.writeInbound(Unpooled.wrappedBuffer(all));
@@ -64,7 +64,7 @@ class RequestEndTest {
     }
 
     @Test
-    void alertIsToldInPlaceOfPassingHoweverTheRecordsAreCut() {
+    void interceptsAlertRegardlessOfFragmentation() {
         long seed = Long.getLong("praetor.seed", 1);
         System.out.println("seed " + seed);
         Random random = new Random(seed);
@@ -97,7 +97,7 @@ class RequestEndTest {
     }
 
     @Test
-    void whatComesBeforeTheAlertMayHaveSomebodyListen() {
+    void precedingRecordMayRegisterTheListener() {
         channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object message) {
@@ -112,7 +112,7 @@ class RequestEndTest {
     }
 
     @Test
-    void whatIsLeftPassesWhenItIsRemovedMeanwhile() {
+    void forwardsRemainingBytesWhenRemovedDuringARead() {
         channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object message) {

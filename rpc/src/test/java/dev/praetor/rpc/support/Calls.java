@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for replies, which only tests do. */
+/** Test helpers that block on replies. */
 public final class Calls {
 
     private Calls() {}

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 
-/** A real Consul agent, the program that {@code CONSUL_BINARY} names; its output goes to a file. */
+/** A Consul agent run from {@code CONSUL_BINARY}, with its output redirected to a file. */
 public final class Consul implements AutoCloseable {
 
     private final Process process;
@@ -24,9 +24,9 @@ public final class Consul implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
 
     /**
-     * Starts an agent; what needs one is skipped, loudly, when there is no program.
+     * Starts an agent, or skips the test with a message if there is no binary.
      *
-     * @param address its HTTP API listens there, on a free port
+     * @param address the address of its HTTP API, which listens on a free port
      */
     public Consul(Path directory, String name, String address, String... arguments)
             throws IOException, InterruptedException {
@@ -39,7 +39,7 @@ public final class Consul implements AutoCloseable {
             System.err.println("SKIPPED: a Consul before 1.10 lacks flags that are used here");
             Assumptions.abort("CONSUL_BINARY is older than 1.10");
         }
-        // The flag came with 1.14, and older ones do not start with it.
+        // This flag was added in 1.14, and older releases reject it.
         if (minorRelease() >= 14) {
             command.addAll(List.of("-grpc-tls-port", "-1"));
         }
@@ -59,7 +59,7 @@ public final class Consul implements AutoCloseable {
         return program;
     }
 
-    /** The second number of the program's release; that of 1.21 when it says none. */
+    /** Returns the binary's minor version, or 21 if it does not report one. */
     public static int minorRelease() throws IOException, InterruptedException {
         Process process = new ProcessBuilder(program(), "version")
                 .redirectErrorStream(true)
@@ -76,12 +76,12 @@ public final class Consul implements AutoCloseable {
         }
     }
 
-    /** The answer's body; empty when there is none. */
+    /** Returns the response body, or an empty string if the request fails. */
     public String get(String path) {
         return new String(bytes(path), StandardCharsets.UTF_8);
     }
 
-    /** The same as bytes. */
+    /** Returns the response body as bytes. */
     public byte[] bytes(String path) {
         return send(HttpRequest.newBuilder(URI.create(http + path)).GET().build());
     }

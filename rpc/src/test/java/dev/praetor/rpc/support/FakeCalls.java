@@ -10,20 +10,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Answers calls as told for each method; keeps what came and counts what was cancelled. */
+/** A call handler with a configurable result per method. Records calls and counts cancellations. */
 public final class FakeCalls implements CallHandler {
 
-    /** One call that came. */
+    /** A received call. */
     public record Seen(String method, byte[] body, CallOrigin origin) {}
 
     public final List<Seen> seen = new CopyOnWriteArrayList<>();
     public final AtomicInteger cancelled = new AtomicInteger();
-    /** Calls that wait, in the order in which they came. */
+    /** The pending calls, in arrival order. */
     public final List<PendingReply<byte[]>> waiting = new CopyOnWriteArrayList<>();
 
     private final Map<String, CallHandler> methods = new ConcurrentHashMap<>();
 
-    /** Answers with the body that came. */
+    /** Registers {@code Test.Echo}, which returns its argument, and {@code Test.Wait}, which stays pending. */
     public FakeCalls() {
         on("Test.Echo", (method, body, origin) -> Reply.of(body));
         on("Test.Wait", (method, body, origin) -> waits());

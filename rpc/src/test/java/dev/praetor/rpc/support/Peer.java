@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** The other end of a connection, byte by byte. Reads fail after ten seconds. */
+/** A raw socket peer. Reads time out after ten seconds. */
 public final class Peer implements Closeable {
 
     private final Socket socket;
@@ -37,14 +37,14 @@ public final class Peer implements Closeable {
         return this;
     }
 
-    /** Exactly as many bytes. */
+    /** Reads exactly {@code count} bytes. */
     public byte[] read(int count) throws IOException {
         byte[] bytes = new byte[count];
         in.readFully(bytes);
         return bytes;
     }
 
-    /** Whether the connection ended without another byte. */
+    /** Returns whether the connection closed without sending another byte. */
     public boolean isHungUp() throws IOException {
         try {
             return in.read() < 0;

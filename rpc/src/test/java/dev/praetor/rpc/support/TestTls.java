@@ -27,22 +27,26 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS with the certificates under src/test/resources/tls, which openssl made: a CA, {@code server.dc1.consul} and {@code client.dc1.consul}.
+ * TLS with the OpenSSL-generated certificates in src/test/resources/tls: a CA, {@code server.dc1.consul} and
+ * {@code client.dc1.consul}.
  *
- * @param incoming what the server shows
- * @param outgoing what the client shows; a context without a key shows nothing
- * @param isRequired whether clients are asked for a certificate
+ * @param incoming the server's context
+ * @param outgoing the client's context; without a key it presents no certificate
+ * @param isRequired whether clients must present a certificate
  * @param protocol {@code TLSv1.2} or {@code TLSv1.3}
  */
 public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequired, String protocol)
         implements TransportSecurity {
 
-    /** A server that asks for certificates and a client that is called {@code client}; null for one without a certificate. */
+    /**
+     * Returns a server that requires client certificates and a client with the named certificate, or with none if
+     * {@code client} is null.
+     */
     public static TestTls of(@Nullable String client, String protocol) {
         return new TestTls(context("server"), context(client), true, protocol);
     }
 
-    /** A context that shows a certificate, or none. */
+    /** Returns a context with the named certificate, or with none if the name is null. */
     public static SSLContext context(@Nullable String name) {
         try {
             KeyManager[] keys = null;

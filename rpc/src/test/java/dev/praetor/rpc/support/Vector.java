@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** A recording of the server port of Consul 1.21.4 (src/test/resources/rpc). */
+/** Traffic recorded on the server port of Consul 1.21.4 (src/test/resources/rpc). */
 public record Vector(String name, List<Message> messages) {
 
-    /** What went over the wire in one direction. */
+    /** Bytes sent in one direction. */
     public record Message(boolean fromClient, byte[] bytes) {}
 
-    /** Reads a recording; the messages of {@code yamux-frames} are its frames. */
+    /** Loads a recording. In {@code yamux-frames}, each message is one frame. */
     public static Vector read(String name) {
         try (InputStream in = Objects.requireNonNull(Vector.class.getResourceAsStream("/rpc/" + name + ".json"))) {
             Map<?, ?> document = (Map<?, ?>) Objects.requireNonNull(JsonTree.parse(in.readAllBytes()));
@@ -34,12 +34,12 @@ public record Vector(String name, List<Message> messages) {
         }
     }
 
-    /** The first message of the client. */
+    /** Returns the client's first message. */
     public byte[] request() {
         return first(true);
     }
 
-    /** The first message of the server. */
+    /** Returns the server's first message. */
     public byte[] reply() {
         return first(false);
     }

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A listener, and the handler of all its streams, that keeps what it is told. */
+/** Records the events of a session and all its streams. */
 final class EventLog implements SessionListener {
 
     final List<String> events = new ArrayList<>();

@@ -5,7 +5,7 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An output that keeps what is put out, as bytes and as text. */
+/** Records output frames as bytes and as text. */
 final class FrameLog implements Output {
 
     private static final String[] TYPES = {"data", "window", "ping", "away"};
@@ -41,7 +41,7 @@ final class FrameLog implements Output {
         return writable;
     }
 
-    /** The frames since the last call. */
+    /** Returns the frames written since the last call. */
     List<String> take() {
         List<String> taken = List.copyOf(frames);
         frames.clear();

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The recorded start of a real client agent's connection, taken in by our side of either end; what it makes our side write is what the recording has. */
+/**
+ * Replays the start of a recorded Consul client agent connection against both session roles, and compares the output
+ * with the recording.
+ */
 class RecordedFramesTest {
 
     private static final class Side implements SessionListener {
@@ -79,7 +82,7 @@ class RecordedFramesTest {
     }
 
     @Test
-    void ourAcceptorReadsWhatTheAgentSentAndAcknowledgesAsConsul() {
+    void acceptorReadsAgentFramesAndAcknowledgesLikeConsul() {
         Side acceptor = new Side(false);
         List<Vector.Message> sent = frames(true);
         assertThat(sent).hasSizeGreaterThan(5);
@@ -91,7 +94,7 @@ class RecordedFramesTest {
     }
 
     @Test
-    void ourDialerOpensAsTheAgentDidAndReadsWhatConsulSent() {
+    void dialerOpensStreamsLikeConsulAndReadsServerFrames() {
         Side dialer = new Side(true);
         Map<Integer, ByteBuf> asked = payloads(frames(true));
         int streams = asked.keySet().stream().mapToInt(each -> each).max().orElseThrow();

@@ -8,13 +8,16 @@ import io.netty.buffer.Unpooled;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Whatever comes in, a session throws nothing, reads everything, and answers with no more than it was sent. */
+/**
+ * Checks that, for any input, a session does not throw, consumes all bytes, and writes output bounded by the input
+ * size.
+ */
 class SessionFuzzTest {
 
     private final long seed = Long.getLong("praetor.seed", 1);
 
     @Test
-    void nothingThatComesInDoesHarm() {
+    void survivesRandomInput() {
         System.err.println("SessionFuzzTest seed " + seed);
         Random random = new Random(seed);
         int ended = 0;

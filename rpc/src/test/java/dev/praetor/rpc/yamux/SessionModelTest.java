@@ -14,9 +14,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two sessions joined by pipes that cut the bytes anywhere and take nothing at times. Whatever the order of opens, writes, closes, resets and reads: what one side
- * reads is what the other wrote, in order, with nothing lost but by a reset; no reader is sent more than its window; nothing ends the sessions; and in the end
- * every stream is forgotten on both sides.
+ * Connects two sessions with pipes that fragment data and are sometimes unwritable, then runs random opens, writes,
+ * closes, resets and reads. Each side must read what the other wrote, in order, losing data only to a reset. No reader
+ * may receive more than its window, neither session may end, and both sides must eventually release every stream.
  */
 class SessionModelTest {
 
@@ -25,18 +25,18 @@ class SessionModelTest {
     private final long seed = Long.getLong("praetor.seed", 1);
 
     @Test
-    void whatIsWrittenIsReadInAnyOrderOfEvents() {
+    void deliversWrittenDataUnderRandomInterleavings() {
         System.err.println("SessionModelTest seed " + seed);
         for (int run = 0; run < Integer.getInteger("praetor.runs", 60); run++) {
             new World(seed * 1_000_003 + run).play();
         }
     }
 
-    /** One end with its pipe to the other end. */
+    /** One session and its outbound pipe. */
     private static final class End implements Output, SessionListener {
         final String name;
         final ByteBuf pipe = Unpooled.buffer();
-        final Map<Integer, Talk> talks = new HashMap<>();
+        final Map<Integer, StreamEnd> streamEnds = new HashMap<>();
         final Session session;
         boolean writable = true;
 
@@ -62,9 +62,9 @@ class SessionModelTest {
 
         @Override
         public StreamHandler accepted(Stream stream) {
-            Talk talk = new Talk(stream);
-            talks.put(stream.id(), talk);
-            return talk;
+            StreamEnd streamEnd = new StreamEnd(stream);
+            streamEnds.put(stream.id(), streamEnd);
+            return streamEnd;
         }
 
         @Override
@@ -72,16 +72,16 @@ class SessionModelTest {
             throw new AssertionError(name + " ended: " + reason);
         }
 
-        Talk open() {
-            Talk talk = new Talk(null);
-            talk.stream = session.open(talk);
-            talks.put(talk.stream.id(), talk);
-            return talk;
+        StreamEnd open() {
+            StreamEnd streamEnd = new StreamEnd(null);
+            streamEnd.stream = session.open(streamEnd);
+            streamEnds.put(streamEnd.stream.id(), streamEnd);
+            return streamEnd;
         }
     }
 
-    /** One end of a stream: byte number n of what is written on it is a function of n, so that what is read can be checked. */
-    private static final class Talk implements StreamHandler {
+    /** One end of a stream. Each byte written is a function of its offset, so the reader can verify it. */
+    private static final class StreamEnd implements StreamHandler {
         Stream stream;
         long written;
         long read;
@@ -90,7 +90,7 @@ class SessionModelTest {
         boolean finished;
         boolean broken;
 
-        Talk(Stream stream) {
+        StreamEnd(Stream stream) {
             this.stream = stream;
         }
 
@@ -156,25 +156,25 @@ class SessionModelTest {
                     }
                 }
                 case 1, 2, 3 ->
-                    some(end, talk -> {
-                        if (!talk.closed && talk.stream.pending() < 1_000_000) {
-                            talk.write(random.nextInt(random.nextInt(10) == 0 ? 400_000 : 3000));
+                    some(end, streamEnd -> {
+                        if (!streamEnd.closed && streamEnd.stream.pending() < 1_000_000) {
+                            streamEnd.write(random.nextInt(random.nextInt(10) == 0 ? 400_000 : 3000));
                         }
                     });
                 case 4 ->
-                    some(end, talk -> {
+                    some(end, streamEnd -> {
                         if (random.nextInt(4) == 0) {
-                            talk.closed = true;
-                            talk.stream.close();
+                            streamEnd.closed = true;
+                            streamEnd.stream.close();
                         }
                     });
                 case 5 ->
-                    some(end, talk -> {
+                    some(end, streamEnd -> {
                         if (random.nextInt(40) == 0) {
                             resets = true;
-                            talk.broken = true;
-                            talk.closed = true;
-                            talk.stream.reset();
+                            streamEnd.broken = true;
+                            streamEnd.closed = true;
+                            streamEnd.stream.reset();
                         }
                     });
                 case 6, 7 -> some(end, this::read);
@@ -192,17 +192,17 @@ class SessionModelTest {
             }
         }
 
-        void some(End end, java.util.function.Consumer<Talk> action) {
-            List<Talk> all = new ArrayList<>(end.talks.values());
+        void some(End end, java.util.function.Consumer<StreamEnd> action) {
+            List<StreamEnd> all = new ArrayList<>(end.streamEnds.values());
             if (!all.isEmpty()) {
                 action.accept(all.get(random.nextInt(all.size())));
             }
         }
 
-        void read(Talk talk) {
-            int some = random.nextInt(talk.unread + 1);
-            talk.unread -= some;
-            talk.stream.consumed(some);
+        void read(StreamEnd streamEnd) {
+            int some = random.nextInt(streamEnd.unread + 1);
+            streamEnd.unread -= some;
+            streamEnd.stream.consumed(some);
         }
 
         void carry(End from, End to, int most) {
@@ -218,18 +218,18 @@ class SessionModelTest {
             for (End each : ends) {
                 each.writable = true;
                 each.session.writable();
-                for (Talk talk : each.talks.values()) {
-                    if (!talk.closed && random.nextBoolean()) {
-                        talk.write(5000);
+                for (StreamEnd streamEnd : each.streamEnds.values()) {
+                    if (!streamEnd.closed && random.nextBoolean()) {
+                        streamEnd.write(5000);
                     }
                 }
             }
             for (int round = 0; round < 400; round++) {
                 for (int side = 0; side < 2; side++) {
                     carry(ends[side], ends[1 - side], Integer.MAX_VALUE);
-                    for (Talk talk : ends[side].talks.values()) {
-                        talk.stream.consumed(talk.unread);
-                        talk.unread = 0;
+                    for (StreamEnd streamEnd : ends[side].streamEnds.values()) {
+                        streamEnd.stream.consumed(streamEnd.unread);
+                        streamEnd.unread = 0;
                     }
                 }
             }
@@ -237,9 +237,9 @@ class SessionModelTest {
 
         void check() {
             for (int side = 0; side < 2; side++) {
-                for (Map.Entry<Integer, Talk> each : ends[side].talks.entrySet()) {
-                    Talk mine = each.getValue();
-                    Talk other = ends[1 - side].talks.get(each.getKey());
+                for (Map.Entry<Integer, StreamEnd> each : ends[side].streamEnds.entrySet()) {
+                    StreamEnd mine = each.getValue();
+                    StreamEnd other = ends[1 - side].streamEnds.get(each.getKey());
                     if (other == null || mine.broken || other.broken) {
                         assertThat(resets).isTrue();
                         continue;
@@ -252,7 +252,7 @@ class SessionModelTest {
                 }
             }
             for (End each : ends) {
-                each.talks.values().forEach(talk -> talk.stream.close());
+                each.streamEnds.values().forEach(streamEnd -> streamEnd.stream.close());
             }
             settleQuietly();
             assertThat(ends[0].session.streams()).isZero();

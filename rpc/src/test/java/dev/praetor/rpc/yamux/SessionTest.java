@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The rules of yamux one by one (wire-rpc.md section 2). */
+/** Tests each rule of the yamux protocol (wire-rpc.md section 2). */
 class SessionTest {
 
     private static final byte[] NOTHING = {};
@@ -67,7 +67,7 @@ class SessionTest {
     }
 
     @Test
-    void acknowledgesStreamThatComesIn() {
+    void acknowledgesInboundStream() {
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 1, 0));
 
         assertThat(out.take()).containsExactly("window ACK 1 0");
@@ -75,14 +75,14 @@ class SessionTest {
     }
 
     @Test
-    void takesSynAndFinOnDataFrames() {
+    void acceptsSynAndFinOnDataFrames() {
         acceptor.receive(data(1, Frames.SYN | Frames.FIN, bytes("hi")));
 
         assertThat(events.take()).containsExactly("1 accepted", "1 data hi", "1 finished");
     }
 
     @Test
-    void firstWindowOfOtherSideMayBeRaisedByItsSyn() {
+    void synMayRaiseTheInitialWindow() {
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 1, 1000));
         Stream stream = events.accepted.getFirst();
 
@@ -92,7 +92,7 @@ class SessionTest {
     }
 
     @Test
-    void sendsNoMoreThanTheWindowAndGoesOnWhenItIsRaised() {
+    void stopsAtTheWindowAndResumesAfterAnUpdate() {
         Stream stream = opened();
         stream.write(new byte[Frames.INITIAL_WINDOW], new byte[10]);
 
@@ -107,7 +107,7 @@ class SessionTest {
     }
 
     @Test
-    void grantsMoreOnlyWhenHalfOfTheWindowWasUsedUp() {
+    void sendsWindowUpdateAfterHalfTheWindowIsConsumed() {
         Stream stream = acceptedOne();
         stream.consumed(Frames.INITIAL_WINDOW / 2 - 1);
         assertThat(out.take()).isEmpty();
@@ -118,7 +118,7 @@ class SessionTest {
     }
 
     @Test
-    void endsSessionThatSendsMoreThanItMay() {
+    void endsSessionWhenPeerExceedsTheWindow() {
         acceptedOne();
         events.consumes = false;
         acceptor.receive(data(1, 0, new byte[Frames.INITIAL_WINDOW]));
@@ -131,7 +131,7 @@ class SessionTest {
     }
 
     @Test
-    void passesOverDataOfStreamThatIsNoMore() {
+    void skipsDataForUnknownStream() {
         acceptor.receive(data(1, 0, bytes("lost")));
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 3, 0));
 
@@ -152,7 +152,7 @@ class SessionTest {
     }
 
     @Test
-    void answersOnStreamWhoseOtherSideHasFinished() {
+    void canWriteAfterPeerSendsFin() {
         Stream stream = acceptedOne();
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.FIN, 1, 0));
         stream.write(bytes("late"), NOTHING);
@@ -163,7 +163,7 @@ class SessionTest {
     }
 
     @Test
-    void closeSendsWhatWasWrittenFirst() {
+    void closeSendsQueuedDataFirst() {
         Stream stream = opened();
         stream.write(new byte[Frames.INITIAL_WINDOW + 1], NOTHING);
         out.take();
@@ -176,7 +176,7 @@ class SessionTest {
     }
 
     @Test
-    void grantsMoreToSideThatStillSendsIntoClosedStream() {
+    void closedStreamKeepsSendingWindowUpdates() {
         Stream stream = opened();
         stream.close();
         out.take();
@@ -188,7 +188,7 @@ class SessionTest {
     }
 
     @Test
-    void resetByOtherSideEndsStream() {
+    void resetByPeerEndsStream() {
         Stream stream = opened();
         dialer.receive(frame(Frames.WINDOW_UPDATE, Frames.RST, 1, 0));
 
@@ -199,7 +199,7 @@ class SessionTest {
     }
 
     @Test
-    void resetTellsOtherSide() {
+    void resetSendsRst() {
         opened().reset();
 
         assertThat(out.take()).containsExactly("window RST 1 0");
@@ -227,7 +227,7 @@ class SessionTest {
     }
 
     @Test
-    void streamWhoseOtherSideGrantsNothingIsReset() {
+    void resetsStreamThatGetsNoWindowUpdate() {
         Stream stream = opened();
         stream.write(new byte[Frames.INITIAL_WINDOW + 1], NOTHING);
         pass(Duration.ofSeconds(36));
@@ -237,7 +237,7 @@ class SessionTest {
     }
 
     @Test
-    void streamThatStopsWithinMessageIsReset() {
+    void resetsStreamThatStallsMidMessage() {
         Stream stream = acceptedOne();
         stream.awaitInput(true);
         passAccepting(Duration.ofSeconds(36));
@@ -246,7 +246,7 @@ class SessionTest {
         assertThat(events.take()).contains("1 broken i/o deadline reached");
     }
 
-    /** Lets time pass as the owner does, answering pings. */
+    /** Advances time as the session's owner would, responding to pings. */
     private void pass(Duration time) {
         pass(dialer, time);
     }
@@ -272,7 +272,7 @@ class SessionTest {
     }
 
     @Test
-    void pingsEveryThirtySecondsAndEndsWithoutAnswerInTen() {
+    void pingsEveryThirtySecondsAndTimesOutAfterTen() {
         assertThat(dialer.tick()).isEqualTo(Duration.ofSeconds(30));
         clock.advance(Duration.ofSeconds(30));
         assertThat(dialer.tick()).isEqualTo(Duration.ofSeconds(10));
@@ -289,7 +289,7 @@ class SessionTest {
     }
 
     @Test
-    void answerToAnotherPingDoesNotCount() {
+    void ignoresPingResponseWithWrongId() {
         clock.advance(Duration.ofSeconds(30));
         dialer.tick();
         dialer.receive(frame(Frames.PING, Frames.ACK, 0, 77));
@@ -300,14 +300,14 @@ class SessionTest {
     }
 
     @Test
-    void answersPings() {
+    void respondsToPings() {
         acceptor.receive(frame(Frames.PING, Frames.SYN, 0, 99));
 
         assertThat(out.take()).containsExactly("ping ACK 0 99");
     }
 
     @Test
-    void floodOfPingsIsNotAnsweredWhileConnectionTakesNothing() {
+    void limitsPendingPingsWhileUnwritable() {
         out.writable = false;
         for (int id = 0; id < 1000; id++) {
             acceptor.receive(frame(Frames.PING, Frames.SYN, 0, id));
@@ -349,7 +349,7 @@ class SessionTest {
     }
 
     @Test
-    void refusesStreamsAboveTheMost() {
+    void rejectsStreamsOverTheLimit() {
         for (int count = 0; count < YamuxSettings.DEFAULT.mostStreams(); count++) {
             acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 1 + 2 * count, 0));
         }
@@ -361,7 +361,7 @@ class SessionTest {
     }
 
     @Test
-    void goAwayRefusesNewStreamsAndKeepsOldOnes() {
+    void goAwayRejectsNewStreamsAndKeepsExistingOnes() {
         acceptedOne();
         acceptor.goAway();
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 3, 0));
@@ -372,7 +372,7 @@ class SessionTest {
     }
 
     @Test
-    void otherSidesGoAwayStopsOpening() {
+    void peerGoAwayPreventsNewStreams() {
         Stream stream = opened();
         dialer.receive(frame(Frames.GO_AWAY, 0, 0, 0));
 
@@ -383,7 +383,7 @@ class SessionTest {
     }
 
     @Test
-    void otherSidesErrorEndsSession() {
+    void peerErrorEndsSession() {
         opened();
         dialer.receive(frame(Frames.GO_AWAY, 0, 0, 1));
 
@@ -391,11 +391,11 @@ class SessionTest {
     }
 
     @Test
-    void brokenRulesEndSession() {
+    void protocolViolationsEndSession() {
         assertBroken(Unpooled.buffer().writeByte(1).writeZero(11), "invalid protocol version");
         assertBroken(frame(4, 0, 1, 0), "invalid msg type");
-        assertBroken(frame(Frames.WINDOW_UPDATE, Frames.SYN, 2, 0), "stream 2 is not the other side's to open");
-        assertBroken(frame(Frames.WINDOW_UPDATE, Frames.SYN, 0, 0), "stream 0 is not the other side's to open");
+        assertBroken(frame(Frames.WINDOW_UPDATE, Frames.SYN, 2, 0), "stream 2 cannot be opened by the peer");
+        assertBroken(frame(Frames.WINDOW_UPDATE, Frames.SYN, 0, 0), "stream 0 cannot be opened by the peer");
         assertBroken(
                 Unpooled.wrappedBuffer(
                         frame(Frames.WINDOW_UPDATE, Frames.SYN, 1, 0), frame(Frames.WINDOW_UPDATE, Frames.SYN, 1, 0)),

@@ -7,8 +7,8 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import java.util.Set;
 
 /**
- * The voters of a node, as elections count them: while the list is being changed there are two, and a majority of each is needed. The engine shows others the
- * new list only.
+ * A node's voters as elections count them. During joint consensus there are two configurations, and a majority of each
+ * is required. JRaft's public API exposes only the new one.
  */
 public final class Voters {
 
@@ -22,17 +22,17 @@ public final class Voters {
         all = entry.listPeers();
     }
 
-    /** Those of the newest list in the node's log. */
+    /** Returns the voters of the latest configuration in the node's log. */
     public static Voters of(NodeImpl node) {
         return new Voters(node.getConf());
     }
 
-    /** Of both lists. */
+    /** Returns the voters of both configurations. */
     public Set<PeerId> all() {
         return all;
     }
 
-    /** A ballot that is granted by a majority. */
+    /** Returns a ballot that is granted by a quorum. */
     public Ballot ballot() {
         Ballot ballot = new Ballot();
         ballot.init(newest, before.isEmpty() ? null : before);

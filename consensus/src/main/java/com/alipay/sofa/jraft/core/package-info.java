@@ -1,4 +1,4 @@
-/** Own classes beside those of SOFAJRaft, for what it shows to its own package only. */
+/** Praetor classes placed in SOFAJRaft's package to access its package-private members. */
 @NullMarked
 package com.alipay.sofa.jraft.core;
 

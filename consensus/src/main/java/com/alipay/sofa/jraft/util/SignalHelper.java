@@ -3,8 +3,9 @@ package com.alipay.sofa.jraft.util;
 import java.util.List;
 
 /**
- * Says that there are no signals. The engine's class of this name, in whose place this one is loaded, lets it handle SIGUSR2 by writing files
- * into the working directory. The JVM needs that signal for itself: without it {@code /debug/pprof/profile} is empty.
+ * Replaces JRaft's class of the same name and reports that signals are unsupported. The original handles SIGUSR2 by
+ * writing files to the working directory. The JVM needs that signal itself: without it {@code /debug/pprof/profile} is
+ * empty.
  */
 public final class SignalHelper {
 
@@ -16,7 +17,7 @@ public final class SignalHelper {
         return false;
     }
 
-    /** Does nothing and says so. */
+    /** Does nothing and returns false. */
     public static boolean addSignal(String signalName, List<JRaftSignalHandler> handlers) {
         return false;
     }

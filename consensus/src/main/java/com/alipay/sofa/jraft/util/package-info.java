@@ -1,4 +1,4 @@
-/** Own classes that take the place of those of SOFAJRaft with the same names; ours are first on the class path. */
+/** Praetor classes that replace SOFAJRaft classes of the same name by coming first on the class path. */
 @NullMarked
 package com.alipay.sofa.jraft.util;
 

@@ -5,18 +5,18 @@ import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What members tell of their cluster, in greetings: its name, then a count in one byte and that many node IDs. */
+/** Encodes a member's cluster claim in the handshake: the cluster ID, a one-byte count, and that many node IDs. */
 final class Claims {
 
-    private static final int MOST_BEGINNERS = 100;
+    private static final int MAX_BOOTSTRAP_VOTERS = 100;
 
     private Claims() {}
 
     static void write(ClusterIdentity.Claim claim, ByteBuf out) {
         Strings.write(claim.name(), out);
         List<String> beginners = claim.beginners();
-        // With more of them everyone has to be given the list.
-        boolean fits = beginners.size() <= MOST_BEGINNERS;
+        // A longer list is not sent, so each server must be configured with it.
+        boolean fits = beginners.size() <= MAX_BOOTSTRAP_VOTERS;
         out.writeByte(fits ? beginners.size() : 0);
         if (fits) {
             beginners.forEach(id -> Strings.write(id, out));
@@ -26,7 +26,7 @@ final class Claims {
     static ClusterIdentity.Claim read(ByteBuf in) {
         String name = Strings.read(in);
         if (!in.isReadable()) {
-            throw new MalformedFrameException("a greeting cut short");
+            throw new MalformedFrameException("truncated handshake");
         }
         int count = in.readUnsignedByte();
         List<String> beginners = new ArrayList<>();

@@ -3,11 +3,11 @@ package dev.praetor.consensus.jraft.net;
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
 
 /**
- * A request, or the answer to one.
+ * A request or response.
  *
- * @param answer whether it is an answer
- * @param kind of the request, also in its answer
- * @param id chosen by who asks, the same in the answer
+ * @param answer true for a response
+ * @param kind the request type, repeated in the response
+ * @param id chosen by the sender of the request and echoed in the response
  * @param payload protobuf bytes; not copied
  */
 record Frame(boolean answer, RaftMessage kind, long id, byte[] payload) {}

@@ -6,15 +6,16 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 
 /**
- * Cuts what comes in into frames, without their lengths: first a greeting or its answer, which goes on as bytes, then {@link Frame}s. Memory grows with
- * what has come, not with what a length announces. Owned by its channel's loop.
+ * Splits inbound bytes into length-prefixed frames. The handshake frame is passed on as bytes, and later ones as
+ * {@link Frame}s. Memory use grows with the bytes received, not with the declared length. Confined to the channel's
+ * event loop.
  */
 final class FrameReader extends ByteToMessageDecoder {
 
     private int maximum = Greeting.MAXIMUM_FRAME;
     private boolean greeted;
 
-    /** From now on frames come. */
+    /** Switches to normal frames after the handshake. */
     void greeted(int maximumFrame) {
         greeted = true;
         maximum = maximumFrame;
@@ -28,7 +29,7 @@ final class FrameReader extends ByteToMessageDecoder {
         long length = in.getUnsignedInt(in.readerIndex());
         if (length > maximum) {
             in.skipBytes(in.readableBytes());
-            throw new MalformedFrameException("a frame of " + length + " bytes");
+            throw new MalformedFrameException("invalid frame size: " + length + " bytes");
         }
         if (in.readableBytes() < Frames.LENGTH + length) {
             return;

@@ -7,8 +7,8 @@ import io.netty.channel.Channel;
 import java.util.function.Consumer;
 
 /**
- * The bytes of frames: a length of what follows in four bytes; then one byte that tells requests from answers, one for the kind, eight for the number of
- * the request, and the payload. Greetings and their answers have the length only.
+ * The frame encoding: a 4-byte length, one byte that distinguishes requests from responses, one byte for the message
+ * type, an 8-byte request ID, and the payload. Handshake frames have only the length prefix.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class Frames {
@@ -17,23 +17,23 @@ final class Frames {
 
     private static final int HEADER = 2 + Long.BYTES;
     private static final int REQUEST = 1;
-    private static final int ANSWER = 2;
+    private static final int RESPONSE = 2;
 
     private Frames() {}
 
-    /** Adds a frame to what is written to a channel. On the channel's loop; flushes nothing. */
+    /** Writes a frame without flushing. Call on the channel's event loop. */
     static void write(Channel channel, Frame frame) {
         byte[] payload = frame.payload();
         ByteBuf out = channel.alloc().buffer(LENGTH + HEADER + payload.length);
         out.writeInt(HEADER + payload.length)
-                .writeByte(frame.answer() ? ANSWER : REQUEST)
+                .writeByte(frame.answer() ? RESPONSE : REQUEST)
                 .writeByte(frame.kind().number())
                 .writeLong(frame.id())
                 .writeBytes(payload);
         channel.write(out, channel.voidPromise());
     }
 
-    /** A greeting or the answer to one. */
+    /** Encodes a handshake frame. */
     static ByteBuf greeting(ByteBufAllocator allocator, Consumer<ByteBuf> content) {
         ByteBuf out = allocator.buffer(256);
         out.writeInt(0);
@@ -43,26 +43,26 @@ final class Frames {
     }
 
     /**
-     * Reads what follows the length.
+     * Decodes the bytes after the length prefix.
      *
-     * @throws MalformedFrameException when it is neither a request nor an answer of a known kind
+     * @throws MalformedFrameException unless they are a request or response of a known type
      */
     static Frame read(ByteBuf in) {
         if (in.readableBytes() < HEADER) {
-            throw new MalformedFrameException("a frame of " + in.readableBytes() + " bytes");
+            throw new MalformedFrameException("invalid frame size: " + in.readableBytes() + " bytes");
         }
         int type = in.readUnsignedByte();
-        if (type != REQUEST && type != ANSWER) {
-            throw new MalformedFrameException("a frame of the unknown type " + type);
+        if (type != REQUEST && type != RESPONSE) {
+            throw new MalformedFrameException("unknown frame type " + type);
         }
         int number = in.readUnsignedByte();
         RaftMessage kind = RaftMessage.of(number);
         if (kind == null) {
-            throw new MalformedFrameException("a message of the unknown kind " + number);
+            throw new MalformedFrameException("unknown message type " + number);
         }
         long id = in.readLong();
         byte[] payload = new byte[in.readableBytes()];
         in.readBytes(payload);
-        return new Frame(type == ANSWER, kind, id, payload);
+        return new Frame(type == RESPONSE, kind, id, payload);
     }
 }

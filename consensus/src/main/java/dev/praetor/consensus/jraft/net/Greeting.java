@@ -6,22 +6,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The first frame of a connection, by the side that made it. Says who speaks to whom, so that neither an address that is another server's by now nor a
- * server of another cluster is ever taken for a member.
+ * The first frame on a connection, sent by the dialer. It identifies both ends, so that neither a server that took over
+ * an address nor a server from another cluster is mistaken for a member.
  *
- * @param version of the protocol
- * @param lane what the connection is for
- * @param cluster what it tells of its cluster
- * @param datacenter of the speaker
- * @param from node ID of the speaker
- * @param to node ID of whom it wants to speak to
+ * @param version the protocol version
+ * @param lane the purpose of the connection
+ * @param cluster the sender's cluster claim
+ * @param datacenter the sender's datacenter
+ * @param from the sender's node ID
+ * @param to the intended recipient's node ID
  */
 record Greeting(int version, Lane lane, ClusterIdentity.Claim cluster, String datacenter, String from, String to) {
 
-    /** What this side speaks. */
+    /** The protocol version of this release. */
     static final int VERSION = 1;
 
-    /** No greeting is longer. */
+    /** The maximum size of a handshake frame. */
     static final int MAXIMUM_FRAME = 8192;
 
     private static final byte[] MAGIC = "praetor-raft".getBytes(StandardCharsets.US_ASCII);
@@ -34,15 +34,17 @@ record Greeting(int version, Lane lane, ClusterIdentity.Claim cluster, String da
         Strings.write(to, out);
     }
 
-    /** @throws MalformedFrameException when it is none */
+    /**
+     * @throws MalformedFrameException if the frame is not a valid greeting
+     */
     static Greeting read(ByteBuf in) {
         if (in.readableBytes() < MAGIC.length + 2) {
-            throw new MalformedFrameException("no greeting");
+            throw new MalformedFrameException("invalid handshake");
         }
         byte[] magic = new byte[MAGIC.length];
         in.readBytes(magic);
         if (!Arrays.equals(magic, MAGIC)) {
-            throw new MalformedFrameException("no greeting");
+            throw new MalformedFrameException("invalid handshake");
         }
         int version = in.readUnsignedByte();
         Lane lane = Lane.of(in.readUnsignedByte());

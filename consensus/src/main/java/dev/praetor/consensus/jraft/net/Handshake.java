@@ -3,11 +3,11 @@ package dev.praetor.consensus.jraft.net;
 import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
 
 /**
- * Who this member is and whom it speaks to.
+ * This member's identity, and the rules for accepting peers.
  *
  * @param memberId its node ID
  * @param datacenter its datacenter
- * @param cluster its cluster
+ * @param cluster its cluster identity
  */
 record Handshake(String memberId, String datacenter, ClusterIdentity cluster) {
 
@@ -29,10 +29,10 @@ record Handshake(String memberId, String datacenter, ClusterIdentity cluster) {
         return refusal(greeting.datacenter(), greeting.cluster());
     }
 
-    /** Why not to speak to the member that gave this answer; empty when there is no reason. */
+    /** Returns the reason to reject the peer that sent this response, or an empty string to accept it. */
     String refusal(Welcome welcome, String expectedId) {
         if (!welcome.refusal().isEmpty()) {
-            return "it refused: " + welcome.refusal();
+            return "rejected by peer: " + welcome.refusal();
         }
         if (welcome.version() != Greeting.VERSION) {
             return otherVersion(welcome.version());

@@ -16,15 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A connection that another member made: it greets, then asks. Once it has greeted, its channel goes from the loop of whoever accepted it, which may serve
- * others as well, to the one of its lane. Owned by its channel's loop; answers come from any thread.
+ * A connection dialed by another member, which sends a handshake and then requests. After the handshake the channel
+ * moves from the shared event loop that accepted it to the loop of its lane. Confined to the channel's event loop;
+ * responses may come from any thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class InboundConnection extends ChannelInboundHandlerAdapter {
 
     private static final int GREETING_SECONDS = 5;
-    /** A peer that asks and does not read the answers is closed at so many bytes. */
-    private static final long MOST_UNREAD = 64L << 20;
+    /** The connection is closed when a peer leaves this many response bytes unread. */
+    private static final long MAX_UNREAD_BYTES = 64L << 20;
 
     private final Channel channel;
     private final FrameReader reader;
@@ -32,7 +33,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
     private final RaftTransport.Handler handler;
     private final Function<Lane, EventLoop> loops;
     private final Refusals refusals;
-    private final Queue<Frame> answers = new ConcurrentLinkedQueue<>();
+    private final Queue<Frame> responses = new ConcurrentLinkedQueue<>();
     private final SerialLoop writing;
     private String from = "";
 
@@ -49,7 +50,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
         this.handler = handler;
         this.loops = loops;
         this.refusals = refusals;
-        writing = new SerialLoop(task -> channel.eventLoop().execute(task), this::writeAnswers);
+        writing = new SerialLoop(task -> channel.eventLoop().execute(task), this::writeResponses);
     }
 
     @Override
@@ -58,7 +59,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
                 .schedule(
                         () -> {
                             if (from.isEmpty() && channel.isOpen()) {
-                                refuse("no greeting came within " + GREETING_SECONDS + " s");
+                                reject("no handshake received within " + GREETING_SECONDS + " s");
                             }
                         },
                         GREETING_SECONDS,
@@ -88,12 +89,12 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
         }
         from = greeting.from();
         reader.greeted(greeting.lane().maximumFrame());
-        // The other side says nothing before it has the answer, so nothing comes while the channel moves.
+        // The peer sends nothing until it receives the response, so no data arrives while the channel moves.
         EventLoop target = loops.apply(greeting.lane());
-        channel.eventLoop().execute(() -> channel.deregister().addListener(left -> settle(target, out)));
+        channel.eventLoop().execute(() -> channel.deregister().addListener(left -> moveTo(target, out)));
     }
 
-    private void settle(EventLoop target, ByteBuf welcome) {
+    private void moveTo(EventLoop target, ByteBuf welcome) {
         target.register(channel).addListener(moved -> {
             if (moved.isSuccess() && channel.isActive()) {
                 channel.writeAndFlush(welcome, channel.voidPromise());
@@ -106,17 +107,17 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
 
     private void serve(Frame request) {
         if (request.answer()) {
-            throw new MalformedFrameException("an answer to no request");
+            throw new MalformedFrameException("unexpected response frame");
         }
         handler.handle(from, request.kind(), request.payload(), response -> {
-            answers.add(new Frame(true, request.kind(), request.id(), response));
+            responses.add(new Frame(true, request.kind(), request.id(), response));
             writing.wake();
         });
     }
 
-    private void writeAnswers() {
+    private void writeResponses() {
         boolean open = channel.isOpen();
-        for (Frame answer = answers.poll(); answer != null; answer = answers.poll()) {
+        for (Frame answer = responses.poll(); answer != null; answer = responses.poll()) {
             if (open) {
                 Frames.write(channel, answer);
             }
@@ -125,12 +126,12 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         channel.flush();
-        if (channel.bytesBeforeWritable() > MOST_UNREAD) {
-            refuse("it does not read its answers");
+        if (channel.bytesBeforeWritable() > MAX_UNREAD_BYTES) {
+            reject("peer is not reading responses");
         }
     }
 
-    private void refuse(String reason) {
+    private void reject(String reason) {
         refusals.log(channel, from.isEmpty() ? "" : "from " + from, reason);
         channel.close();
     }
@@ -146,7 +147,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         Throwable reason = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         if (reason instanceof MalformedFrameException malformed) {
-            refuse("it does not speak Praetor's Raft protocol: " + malformed.getMessage());
+            reject("peer is not using Praetor's Raft protocol: " + malformed.getMessage());
             return;
         }
         channel.close();

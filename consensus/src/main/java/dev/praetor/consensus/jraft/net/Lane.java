@@ -2,10 +2,13 @@ package dev.praetor.consensus.jraft.net;
 
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
 
-/** Which messages a connection is for: heartbeats and elections have one of their own and never queue behind data. The numbers go over the wire. */
+/**
+ * The purpose of a connection. Heartbeats and elections use their own connection, so that they never queue behind data.
+ * The numbers are sent on the wire.
+ */
 enum Lane {
     CONTROL(0, 1 << 20),
-    /** A request for entries holds at most one piece of a large entry, or half a megabyte of small ones. */
+    /** An AppendEntries request holds at most one chunk of a large entry, or half a megabyte of small entries. */
     DATA(1, 8 << 20);
 
     private final int number;
@@ -20,7 +23,7 @@ enum Lane {
         return number;
     }
 
-    /** How many bytes a frame may have. */
+    /** Returns the maximum frame size in bytes. */
     int maximumFrame() {
         return maximumFrame;
     }

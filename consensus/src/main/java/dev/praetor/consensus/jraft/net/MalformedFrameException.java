@@ -1,6 +1,6 @@
 package dev.praetor.consensus.jraft.net;
 
-/** What came over a connection is not what a member sends; the connection is closed. */
+/** Thrown when a peer violates the protocol. The connection is closed. */
 final class MalformedFrameException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

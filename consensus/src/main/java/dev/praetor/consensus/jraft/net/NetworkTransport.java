@@ -26,13 +26,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries Raft's messages of one member over connections between server ports. Each direction between two members, and in it control messages and data, has
- * a connection of its own, on event loops of its own, so that heartbeats and elections never queue behind data.
+ * Carries one member's Raft messages over connections between server ports. Each direction has one connection for
+ * control messages and one for data, on separate event loops, so that heartbeats and elections never queue behind data.
  *
- * <p>A connection begins, behind the first byte 0x01, with a {@link Greeting} and its {@link Welcome}; then come {@link Frames}. A member of another
- * cluster or another datacenter is refused, with a line in the log.
+ * <p>After the first byte 0x01, a connection starts with a {@link Greeting} and a {@link Welcome}, followed by
+ * {@link Frames}. Members of another cluster or datacenter are rejected and logged.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
+@SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing
 public final class NetworkTransport implements RaftTransport, AutoCloseable {
 
     private final String datacenter;
@@ -49,7 +49,7 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
 
     private record Served(Handshake handshake, Handler handler, AtomicBoolean open) {}
 
-    /** Hands on nothing any more once its member is not served. */
+    /** Stops forwarding once the member is unregistered. */
     private record WhileOpen(Handler handler, AtomicBoolean open) implements Handler {
 
         @Override
@@ -69,7 +69,6 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
 
     private volatile @Nullable Served served;
 
-    /** Makes one that has no connections yet. */
     public NetworkTransport(String datacenter, AddressBook addresses, RaftDialer dialer) {
         this.datacenter = datacenter;
         this.addresses = addresses;
@@ -82,8 +81,8 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
     }
 
     /**
-     * Takes over a connection that asked for Raft: its first byte was read, and what follows goes through the pipeline as it is. On the channel's loop.
-     * Closed at once as long as no member is served.
+     * Takes over an inbound Raft connection whose first byte has been consumed. Call on the channel's event loop. The
+     * connection is closed immediately if no member is registered.
      */
     public void accept(Channel channel) {
         Served now = served;
@@ -118,7 +117,7 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
     public void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer answer) {
         OutboundLane lane = lane(to, Lane.of(kind));
         if (lane == null) {
-            answer.failed(to + ": this member is not served", false);
+            answer.failed(to + ": the local member is not registered", false);
             return;
         }
         try {
@@ -167,7 +166,7 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
         }
     }
 
-    /** Closes all connections, of either side. Idempotent. */
+    /** Closes all inbound and outbound connections. Idempotent. */
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) {

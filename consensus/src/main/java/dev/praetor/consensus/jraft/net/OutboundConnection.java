@@ -8,7 +8,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
 import io.netty.util.ReferenceCountUtil;
 
-/** A connection that this member made: it greets, then asks. Owned by the loop of its channel and of its {@link OutboundLane}. */
+/**
+ * A connection dialed by this member, which sends a handshake and then requests. Confined to the event loop that its
+ * channel shares with its {@link OutboundLane}.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class OutboundConnection extends ChannelInboundHandlerAdapter {
 

@@ -18,23 +18,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Requests of one lane to one member. The connection is made when there is something to send, and anew after it broke; the address is asked for each time.
- * Requests that come while it is being made wait for it. Owned by its event loop; {@link #send} and {@link #connected} may be called on any thread.
+ * Sends the requests of one lane to one member. It connects on demand and reconnects after a failure, looking up the
+ * address each time. Requests are queued while it connects. Confined to its event loop, except that {@link #send} and
+ * {@link #connected} are thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // timers of a loop, and closing, have no outcome worth waiting for
+@SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the results of timers or of closing
 final class OutboundLane {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
-    /** How long making a connection, greetings included, may take. */
+    /** The timeout for connecting, including the handshake. */
     private static final long CONNECT_NANOS = 2_000_000_000L;
-    /** How long no other attempt is made after one that failed. */
+    /** The backoff after a failed connection attempt. */
     private static final long PAUSE_NANOS = 100_000_000L;
-    /** A connection over which nothing came for so long although an answer is due is dead. */
+    /** A connection is considered dead if it is silent for this long while a response is due. */
     private static final long SILENCE_NANOS = 1_000_000_000L;
 
     private static final long SWEEP_MILLIS = 50;
-    private static final int MOST_WAITING = 1024;
+    private static final int MAX_QUEUED = 1024;
 
     private final String memberId;
     private final Lane lane;
@@ -46,13 +47,13 @@ final class OutboundLane {
 
     private final Queue<Request> incoming = new ConcurrentLinkedQueue<>();
     private final SerialLoop sending;
-    /** Until when no connection is made, by {@link System#nanoTime}. */
+    /** The end of the backoff, by {@link System#nanoTime}. */
     private volatile long pausedUntil = System.nanoTime();
 
     private volatile boolean up;
 
     private final ArrayDeque<Request> waiting = new ArrayDeque<>();
-    private final Map<Long, Request> asked = new LinkedHashMap<>();
+    private final Map<Long, Request> inFlight = new LinkedHashMap<>();
     private long lastId;
     private @Nullable OutboundConnection connection;
     private int attempts;
@@ -112,10 +113,10 @@ final class OutboundLane {
         }
         while (!waiting.isEmpty()) {
             Request request = waiting.remove();
-            if (asked.isEmpty()) {
+            if (inFlight.isEmpty()) {
                 heardAt = System.nanoTime();
             }
-            asked.put(++lastId, request);
+            inFlight.put(++lastId, request);
             Frames.write(ready.channel(), new Frame(false, request.kind(), lastId, request.payload()));
         }
         ready.channel().flush();
@@ -125,8 +126,8 @@ final class OutboundLane {
         if (!connecting) {
             connect();
         }
-        while (waiting.size() > MOST_WAITING) {
-            fail(waiting.remove(), "too much waits for a connection", false);
+        while (waiting.size() > MAX_QUEUED) {
+            fail(waiting.remove(), "too many requests waiting for a connection", false);
         }
     }
 
@@ -134,17 +135,17 @@ final class OutboundLane {
         while (!waiting.isEmpty()) {
             fail(waiting.remove(), reason, false);
         }
-        for (Request request : asked.values()) {
+        for (Request request : inFlight.values()) {
             fail(request, reason, false);
         }
-        asked.clear();
+        inFlight.clear();
     }
 
     private void fail(Request request, String reason, boolean timedOut) {
         try {
             request.answer().failed(memberId + ": " + reason, timedOut);
         } catch (RuntimeException broken) {
-            LOG.error("the receiver of a failure failed", broken);
+            LOG.error("Raft failure callback threw an exception", broken);
         }
     }
 
@@ -156,7 +157,7 @@ final class OutboundLane {
         String address = addresses.address(memberId);
         if (address.isEmpty()) {
             pausedUntil = System.nanoTime() + PAUSE_NANOS;
-            failAll("its address is not known");
+            failAll("address unknown");
             return;
         }
         connecting = true;
@@ -200,7 +201,7 @@ final class OutboundLane {
         made.greet();
     }
 
-    /** The connection may be used now. */
+    /** Called when the handshake succeeds. */
     void greeted(OutboundConnection greeted) {
         if (greeted != connection) {
             return;
@@ -209,29 +210,29 @@ final class OutboundLane {
         up = true;
         if (!logged.isEmpty()) {
             logged = "";
-            LOG.atInfo().addKeyValue("lane", lane).log("connected to {} again", memberId);
+            LOG.atInfo().addKeyValue("lane", lane).log("reconnected to {}", memberId);
         }
         flush();
     }
 
-    /** An answer came. */
+    /** Called when a response arrives. */
     void answered(OutboundConnection from, Frame frame) {
         if (from != connection) {
             return;
         }
         heardAt = System.nanoTime();
-        Request request = asked.remove(frame.id());
+        Request request = inFlight.remove(frame.id());
         if (request == null) {
             return;
         }
         try {
             request.answer().received(frame.payload());
         } catch (RuntimeException broken) {
-            LOG.error("the receiver of an answer failed", broken);
+            LOG.error("Raft response callback threw an exception", broken);
         }
     }
 
-    /** The connection broke or was refused. */
+    /** Called when the connection fails or is rejected. */
     void broken(OutboundConnection from, String reason) {
         if (from == connection) {
             lost(reason);
@@ -278,16 +279,16 @@ final class OutboundLane {
         }
     }
 
-    /** Fails what is overdue; such a request tells of a dead connection, over which nothing else came either. */
+    /** Fails overdue requests, and drops the connection if it has also been silent. */
     private void sweep() {
         sweeping = false;
         long now = System.nanoTime();
-        boolean late = expire(asked.values().iterator(), now);
+        boolean late = expire(inFlight.values().iterator(), now);
         expire(waiting.iterator(), now);
         if (late && up && now - heardAt > SILENCE_NANOS) {
-            lost("no answer for " + TimeUnit.NANOSECONDS.toMillis(now - heardAt) + " ms");
+            lost("no response for " + TimeUnit.NANOSECONDS.toMillis(now - heardAt) + " ms");
         }
-        if (!asked.isEmpty() || !waiting.isEmpty()) {
+        if (!inFlight.isEmpty() || !waiting.isEmpty()) {
             sweepLater();
         }
     }
@@ -298,7 +299,7 @@ final class OutboundLane {
             Request request = requests.next();
             if (request.expired(now)) {
                 requests.remove();
-                fail(request, "no answer in time", true);
+                fail(request, "request timed out", true);
                 late = true;
             }
         }

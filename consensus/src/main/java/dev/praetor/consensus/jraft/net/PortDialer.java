@@ -12,18 +12,18 @@ import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Dials members' server ports as all other calls to them are dialed: same source address, same TLS. Any thread. */
+/** Dials members' server ports with the same source address and TLS settings as other RPCs. Thread-safe. */
 public final class PortDialer implements RaftDialer {
 
-    /** What is known of a member beside its ID: where it is, its node's name and whether it speaks TLS. */
+    /** Looks up a member's address, node name and TLS support. */
     @FunctionalInterface
     public interface Servers {
 
         /**
-         * The server with a node ID. Any thread; never blocks.
+         * Returns the server with a node ID. Thread-safe and non-blocking.
          *
-         * @param address where the transport expects it, {@code ip:port}
-         * @return {@code null} when nobody knows where it is at this moment; Raft tries again later
+         * @param address the {@code ip:port} that the transport expects
+         * @return {@code null} if the server is currently unknown; Raft retries later
          */
         @Nullable
         ServerAddress server(String memberId, String address);
@@ -41,7 +41,7 @@ public final class PortDialer implements RaftDialer {
     public Future<Channel> dial(String memberId, String address, EventLoop loop) {
         ServerAddress server = servers.server(memberId, address);
         if (server == null) {
-            return loop.newFailedFuture(new IOException("nobody knows where " + memberId + " is"));
+            return loop.newFailedFuture(new IOException("no known address for server " + memberId));
         }
         Promise<Channel> result = loop.newPromise();
         dialer.dial(server, PortProtocol.RAFT, loop, new DialListener() {

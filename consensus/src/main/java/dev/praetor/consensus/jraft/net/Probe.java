@@ -10,13 +10,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks whether nobody listens at an address: only a refused connection says so. A process that is just ending may accept for a moment, so it asks again. On
- * its event loop.
+ * Checks whether nothing is listening at an address, which only a refused connection proves. An exiting process may
+ * still accept connections briefly, so the check is retried. Runs on its event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing, and timers of a loop, have no outcome worth waiting for
+@SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the results of timers or of closing
 final class Probe implements Runnable {
 
-    private static final int TIMES = 3;
+    private static final int MAX_ATTEMPTS = 3;
     private static final long PAUSE_MILLIS = 20;
 
     private final RaftDialer dialer;
@@ -24,7 +24,7 @@ final class Probe implements Runnable {
     private final String address;
     private final EventLoop loop;
     private final Consumer<Boolean> gone;
-    private int asked;
+    private int attempts;
 
     Probe(RaftDialer dialer, String memberId, String address, EventLoop loop, Consumer<Boolean> gone) {
         this.dialer = dialer;
@@ -36,18 +36,18 @@ final class Probe implements Runnable {
 
     @Override
     public void run() {
-        asked++;
+        attempts++;
         Future<Channel> dialed = dialer.dial(memberId, address, loop);
-        dialed.addListener(done -> answered(dialed));
+        dialed.addListener(done -> onDialed(dialed));
     }
 
-    private void answered(Future<Channel> dialed) {
+    private void onDialed(Future<Channel> dialed) {
         if (!dialed.isSuccess()) {
             gone.accept(isRefused(dialed.cause()));
             return;
         }
         dialed.getNow().close();
-        if (asked >= TIMES) {
+        if (attempts >= MAX_ATTEMPTS) {
             gone.accept(false);
             return;
         }

@@ -4,17 +4,18 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 
-/** Makes connections to the server ports of other members. Any thread; never blocks. */
+/** Connects to the server ports of other members. Thread-safe and non-blocking. */
 @FunctionalInterface
 public interface RaftDialer {
 
     /**
-     * Connects, speaks TLS where that is configured, and sends the first byte that asks for Raft (0x01).
+     * Connects, performs the TLS handshake if configured, and sends the Raft protocol byte (0x01).
      *
-     * @param memberId whom the address is said to be of
-     * @param address {@code ip:port} of its server port
-     * @param loop on which the channel is to be registered
-     * @return the channel, whose pipeline has nothing behind TLS; nothing has been read from it. Fails when no connection came about
+     * @param memberId the member expected at the address
+     * @param address the {@code ip:port} of its server port
+     * @param loop the event loop to register the channel with
+     * @return the channel, with no handlers after TLS and nothing read yet; fails if the connection cannot be
+     *     established
      */
     Future<Channel> dial(String memberId, String address, EventLoop loop);
 }

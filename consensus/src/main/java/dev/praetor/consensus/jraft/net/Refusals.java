@@ -8,24 +8,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs why connections are refused, the same reason at most once in ten seconds. Any thread. */
+/** Logs rejected connections, at most once every ten seconds for each reason. Thread-safe. */
 final class Refusals {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
     private static final long QUIET_NANOS = 10_000_000_000L;
-    private static final int MOST_REASONS = 100;
+    private static final int MAX_REASONS = 100;
 
     private final Map<String, Long> logged = new ConcurrentHashMap<>();
 
     /**
-     * Logs one.
+     * Logs a rejection.
      *
-     * @param who words for the other side, {@code from ID} or {@code to ID}; may be empty
+     * @param peer describes the peer as {@code from ID} or {@code to ID}; may be empty
      */
-    void log(Channel channel, String who, String reason) {
+    void log(Channel channel, String peer, String reason) {
         log(
-                who.isEmpty() ? "a Raft connection" : "the Raft connection " + who,
+                peer.isEmpty() ? "a Raft connection" : "the Raft connection " + peer,
                 channel.remoteAddress() instanceof InetSocketAddress address ? GoAddress.text(address) : "",
                 reason);
     }
@@ -37,10 +37,10 @@ final class Refusals {
         if (last != null && now - last < QUIET_NANOS) {
             return;
         }
-        if (logged.size() >= MOST_REASONS) {
+        if (logged.size() >= MAX_REASONS) {
             logged.clear();
         }
         logged.put(line, now);
-        LOG.atWarn().addKeyValue("address", address).log("refused {}: {}", what, reason);
+        LOG.atWarn().addKeyValue("address", address).log("rejected {}: {}", what, reason);
     }
 }

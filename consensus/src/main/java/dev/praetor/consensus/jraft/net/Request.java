@@ -4,9 +4,9 @@ import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
 
 /**
- * A request on its way.
+ * An outbound request.
  *
- * @param deadline by {@link System#nanoTime}, when whoever asks stops waiting
+ * @param deadline when the request times out, by {@link System#nanoTime}
  */
 record Request(RaftMessage kind, byte[] payload, long deadline, RaftTransport.Answer answer) {
 

@@ -3,26 +3,26 @@ package dev.praetor.consensus.jraft.net;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 
-/** Short strings in greetings: a length in two bytes, then UTF-8. */
+/** Encodes the short strings in a handshake: a 2-byte length followed by UTF-8. */
 final class Strings {
 
-    private static final int LONGEST = 512;
+    private static final int MAX_LENGTH = 512;
 
     private Strings() {}
 
     static void write(String text, ByteBuf out) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        int length = Math.min(bytes.length, LONGEST);
+        int length = Math.min(bytes.length, MAX_LENGTH);
         out.writeShort(length).writeBytes(bytes, 0, length);
     }
 
     static String read(ByteBuf in) {
         if (in.readableBytes() < Short.BYTES) {
-            throw new MalformedFrameException("a greeting cut short");
+            throw new MalformedFrameException("truncated handshake");
         }
         int length = in.readUnsignedShort();
-        if (length > LONGEST || length > in.readableBytes()) {
-            throw new MalformedFrameException("a greeting with a string of " + length + " bytes");
+        if (length > MAX_LENGTH || length > in.readableBytes()) {
+            throw new MalformedFrameException("invalid handshake string length: " + length + " bytes");
         }
         return in.readString(length, StandardCharsets.UTF_8);
     }

@@ -4,13 +4,13 @@ import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
 import io.netty.buffer.ByteBuf;
 
 /**
- * The answer to a {@link Greeting}.
+ * The response to a {@link Greeting}.
  *
- * @param refusal why the connection is closed now; empty when it is not
- * @param version of the protocol that the answering side speaks
- * @param cluster what it tells of its cluster
- * @param datacenter of the answering side
- * @param id node ID of the answering side
+ * @param refusal the reason the connection is rejected, or empty if it is accepted
+ * @param version the responder's protocol version
+ * @param cluster the responder's cluster claim
+ * @param datacenter the responder's datacenter
+ * @param id the responder's node ID
  */
 record Welcome(String refusal, int version, ClusterIdentity.Claim cluster, String datacenter, String id) {
 
@@ -22,10 +22,12 @@ record Welcome(String refusal, int version, ClusterIdentity.Claim cluster, Strin
         Strings.write(id, out);
     }
 
-    /** @throws MalformedFrameException when it is none */
+    /**
+     * @throws MalformedFrameException if the frame is not a valid response
+     */
     static Welcome read(ByteBuf in) {
         if (!in.isReadable()) {
-            throw new MalformedFrameException("no answer to the greeting");
+            throw new MalformedFrameException("empty handshake response");
         }
         int version = in.readUnsignedByte();
         return new Welcome(Strings.read(in), version, Claims.read(in), Strings.read(in), Strings.read(in));

@@ -1,4 +1,4 @@
-/** Raft's messages over the server port: connections, a greeting, frames. */
+/** The Raft transport over the server port: connections, handshake and framing. */
 @NullMarked
 package dev.praetor.consensus.jraft.net;
 

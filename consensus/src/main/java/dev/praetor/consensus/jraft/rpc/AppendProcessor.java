@@ -10,15 +10,17 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands entries and heartbeats to the node and answers each request when the node does. The engine's own processor puts answers in the order of their
- * requests, which the leader does for itself too, and for that keeps a thread and a count for each pair of members; what came over a connection that is
- * closed by now disturbs the count of the next one.
+ * Passes entries and heartbeats to the node and responds as soon as the node does. JRaft's own processor reorders
+ * responses to match their requests, although the leader does that too. To do so it keeps a thread and a sequence
+ * number for each pair of members, and requests from a closed connection corrupt the sequence of the next connection.
  */
 final class AppendProcessor extends NodeRequestProcessor<AppendEntriesRequest> {
 
     private final LongSupplier term;
 
-    /** @param term the latest that this member knows of */
+    /**
+     * @param term supplies the latest term that this member knows
+     */
     AppendProcessor(LongSupplier term) {
         super(null, AppendEntriesResponse.getDefaultInstance());
         this.term = term;

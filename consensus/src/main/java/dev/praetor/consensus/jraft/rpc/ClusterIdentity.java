@@ -10,33 +10,33 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Which cluster a member belongs to: a name that is made from the node IDs of the voters that it began with, so that all who begin it with the same list
- * give it the same name without asking each other. A member that began none takes the name of the first member that speaks to it, and speaks to nobody of
- * another name from then on. Thread-safe.
+ * The cluster that a member belongs to. The cluster ID (its name) is derived from the node IDs of the bootstrap voters,
+ * so members that bootstrap with the same list agree on it without coordination. A member that did not bootstrap adopts
+ * the ID of the first member that contacts it, and rejects other IDs from then on. Thread-safe.
  *
- * <p>As long as a cluster has no log, its members also tell each other the list, so that it begins when only one of them was given it.
+ * <p>Until the cluster has a log, members also exchange the voter list, so it is enough to configure it on one of them.
  */
 public final class ClusterIdentity {
 
     private final Consumer<String> store;
     private String name;
     private Supplier<List<String>> beginners = List::of;
-    private Consumer<List<String>> told = _ -> {};
+    private Consumer<List<String>> onBootstrapVoters = _ -> {};
     private Consumer<String> named = _ -> {};
 
     /**
-     * What members tell each other.
+     * The identity that members exchange in a handshake.
      *
-     * @param name of the cluster, empty when the member belongs to none
-     * @param beginners the voters that it begins with; empty once there is a log
+     * @param name the cluster ID, or empty if the member belongs to no cluster
+     * @param beginners the bootstrap voters; empty once there is a log
      */
     public record Claim(String name, List<String> beginners) {}
 
     /**
-     * Makes it.
+     * Creates an identity.
      *
-     * @param name empty when the member belongs to no cluster yet
-     * @param store keeps a name over restarts; called once at most, on any thread, and has kept it when it returns
+     * @param name the cluster ID, or empty if the member belongs to no cluster yet
+     * @param store persists the ID before returning; called at most once, from any thread
      */
     public ClusterIdentity(String name, Consumer<String> store) {
         this.name = name;
@@ -44,14 +44,14 @@ public final class ClusterIdentity {
     }
 
     /**
-     * Connects it to the member.
+     * Connects this identity to its member.
      *
-     * @param known the voters that the member begins a cluster with; asked on any thread
-     * @param learnt called with the voters that another member begins the cluster with; on any thread, must not block
+     * @param known supplies the member's bootstrap voters; called from any thread
+     * @param learnt receives another member's bootstrap voters; called from any thread and must not block
      */
     public synchronized void connect(Supplier<List<String>> known, Consumer<List<String>> learnt) {
         beginners = known;
-        told = learnt;
+        onBootstrapVoters = learnt;
     }
 
     /** Calls the listener once, as soon as the member belongs to a cluster. The listener must not block. */
@@ -68,17 +68,17 @@ public final class ClusterIdentity {
         return UUID.nameUUIDFromBytes(sorted.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    /** Empty when the member belongs to no cluster yet. */
+    /** Returns the cluster ID, or an empty string if the member belongs to no cluster yet. */
     public synchronized String name() {
         return name;
     }
 
-    /** Takes the name of the cluster that these voters begin; false when the member belongs to another one. */
+    /** Adopts the ID derived from these voters. Returns false if the member belongs to another cluster. */
     public synchronized boolean begin(Collection<Member> voters) {
         return joins(name(voters.stream().map(Member::id).toList()));
     }
 
-    /** What to tell another member. */
+    /** Returns the claim to send to another member. */
     public Claim claim() {
         Supplier<List<String>> known;
         String ownName;
@@ -89,14 +89,14 @@ public final class ClusterIdentity {
         return new Claim(ownName, known.get());
     }
 
-    /** Whether to speak to a member that tells this; joins its cluster if this member belongs to none yet. */
+    /** Returns whether to accept a peer with this claim. Adopts the peer's cluster ID if this member has none. */
     public boolean accepts(Claim other) {
         Consumer<List<String>> listener;
         synchronized (this) {
             if (!joins(other.name())) {
                 return false;
             }
-            listener = told;
+            listener = onBootstrapVoters;
         }
         if (!other.beginners().isEmpty() && other.name().equals(name(other.beginners()))) {
             listener.accept(other.beginners());

@@ -5,8 +5,9 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 
 /**
- * How a leader asks a voter whether it knows of a later term. It is a heartbeat that says nothing of the log: members of every release answer one with their term. An
- * index that no leader has committed marks it, so that newer members answer it without the engine.
+ * The request with which a leader asks a voter for its term. It is a heartbeat without log information, to which every
+ * release responds with its term. An impossible commit index marks it, so that newer releases can respond without
+ * involving JRaft.
  */
 final class Confirmation {
 
@@ -30,7 +31,9 @@ final class Confirmation {
         return request.getCommittedIndex() == MARK;
     }
 
-    /** @param term the latest that this member knows of */
+    /**
+     * @param term the latest term that this member knows
+     */
     static AppendEntriesResponse answer(long term) {
         return AppendEntriesResponse.newBuilder()
                 .setTerm(term)

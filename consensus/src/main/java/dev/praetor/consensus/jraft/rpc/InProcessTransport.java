@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Carries messages between members in one JVM, each one on two threads of its receiver: data and control. For a server that is alone, and for tests, which
- * can cut connections.
+ * Carries messages between members in one JVM, on two threads per receiver: one for data and one for control messages.
+ * Used by a standalone server and by tests, which can simulate partitions.
  */
 public final class InProcessTransport implements RaftTransport {
 
@@ -21,7 +21,9 @@ public final class InProcessTransport implements RaftTransport {
     private final Map<String, Inbox> inboxes = new ConcurrentHashMap<>();
     private final Set<String> isolated = ConcurrentHashMap.newKeySet();
 
-    /** Timeouts run on the given timers. */
+    /**
+     * @param timers runs the request timeouts
+     */
     public InProcessTransport(Timers timers) {
         this.timers = timers;
     }
@@ -34,7 +36,7 @@ public final class InProcessTransport implements RaftTransport {
         }
     }
 
-    /** Cuts a member off from all others: what is sent is lost. */
+    /** Partitions a member from all others, dropping its messages. */
     public void isolate(String memberId) {
         isolated.add(memberId);
     }
@@ -68,7 +70,7 @@ public final class InProcessTransport implements RaftTransport {
         AtomicBoolean answered = new AtomicBoolean();
         Timers.Timeout expiry = timers.schedule(timeout, () -> {
             if (answered.compareAndSet(false, true)) {
-                answer.failed("no answer from " + to + " within " + timeout, true);
+                answer.failed("no response from " + to + " within " + timeout, true);
             }
         });
         Consumer<byte[]> receive = response -> {

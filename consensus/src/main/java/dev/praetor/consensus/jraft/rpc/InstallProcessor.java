@@ -3,7 +3,7 @@ package dev.praetor.consensus.jraft.rpc;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
 
-/** Hands snapshots to the node, whichever of its names they are for. */
+/** Routes InstallSnapshot requests to the node, whether they address it as a voter or a non-voter. */
 final class InstallProcessor extends InstallSnapshotRequestProcessor {
 
     InstallProcessor() {

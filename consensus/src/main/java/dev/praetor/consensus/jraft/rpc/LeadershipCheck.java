@@ -14,28 +14,31 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Finds out whether anybody was elected after this member: that takes the votes of a majority, so when a majority knows of no later term, nobody was.
- * Thread-safe.
+ * Checks that no later leader has been elected. An election needs a majority, so there has been none if a majority
+ * knows of no later term. Thread-safe.
  */
 public final class LeadershipCheck {
 
     private final NodeImpl node;
     private final PeerId self;
     private final RaftTransport transport;
-    private final Supplier<Duration> patience;
+    private final Supplier<Duration> timeout;
 
-    /** @param patience how long an answer is waited for */
-    public LeadershipCheck(NodeImpl node, PeerId self, RaftTransport transport, Supplier<Duration> patience) {
+    /**
+     * @param timeout how long to wait for a response
+     */
+    public LeadershipCheck(NodeImpl node, PeerId self, RaftTransport transport, Supplier<Duration> timeout) {
         this.node = node;
         this.self = self;
         this.transport = transport;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /**
-     * Whether nobody had been elected in a later term when this was called; false also when too few answer.
+     * Returns whether no leader had been elected in a later term at the time of the call. Also returns false if too few
+     * voters respond.
      *
-     * @param term in which this member was elected, and after which it has voted for nobody
+     * @param term the term in which this member was elected; it must not have voted in a later term
      */
     public Reply<Boolean> isLatest(long term) {
         Voters voters = Voters.of(node);
@@ -49,24 +52,24 @@ public final class LeadershipCheck {
                     Peers.memberId(other),
                     RaftMessage.HEARTBEAT,
                     Confirmation.question(node.getGroupId(), self, other, term).toByteArray(),
-                    patience.get(),
+                    timeout.get(),
                     round.answerOf(other));
         }
         return round.result;
     }
 
-    /** The answers to one question. Guarded by its lock, but for the result. */
+    /** The responses to one check. Guarded by this object's lock, except for the result. */
     private static final class Round {
 
         private final PendingReply<Boolean> result = new PendingReply<>();
         private final long term;
         private final Ballot ballot;
-        private int unheard;
+        private int outstanding;
 
         Round(long term, Ballot ballot, int others) {
             this.term = term;
             this.ballot = ballot;
-            this.unheard = others;
+            this.outstanding = others;
         }
 
         void agreed(PeerId voter) {
@@ -83,8 +86,8 @@ public final class LeadershipCheck {
         void heard() {
             boolean last;
             synchronized (this) {
-                unheard--;
-                last = unheard == 0;
+                outstanding--;
+                last = outstanding == 0;
             }
             if (last) {
                 result.succeed(false);

@@ -12,8 +12,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Measures what goes over another transport (metrics.md, {@code raft.replication.*} and {@code raft.rpc.*}): on the leader how long each follower took for
- * entries and heartbeats, and how long it was not heard from, on followers how long a request was worked on. Thread-safe.
+ * Wraps a transport to record metrics (metrics.md, {@code raft.replication.*} and {@code raft.rpc.*}). The leader
+ * records each follower's append and heartbeat latency and last contact; followers record request processing time.
+ * Thread-safe.
  */
 public final class MeasuredTransport implements RaftTransport {
 
@@ -22,10 +23,13 @@ public final class MeasuredTransport implements RaftTransport {
     private final Map<String, Peer> peers = new ConcurrentHashMap<>();
     private final Map<RaftMessage, Sample> served = new EnumMap<>(RaftMessage.class);
     private final Sample contact;
-    /** When this member heard from another leader last: it does not lead since before that. */
+    /** When this member last heard from another leader. Any leadership of its own began later. */
     private volatile long followedNanos = System.nanoTime();
 
-    /** Each is sent twice, with the peer as a label and as part of the name. The last contact is 0 when there was none. */
+    /**
+     * Each metric is emitted twice: with the peer as a label, and with the peer in the name. {@code contactNanos} is 0
+     * before the first contact.
+     */
     private record Peer(
             List<Sample> requests, List<Sample> heartbeats, List<Sample> entries, AtomicLong contactNanos) {}
 
@@ -49,13 +53,13 @@ public final class MeasuredTransport implements RaftTransport {
                         new AtomicLong()));
     }
 
-    /** A kind of metric. */
-    private interface Form {
+    /** Creates a metric of one kind. */
+    private interface MetricFactory {
         Sample of(String name, Label... labels);
     }
 
-    private static List<Sample> twice(Form form, String name, String id) {
-        return List.of(form.of(name, new Label("peer_id", id)), form.of(name + "." + id));
+    private static List<Sample> twice(MetricFactory factory, String name, String id) {
+        return List.of(factory.of(name, new Label("peer_id", id)), factory.of(name + "." + id));
     }
 
     @Override
@@ -94,7 +98,9 @@ public final class MeasuredTransport implements RaftTransport {
         transport.send(from, to, kind, request, timeout, timed ? new Timed(answer, peer(to), kind) : answer);
     }
 
-    /** How long a leader had not heard from a follower; that it heard from it before another one led does not count. */
+    /**
+     * Records the time since the last contact with a follower, ignoring contacts from before another member was leader.
+     */
     private void heard(Peer peer, boolean measured, long nowNanos) {
         long before = peer.contactNanos().getAndSet(nowNanos);
         if (measured && before != 0 && before - followedNanos > 0) {
@@ -102,7 +108,7 @@ public final class MeasuredTransport implements RaftTransport {
         }
     }
 
-    /** What failed took no time that says anything. */
+    /** Times successful requests only, because the duration of a failure is not meaningful. */
     private final class Timed implements Answer {
 
         private final Answer answer;

@@ -4,11 +4,12 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 
 /**
- * The engine's names for members. It wants an address and a port, but only our transport ever interprets them: the address is the persistent node ID, the
- * port means nothing.
+ * Maps members to JRaft peer IDs. JRaft requires an address and a port, but only Praetor's transport interprets them:
+ * the address is the persistent node ID and the port is a constant.
  *
- * <p>A member has two names: one as a voter, which is also the name of its node, and one as a non-voter, with another index behind the port. Between one name
- * and the other a configuration changes at one go, which the engine refuses for a name that would be voter and non-voter in two neighbouring configurations.
+ * <p>Each member has two peer IDs: a voter ID, which also identifies its node, and a non-voter ID with a different
+ * index after the port. This allows promotion and demotion in a single configuration change, which JRaft rejects if the
+ * same ID is a voter in one configuration and a non-voter in the next.
  */
 public final class Peers {
 
@@ -17,12 +18,12 @@ public final class Peers {
 
     private Peers() {}
 
-    /** The name of a member's node, and of the member as a voter. */
+    /** Returns the peer ID of a member's node, which is also its voter ID. */
     public static PeerId peer(String memberId) {
         return new PeerId(checked(memberId), PORT);
     }
 
-    /** The name of a member as a non-voter. */
+    /** Returns a member's non-voter ID. */
     public static PeerId nonVoter(String memberId) {
         return new PeerId(checked(memberId), PORT, NON_VOTER);
     }
@@ -34,7 +35,7 @@ public final class Peers {
         return memberId;
     }
 
-    /** The name of the node that a request for either name is meant for; what is no name stays as it is. */
+    /** Returns the node's peer ID for a voter or non-voter ID. Any other string is returned unchanged. */
     static String node(String peer) {
         int port = peer.indexOf(':');
         int index = port < 0 ? -1 : peer.indexOf(':', port + 1);

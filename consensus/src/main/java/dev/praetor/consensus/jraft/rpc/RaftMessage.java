@@ -19,26 +19,26 @@ import com.google.protobuf.Parser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kinds of request between members. Their numbers go over the wire and never change. The engine's administrative requests are not among them: the
- * list of members is changed by the leader itself only.
+ * The request types between members. Their numbers are sent on the wire and must not change. JRaft's administrative
+ * requests are excluded, because only the leader itself changes the configuration.
  */
 public enum RaftMessage {
-    /** Asks for a vote, or for a promise to vote. */
+    /** Requests a vote or pre-vote. */
     VOTE(1, true, RequestVoteRequest.class, RequestVoteRequest.parser(), RequestVoteResponse.parser()),
-    /** Entries. */
+    /** Appends entries. */
     APPEND(2, false, AppendEntriesRequest.class, AppendEntriesRequest.parser(), AppendEntriesResponse.parser()),
-    /** Tells a member that lags where to fetch a snapshot. */
+    /** Tells a lagging member where to fetch a snapshot. */
     INSTALL_SNAPSHOT(
             3, true, InstallSnapshotRequest.class, InstallSnapshotRequest.parser(), InstallSnapshotResponse.parser()),
-    /** A piece of a snapshot. */
+    /** Fetches part of a snapshot. */
     GET_FILE(4, false, GetFileRequest.class, GetFileRequest.parser(), GetFileResponse.parser()),
-    /** Makes a member stand for election at once. */
+    /** Makes a member start an election immediately. */
     TIMEOUT_NOW(5, true, TimeoutNowRequest.class, TimeoutNowRequest.parser(), TimeoutNowResponse.parser()),
-    /** Asks the leader up to where a read has to wait. */
+    /** Asks the leader for the index that a read must wait for. */
     READ_INDEX(6, true, ReadIndexRequest.class, ReadIndexRequest.parser(), ReadIndexResponse.parser()),
-    /** Finds out whether a member answers. */
+    /** Checks whether a member is reachable. */
     PING(7, true, PingRequest.class, PingRequest.parser(), ErrorResponse.parser()),
-    /** A request for entries that holds none: only tells that the leader is there, and must not wait behind entries. */
+    /** An AppendEntries request without entries, which must not queue behind data. */
     HEARTBEAT(8, true, AppendEntriesRequest.class, AppendEntriesRequest.parser(), AppendEntriesResponse.parser());
 
     private final int number;
@@ -64,7 +64,7 @@ public enum RaftMessage {
         return number;
     }
 
-    /** Whether it must not queue behind data: such messages have a connection of their own. */
+    /** Returns whether this type uses the control connection, so that it does not queue behind data. */
     public boolean control() {
         return control;
     }
@@ -81,7 +81,7 @@ public enum RaftMessage {
         return responseParser;
     }
 
-    /** The kind of a number; null when there is none. */
+    /** Returns the type with the given number, or null if it is unknown. */
     public static @Nullable RaftMessage of(int number) {
         for (RaftMessage kind : values()) {
             if (kind.number == number) {

@@ -4,24 +4,30 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Carries Raft's messages between members, who are named by their persistent IDs: where a member is, is the transport's own knowledge, so that addresses
- * may change. Requests of one kind from one member to another arrive in the order in which they were sent or not at all; control messages
- * ({@link RaftMessage#control}) do not queue behind others. All methods may be called on any thread and none blocks.
+ * Carries Raft messages between members, which are identified by their persistent IDs. The transport resolves addresses
+ * itself, so they can change. Requests of one type between two members arrive in order or not at all, and control
+ * messages ({@link RaftMessage#control}) do not queue behind others. Thread-safe and non-blocking.
  */
 public interface RaftTransport {
 
-    /** What answers requests of other members. Called on the transport's threads, one request at a time per sender and lane. */
+    /**
+     * Handles requests from other members. Called on the transport's threads, one request at a time per sender and
+     * lane.
+     */
     @FunctionalInterface
     interface Handler {
 
-        /** A connection that a member had made was closed, one of perhaps two. On the transport's threads. */
+        /** Called on the transport's threads when one of a member's inbound connections (at most two) closes. */
         default void closed(String from) {}
 
-        /** Takes the request's protobuf bytes and answers once, on any thread, with a response's. Never blocks for long. */
+        /**
+         * Handles a protobuf request and calls {@code answer} once, from any thread, with the response. Must not block
+         * for long.
+         */
         void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> answer);
     }
 
-    /** How a request ended. One of the two methods is called once, on the transport's threads. */
+    /** Receives the result of a request. Exactly one method is called, on the transport's threads. */
     interface Answer {
 
         void received(byte[] response);
@@ -30,7 +36,7 @@ public interface RaftTransport {
         void failed(String reason, boolean timedOut);
     }
 
-    /** A member that is being served. */
+    /** A registered handler. */
     interface Registration {
 
         /** No request reaches the handler after this returns. */
@@ -38,30 +44,31 @@ public interface RaftTransport {
     }
 
     /**
-     * Hands requests that other members send to this one to a handler.
+     * Registers the handler for requests to a member.
      *
-     * @param identity which cluster the member belongs to: those of others are neither heard nor spoken to
+     * @param identity the member's cluster; no messages are exchanged with members of other clusters
      */
     Registration serve(String memberId, ClusterIdentity identity, Handler handler);
 
-    /** Sends a request from one member, that is served here, to another. */
+    /** Sends a request from a registered member to another member. */
     void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer answer);
 
-    /** Learns for figures how many entries the next request to a member brings. */
+    /** Reports the number of entries in the next request to a member, for metrics. */
     default void appending(String to, int entries) {}
 
-    /** Whether sending makes sense: a connection is there or may be made now. False for a moment after one could not be made. */
+    /** Returns whether a connection exists or may be attempted now. False during the backoff after a failed attempt. */
     boolean connected(String from, String to);
 
     /**
-     * Finds out whether a member's process is gone for certain: its machine answers, and nobody listens at its address.
+     * Checks whether a member's process has certainly exited: its host is reachable but nothing is listening at its
+     * address.
      *
-     * @param gone called once, on the transport's threads; false also when that cannot be known
+     * @param gone called once, on the transport's threads; false if the result is inconclusive
      */
     default void probe(String to, Consumer<Boolean> gone) {
         gone.accept(false);
     }
 
-    /** Drops the connections to a member; the next request makes new ones. */
+    /** Closes the connections to a member. The next request reconnects. */
     void disconnect(String from, String to);
 }

@@ -17,14 +17,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands requests of other members to the engine's core processors, and to no others. Those that read files or wait for a whole snapshot have a thread each,
- * all others are answered on the transport's. Thread-safe.
+ * Dispatches requests from other members to JRaft's core processors only. Requests that read files or wait for a whole
+ * snapshot get their own thread; the rest run on the transport's thread. Thread-safe.
  */
 public final class RequestDispatcher implements RaftTransport.Handler {
 
     private final Map<RaftMessage, RpcProcessor<?>> processors = new EnumMap<>(RaftMessage.class);
 
-    /** @param term the latest that this member knows of; no vote in it leaves this member before this tells it */
+    /**
+     * @param term supplies the latest known term; it must report a term before this member sends any vote in it
+     */
     public RequestDispatcher(LongSupplier term) {
         AppendProcessor append = new AppendProcessor(term);
         processors.put(RaftMessage.APPEND, append);
@@ -59,7 +61,7 @@ public final class RequestDispatcher implements RaftTransport.Handler {
         if (processor == null) {
             throw new IllegalStateException("no processor");
         }
-        @SuppressWarnings("unchecked") // a kind's processor takes what its parser makes
+        @SuppressWarnings("unchecked") // each type's processor accepts the output of its parser
         RpcProcessor<Message> matching = (RpcProcessor<Message>) processor;
         matching.handleRequest(context, request);
     }
@@ -71,7 +73,7 @@ public final class RequestDispatcher implements RaftTransport.Handler {
             answer.accept(ResponseForm.encode((Message) response));
         }
 
-        /** Only the engine's own processor of entries, which we do without, keeps something for each connection. */
+        /** Used only by JRaft's own AppendEntries processor, which is not installed. */
         @Override
         public Connection getConnection() {
             throw new UnsupportedOperationException("no connection");

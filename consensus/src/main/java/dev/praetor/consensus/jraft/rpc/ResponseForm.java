@@ -5,10 +5,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import java.util.Arrays;
 
-/** A response on the wire: one byte that tells an error from the kind's own response, then its protobuf. */
+/**
+ * Encodes a response: one byte that distinguishes an error from a normal response, followed by the protobuf message.
+ */
 final class ResponseForm {
 
-    private static final byte OWN = 0;
+    private static final byte NORMAL = 0;
     private static final byte ERROR = 1;
 
     private ResponseForm() {}
@@ -16,7 +18,7 @@ final class ResponseForm {
     static byte[] encode(Message response) {
         byte[] body = response.toByteArray();
         byte[] result = new byte[body.length + 1];
-        result[0] = response instanceof ErrorResponse ? ERROR : OWN;
+        result[0] = response instanceof ErrorResponse ? ERROR : NORMAL;
         System.arraycopy(body, 0, result, 1, body.length);
         return result;
     }

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** The engine's outgoing requests over a {@link RaftTransport}. Thread-safe. */
+/** Sends JRaft's outbound requests over a {@link RaftTransport}. Thread-safe. */
 final class TransportClient implements RpcClient {
 
     private volatile @Nullable TransportOptions options;
@@ -44,7 +44,10 @@ final class TransportClient implements RpcClient {
         return known;
     }
 
-    /** A leader that makes itself a non-voter leads on until that is agreed, and must not follow itself. */
+    /**
+     * Never connects to the local member. A leader that demotes itself keeps leading until the change commits, and must
+     * not follow itself.
+     */
     @Override
     public boolean checkConnection(Endpoint endpoint) {
         String to = Peers.memberId(endpoint);
@@ -64,10 +67,13 @@ final class TransportClient implements RpcClient {
 
     @Override
     public void registerConnectEventListener(ReplicatorGroup replicatorGroup) {
-        // The engine tries members that are not connected again by itself, at every heartbeat.
+        // JRaft retries disconnected members on every heartbeat.
     }
 
-    /** The engine pings a member before it sends entries to it, holding the node's lock: whether that makes sense is known without asking. */
+    /**
+     * JRaft pings a member before replicating to it, while holding the node's lock. Respond from local state to avoid
+     * blocking.
+     */
     private Object ping(Endpoint endpoint) throws RemotingException {
         if (checkConnection(endpoint)) {
             return ErrorResponse.newBuilder().setErrorCode(0).build();
@@ -141,7 +147,7 @@ final class TransportClient implements RpcClient {
         try {
             run(callback, ResponseForm.decode(kind, response), null);
         } catch (InvalidProtocolBufferException damaged) {
-            run(callback, null, new RemotingException("a damaged response to " + kind, damaged));
+            run(callback, null, new RemotingException("malformed response to " + kind, damaged));
         }
     }
 
@@ -154,7 +160,7 @@ final class TransportClient implements RpcClient {
         try {
             executor.execute(() -> callback.complete(result, failure));
         } catch (RejectedExecutionException stopped) {
-            // The engine is shutting down and waits for nothing any more.
+            // JRaft is shutting down and no longer waits for the result.
         }
     }
 }

@@ -7,13 +7,16 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.SPI;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the engine our client instead of its own, which needs Bolt. Found by the engine through its service file, preferred by its priority. */
+/**
+ * Supplies JRaft with Praetor's RPC client instead of its own, which needs Bolt. JRaft finds it through its service
+ * file and selects it by priority.
+ */
 @SPI(priority = 100)
 public final class TransportFactory implements RaftRpcFactory {
 
     @Override
     public void registerProtobufSerializer(String className, Object... arguments) {
-        // Messages are encoded by their kind, see RaftMessage.
+        // Messages are encoded by type; see RaftMessage.
     }
 
     @Override
@@ -21,7 +24,7 @@ public final class TransportFactory implements RaftRpcFactory {
         return new TransportClient();
     }
 
-    /** The engine asks for one in its own group service only, which we do without. */
+    /** Called only by JRaft's group service, which is not used. */
     @Override
     public RpcServer createRpcServer(Endpoint endpoint, @Nullable ConfigHelper<RpcServer> helper) {
         throw new UnsupportedOperationException("requests come through a RaftTransport");

@@ -2,7 +2,10 @@ package dev.praetor.consensus.jraft.rpc;
 
 import com.alipay.sofa.jraft.option.NodeOptions;
 
-/** The engine's options with our transport: it hands them to the {@link TransportClient} that it makes, which has no other way to learn of it. */
+/**
+ * JRaft's options plus the transport. The options are the only way to pass the transport to the {@link TransportClient}
+ * that JRaft creates.
+ */
 public final class TransportOptions extends NodeOptions {
 
     private final RaftTransport transport;

@@ -11,8 +11,8 @@ import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.google.protobuf.Message;
 
 /**
- * Hands requests for votes to the node, but not those of who is no voter: the engine refuses such a one its pre-vote only, and would follow its vote into a
- * higher term, which deposes a leader that all others hear from (Ongaro's thesis, section 4.2.3).
+ * Rejects vote requests from non-voters. JRaft denies them only the pre-vote; a real vote request would raise the term
+ * and depose a healthy leader (Raft dissertation, section 4.2.3).
  */
 final class VoteProcessor extends RequestVoteRequestProcessor {
 
@@ -22,7 +22,7 @@ final class VoteProcessor extends RequestVoteRequestProcessor {
 
     @Override
     public Message processRequest0(RaftServerService service, RequestVoteRequest request, RpcRequestClosure done) {
-        if (request.getPreVote() || mayStand(service, request.getServerId())) {
+        if (request.getPreVote() || isEligible(service, request.getServerId())) {
             return super.processRequest0(service, request, done);
         }
         return RequestVoteResponse.newBuilder()
@@ -31,8 +31,8 @@ final class VoteProcessor extends RequestVoteRequestProcessor {
                 .build();
     }
 
-    /** Whoever has no list of voters yet knows of nobody who may not. */
-    private static boolean mayStand(RaftServerService service, String candidate) {
+    /** A member without a configuration accepts any candidate. */
+    private static boolean isEligible(RaftServerService service, String candidate) {
         if (!(service instanceof NodeImpl node)) {
             return true;
         }

@@ -1,4 +1,4 @@
-/** Raft's messages between members, without the engine's own network layer. */
+/** Raft RPCs between members, replacing JRaft's network layer. */
 @NullMarked
 package dev.praetor.consensus.jraft.rpc;
 

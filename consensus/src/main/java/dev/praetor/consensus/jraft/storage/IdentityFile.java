@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The name of the cluster that a member belongs to, in a file of one line. Any thread, one at a time. */
+/** The one-line file that stores a member's cluster ID. May be used from any thread, but not concurrently. */
 public final class IdentityFile {
 
     private static final String NAME = "cluster";
@@ -24,9 +24,9 @@ public final class IdentityFile {
     }
 
     /**
-     * The name, empty when there is no file.
+     * Returns the cluster ID, or an empty string if the file does not exist.
      *
-     * @throws ConsensusStartException when the file is damaged or cannot be read
+     * @throws ConsensusStartException if the file is corrupt or unreadable
      */
     public String load() {
         try {
@@ -46,7 +46,7 @@ public final class IdentityFile {
         }
     }
 
-    /** The error for a server that has peers but no file. */
+    /** Returns the error for a server that has peers but no file. */
     public ConsensusStartException missing() {
         return unusable(
                 "the file is missing", "; if no server has it, write the same new UUID into it on all servers", null);
@@ -54,18 +54,17 @@ public final class IdentityFile {
 
     private ConsensusStartException unusable(String reason, String lastResort, @Nullable Throwable cause) {
         return new ConsensusStartException(
-                "cannot read which cluster this server belongs to from " + file + ": " + reason
+                "cannot read the cluster ID from " + file + ": " + reason
                         + "; restore the file from a backup or copy it from another server of the cluster" + lastResort,
                 cause);
     }
 
-    /** Keeps a name; it is on disk when this returns. */
+    /** Writes the cluster ID and syncs it to disk. */
     public void save(String name) {
         try {
             WholeFile.replace(file, name + "\n");
         } catch (IOException cause) {
-            fatal.fatal(
-                    "cannot write which cluster this server belongs to to " + file + ": " + cause.getMessage(), cause);
+            fatal.fatal("cannot write the cluster ID to " + file + ": " + cause.getMessage(), cause);
         }
     }
 }

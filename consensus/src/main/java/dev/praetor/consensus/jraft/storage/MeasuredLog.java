@@ -8,14 +8,16 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Measures what is written to another log. Thread-safe as that is. */
+/** Wraps a log to record write metrics. As thread-safe as the wrapped log. */
 public final class MeasuredLog implements LogStorage {
 
     private final LogStorage log;
     private final BooleanSupplier leading;
     private final RaftObserver observer;
 
-    /** With whether this member leads, asked at each append. */
+    /**
+     * @param leading called on each append to check whether this member is the leader
+     */
     public MeasuredLog(LogStorage log, BooleanSupplier leading, RaftObserver observer) {
         this.log = log;
         this.leading = leading;

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The term and the vote of a member, in a small text file that is replaced as a whole and is on disk before a method returns. A vote that were forgotten
- * could be given twice, so a damaged file stops the start. Guarded by this object's lock.
+ * Stores a member's term and vote in a small text file, which is replaced atomically and synced before each method
+ * returns. A corrupt file prevents startup, because a member that forgot its vote could vote twice. Guarded by this
+ * object's lock.
  */
 public final class MetaFile implements RaftMetaStorage {
 
@@ -26,9 +27,9 @@ public final class MetaFile implements RaftMetaStorage {
     private PeerId votedFor = PeerId.emptyPeer();
 
     /**
-     * Reads the file; term 0 and no vote when there is none yet.
+     * Reads the file. If it does not exist, the term is 0 and there is no vote.
      *
-     * @throws ConsensusStartException when it is damaged or cannot be read
+     * @throws ConsensusStartException if the file is corrupt or unreadable
      */
     public MetaFile(Path directory, FatalErrorHandler fatal) {
         this.file = directory.resolve(NAME);
@@ -41,7 +42,7 @@ public final class MetaFile implements RaftMetaStorage {
         } catch (IOException | RuntimeException cause) {
             throw new ConsensusStartException(
                     "cannot read the Raft term and vote from " + file + ": " + cause.getMessage()
-                            + "; restore the file or remove this server from the cluster and let it join anew;"
+                            + "; restore the file or remove this server from the cluster and let it rejoin;"
                             + " if this is the only server, delete the file",
                     cause);
         }

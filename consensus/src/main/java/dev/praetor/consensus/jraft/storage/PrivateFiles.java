@@ -14,7 +14,10 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Files that only their owner may read: directories of mode 0700, files of mode 0600. Does nothing about modes where the file system has none. */
+/**
+ * Restricts files to their owner, with mode 0700 for directories and 0600 for files. Modes are left alone on file
+ * systems without POSIX permissions.
+ */
 public final class PrivateFiles {
 
     private static final Set<PosixFilePermission> DIRECTORY = PosixFilePermissions.fromString("rwx------");
@@ -22,7 +25,7 @@ public final class PrivateFiles {
 
     private PrivateFiles() {}
 
-    /** Makes a directory and its missing parents, or closes an existing one to others. */
+    /** Creates a directory and any missing parents, or restricts an existing directory. */
     public static void makeDirectory(Path directory) throws IOException {
         Path parent = directory.getParent();
         if (parent != null && !Files.exists(parent)) {
@@ -34,12 +37,12 @@ public final class PrivateFiles {
         restrict(directory, DIRECTORY);
     }
 
-    /** Closes one file to others. */
+    /** Restricts one file. */
     public static void restrictFile(Path file) throws IOException {
         restrict(file, FILE);
     }
 
-    /** Closes a directory with everything in it to others; what vanishes meanwhile does not matter. */
+    /** Restricts a directory recursively, ignoring files that are deleted concurrently. */
     public static void restrictTree(Path directory) {
         try {
             Files.walkFileTree(directory, new SimpleFileVisitor<>() {
@@ -73,11 +76,11 @@ public final class PrivateFiles {
         try {
             Files.setPosixFilePermissions(path, permissions);
         } catch (NoSuchFileException | UnsupportedOperationException vanishedOrNoModes) {
-            // Nothing to protect, or nothing to protect it with.
+            // The file is gone, or the file system has no permissions.
         }
     }
 
-    /** Makes names that were added to a directory survive a power cut. */
+    /** Syncs a directory so that new entries survive a power failure. */
     public static void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);

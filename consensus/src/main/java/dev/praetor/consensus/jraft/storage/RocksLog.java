@@ -27,14 +27,15 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
- * Raft's log in RocksDB: the index as eight big-endian bytes, then the entry with its checksum. Every append is synced before it returns.
+ * Stores the Raft log in RocksDB. The key is the index as eight big-endian bytes, and the value is the entry with its
+ * checksum. Every append is synced before it returns.
  *
- * <p>Written instead of the engine's own RocksDB storage because that one hides why it cannot open, believes a log whose middle is damaged (RocksDB's
- * default is to stop reading its write-ahead log at the first bad record and to drop what follows), and drops the block cache's size. Opening reads every
- * entry once: a last record cut short by a crash was never acknowledged and is dropped by RocksDB; anything else that is damaged or missing refuses
- * the start.
+ * <p>This replaces JRaft's RocksDB storage, which hides the reason it fails to open, accepts a log that is corrupt in
+ * the middle (by default RocksDB drops everything after the first bad write-ahead log record), and ignores the block
+ * cache size. Opening the log reads every entry once. A final record truncated by a crash was never acknowledged and is
+ * dropped by RocksDB; any other corrupt or missing entry prevents startup.
  *
- * <p>Reads run beside appends; the lock only keeps the database open while somebody uses it.
+ * <p>Reads run concurrently with appends. The lock only keeps the database open while it is in use.
  */
 public final class RocksLog implements LogStorage {
 
@@ -42,7 +43,7 @@ public final class RocksLog implements LogStorage {
     private static final String IN_USE = "; is another server running on this directory?";
 
     private static final String REMEDY =
-            "; restore the directory from a backup, or remove this server from the cluster and let it join anew";
+            "; restore the directory from a backup, or remove this server from the cluster and let it rejoin";
 
     private final Path directory;
     private final FatalErrorHandler fatal;
@@ -55,9 +56,9 @@ public final class RocksLog implements LogStorage {
     private @Nullable RocksDB database;
 
     /**
-     * Opens the log and checks it.
+     * Opens and verifies the log.
      *
-     * @throws ConsensusStartException when it cannot be opened, an entry is damaged or one is missing
+     * @throws ConsensusStartException if it cannot be opened or an entry is corrupt or missing
      */
     public RocksLog(Path directory, FatalErrorHandler fatal) {
         this.directory = directory;
@@ -94,7 +95,7 @@ public final class RocksLog implements LogStorage {
                 check(index, entries.value());
                 expected = index + 1;
             }
-            // A damaged block ends the iteration like the end of the log does.
+            // A corrupt block ends the iteration silently, so check the status.
             entries.status();
         }
     }
@@ -125,7 +126,7 @@ public final class RocksLog implements LogStorage {
                 "the Raft log in " + directory + " is damaged at entry " + index + ": " + how + REMEDY, null);
     }
 
-    /** Whether anything was ever written to this log. Costs nothing. */
+    /** Returns whether anything was ever written to this log. Does no I/O. */
     public boolean hasEntries() {
         return written;
     }
@@ -165,7 +166,7 @@ public final class RocksLog implements LogStorage {
         }
     }
 
-    /** What is done with the open database. */
+    /** An operation on the open database. */
     private interface Work<T> {
         T run(RocksDB open) throws RocksDBException;
     }
@@ -204,7 +205,7 @@ public final class RocksLog implements LogStorage {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // the engine asks for null when there is no such entry
+    @SuppressWarnings("NullAway") // JRaft expects null for a missing entry
     public LogEntry getEntry(long index) {
         byte[] value = with("read", null, open -> open.get(key(index)));
         return value == null ? null : decoder.decode(value);
@@ -257,7 +258,7 @@ public final class RocksLog implements LogStorage {
         });
     }
 
-    /** Begins anew behind an installed snapshot; the engine wants one entry at the next index to know where. */
+    /** Restarts the log after an installed snapshot. JRaft needs an entry at the next index to find its position. */
     @Override
     public boolean reset(long nextIndex) {
         LogEntry kept = getEntry(nextIndex);
@@ -273,7 +274,7 @@ public final class RocksLog implements LogStorage {
         });
     }
 
-    /** Drops all entries, which a snapshot has now. */
+    /** Deletes all entries, once a snapshot covers them. */
     public void clear() {
         with("reset", false, open -> {
             open.deleteRange(open.getDefaultColumnFamily(), settings.synced(), key(0), key(Long.MAX_VALUE));

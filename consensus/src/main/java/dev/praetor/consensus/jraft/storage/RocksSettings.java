@@ -11,8 +11,8 @@ import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteOptions;
 
 /**
- * How RocksDB is used for the log: half the memory of the engine's defaults, for entries are read from disk only at the start and for members that lag.
- * Owned by the {@link RocksLog} that closes it.
+ * The RocksDB options for the log. They use half the memory of JRaft's defaults, because entries are read from disk
+ * only at startup and for lagging members. Owned and closed by {@link RocksLog}.
  */
 final class RocksSettings implements AutoCloseable {
 
@@ -28,8 +28,7 @@ final class RocksSettings implements AutoCloseable {
         blockCache = new LRUCache(4 * MEGABYTE);
         options = new Options()
                 .setCreateIfMissing(true)
-                // A record cut short at the very end was never acknowledged; anything else that is damaged refuses the
-                // start.
+                // A truncated final record was never acknowledged. Any other corruption prevents startup.
                 .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
                 .setParanoidChecks(true)
                 .setWriteBufferSize(16 * MEGABYTE)

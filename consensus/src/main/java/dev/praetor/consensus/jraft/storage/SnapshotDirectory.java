@@ -11,14 +11,17 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The engine's own storage of snapshots, one directory each, that finds nothing to warn of in a server that has made none yet. */
+/**
+ * JRaft's snapshot storage, with one directory per snapshot, but without the warning on a server that has no snapshot
+ * yet.
+ */
 public final class SnapshotDirectory extends LocalSnapshotStorage {
 
     public SnapshotDirectory(Path directory, RaftOptions options) {
         super(directory.toString(), null, options);
     }
 
-    /** Whether a directory holds a snapshot. */
+    /** Returns whether a directory contains a snapshot. */
     public static boolean hasSnapshot(Path directory) {
         try (Stream<Path> entries = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
             return entries.anyMatch(entry -> entry.getFileName().toString().startsWith(Snapshot.JRAFT_SNAPSHOT_PREFIX));

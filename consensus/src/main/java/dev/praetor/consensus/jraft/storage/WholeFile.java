@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Small files that are replaced as a whole: a reader, also after a power cut, finds the old content or the new one. */
+/**
+ * Replaces small files atomically, so that readers see either the old or the new contents, even after a power failure.
+ */
 final class WholeFile {
 
     private WholeFile() {}
 
-    /** Replaces a file's content, which is on disk when this returns. */
+    /** Replaces a file's contents and syncs them to disk. */
     static void replace(Path file, String text) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".tmp");
         try (FileChannel channel = FileChannel.open(

@@ -11,11 +11,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * A write-ahead file of RocksDB, read before RocksDB reads it: blocks of 32 KiB hold records of a masked CRC-32C, a length, a type and a payload
- * (RocksDB, "Write Ahead Log File Format").
+ * Checks RocksDB's write-ahead log before RocksDB opens it. The file consists of 32 KiB blocks of records, each with a
+ * masked CRC-32C, a length, a type and a payload (RocksDB, "Write Ahead Log File Format").
  *
- * <p>RocksDB takes a record whose length leads beyond the end of what was written for one that a crash cut short, and drops it with all that follows. But
- * every append is synced before the next one begins. So when a record that begins an append follows one that cannot be read, the latter was acknowledged.
+ * <p>RocksDB treats a record whose length runs past the end of the file as truncated by a crash, and drops it and
+ * everything after it. However, each append is synced before the next starts. So if an unreadable record is followed by
+ * the start of another append, the unreadable record was acknowledged.
  */
 final class WriteAheadFile {
 
@@ -24,7 +25,7 @@ final class WriteAheadFile {
     private static final int HEADER = 7;
     private static final int MASK_DELTA = 0xa282ead8;
 
-    /** A record that is a whole append, and one that is its first part. */
+    /** The record types: a whole append, and its first and last fragments. */
     private static final int WHOLE = 1;
 
     private static final int FIRST = 2;
@@ -38,9 +39,9 @@ final class WriteAheadFile {
     }
 
     /**
-     * Reads all write-ahead files of a database that nobody has open.
+     * Checks all write-ahead logs of a closed database.
      *
-     * @throws DamagedException when one has a damaged record before its last
+     * @throws DamagedException if a record before the last append is corrupt
      */
     static void check(Path directory) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
@@ -61,7 +62,7 @@ final class WriteAheadFile {
         }
     }
 
-    /** Where the damaged record begins; -1 when there is none but perhaps the last. */
+    /** Returns the offset of a corrupt record, or -1 if all records before the last append are intact. */
     private long damage() {
         int position = 0;
         while (position < bytes.limit()) {
@@ -86,7 +87,7 @@ final class WriteAheadFile {
         return false;
     }
 
-    /** Whether a record of one of the types up to a given one begins here, with the right checksum. */
+    /** Returns whether a record with a valid checksum and a type up to {@code lastType} starts at this position. */
     private boolean isRecord(int position, int lastType) {
         if (position + HEADER > bytes.limit() || position % BLOCK + HEADER > BLOCK) {
             return false;
@@ -112,7 +113,7 @@ final class WriteAheadFile {
         return Integer.rotateRight(checksum, 15) + MASK_DELTA;
     }
 
-    /** A record that was acknowledged cannot be read. */
+    /** Thrown when an acknowledged record is unreadable. */
     static final class DamagedException extends IOException {
 
         private static final long serialVersionUID = 1L;

@@ -1,4 +1,4 @@
-/** What Raft keeps on disk: the log, the term and the vote. */
+/** Raft's persistent state: the log, the term and the vote. */
 @NullMarked
 package dev.praetor.consensus.jraft.storage;
 

@@ -36,7 +36,7 @@ final class VotersTest {
     }
 
     @Test
-    void needsAMajorityOfBothListsWhileTheListIsChanged() {
+    void jointConsensusNeedsBothMajorities() {
         Voters voters = new Voters(new ConfigurationEntry(new LogId(), list("a"), list("a", "b", "c")));
         assertThat(voters.all()).containsExactlyInAnyOrderElementsOf(peers("a", "b", "c"));
         assertThat(isMajority(voters, "a")).isFalse();

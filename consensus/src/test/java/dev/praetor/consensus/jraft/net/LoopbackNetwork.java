@@ -32,10 +32,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Server ports on 127.0.0.1 that know the first byte of Raft only, and connections between them. A cut holds back what is sent, as a network does that
- * loses packets: nothing is told to either side, and what was sent arrives once it heals.
+ * Server ports on 127.0.0.1 that accept only Raft, and the connections between them. A partition behaves like packet
+ * loss on TCP: neither side is notified, and the data arrives once the partition heals.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // as in a real network, nobody is told what gets lost
+@SuppressWarnings("FutureReturnValueIgnored") // as on a real network, losses are not reported
 public final class LoopbackNetwork implements AutoCloseable {
 
     private static final byte RAFT = 1;
@@ -47,17 +47,17 @@ public final class LoopbackNetwork implements AutoCloseable {
     private final Set<String> isolated = ConcurrentHashMap.newKeySet();
     private final Set<Cut> cuts = ConcurrentHashMap.newKeySet();
 
-    /** Where a member listens, empty when it never did. */
+    /** Returns a member's address, or an empty string if it has never listened. */
     public String address(String memberId) {
         return addresses.getOrDefault(memberId, "");
     }
 
-    /** Opens a port of a member, in place of an older one; what asks for Raft goes to the acceptor. */
+    /** Opens a port for a member, replacing any previous one. Raft connections are passed to the acceptor. */
     public String listen(String memberId, Consumer<Channel> acceptor) throws InterruptedException {
         return listen(memberId, 0, acceptor);
     }
 
-    /** Opens a given port of a member. */
+    /** Opens a specific port for a member. */
     public String listen(String memberId, int port, Consumer<Channel> acceptor) throws InterruptedException {
         close(memberId);
         Channel listener = new ServerBootstrap()
@@ -81,7 +81,7 @@ public final class LoopbackNetwork implements AutoCloseable {
         return address;
     }
 
-    /** Closes a member's port; its address stays known. */
+    /** Closes a member's port but keeps its address. */
     public void close(String memberId) throws InterruptedException {
         Channel old = listeners.remove(memberId);
         if (old != null) {
@@ -108,7 +108,7 @@ public final class LoopbackNetwork implements AutoCloseable {
         }
     }
 
-    /** The dialer of a member. */
+    /** Returns the dialer for a member. */
     public RaftDialer dialer(String from) {
         return (to, address, loop) -> dial(from, to, address, loop);
     }
@@ -116,7 +116,7 @@ public final class LoopbackNetwork implements AutoCloseable {
     private Future<Channel> dial(String from, String to, String address, EventLoop loop) {
         Promise<Channel> result = loop.newPromise();
         if (isolated.contains(from) || isolated.contains(to)) {
-            // Nobody answers.
+            // The connection attempt never completes.
             return result;
         }
         int colon = address.lastIndexOf(':');
@@ -140,7 +140,7 @@ public final class LoopbackNetwork implements AutoCloseable {
         return result;
     }
 
-    /** Cuts a member off from all others. */
+    /** Partitions a member from all others. */
     public void isolate(String memberId) {
         isolated.add(memberId);
     }
@@ -151,7 +151,7 @@ public final class LoopbackNetwork implements AutoCloseable {
         cuts.forEach(Cut::release);
     }
 
-    /** Holds back what goes over a connection, both ways, while one of its ends is isolated. Stands at the end that made it. */
+    /** Buffers traffic in both directions while either end is isolated. Installed at the dialing end. */
     private final class Cut extends io.netty.channel.ChannelDuplexHandler {
 
         private final String from;

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Connections between members, without Raft (ARCHITECTURE.md section 5: the transport). */
+/** Tests connections between members, without Raft (ARCHITECTURE.md section 5). */
 class NetworkTransportTest {
 
     private static final String CLUSTER = "6b0c6f0e";
@@ -69,7 +69,7 @@ class NetworkTransportTest {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** What became of a request: the answer, or why there is none. */
+    /** The response to a request, or the error. */
     private static final class Outcome implements RaftTransport.Answer {
 
         private final CompletableFuture<String> what = new CompletableFuture<>();
@@ -89,7 +89,7 @@ class NetworkTransportTest {
         }
     }
 
-    private static Outcome ask(NetworkTransport transport, String from, String to, RaftMessage kind, String request) {
+    private static Outcome call(NetworkTransport transport, String from, String to, RaftMessage kind, String request) {
         Outcome outcome = new Outcome();
         transport.send(from, to, kind, request.getBytes(StandardCharsets.UTF_8), LONG, outcome);
         return outcome;
@@ -99,14 +99,14 @@ class NetworkTransportTest {
     void carriesRequestsBothWaysOnEitherLane() throws InterruptedException {
         NetworkTransport a = member("a", NetworkTransportTest::echo);
         NetworkTransport b = member("b", NetworkTransportTest::echo);
-        assertThat(ask(a, "a", "b", RaftMessage.VOTE, "1").get()).isEqualTo("a VOTE 1");
-        assertThat(ask(a, "a", "b", RaftMessage.APPEND, "2").get()).isEqualTo("a APPEND 2");
-        assertThat(ask(b, "b", "a", RaftMessage.HEARTBEAT, "3").get()).isEqualTo("b HEARTBEAT 3");
+        assertThat(call(a, "a", "b", RaftMessage.VOTE, "1").get()).isEqualTo("a VOTE 1");
+        assertThat(call(a, "a", "b", RaftMessage.APPEND, "2").get()).isEqualTo("a APPEND 2");
+        assertThat(call(b, "b", "a", RaftMessage.HEARTBEAT, "3").get()).isEqualTo("b HEARTBEAT 3");
         assertThat(a.connected("a", "b")).isTrue();
     }
 
     @Test
-    void deliversRequestsOfALaneInTheirOrder() throws InterruptedException {
+    void deliversRequestsInOrderWithinALane() throws InterruptedException {
         Queue<String> seen = new ConcurrentLinkedQueue<>();
         member("b", (from, kind, request, answer) -> {
             seen.add(text(request));
@@ -117,14 +117,14 @@ class NetworkTransportTest {
         List<String> sent = new ArrayList<>();
         for (int number = 0; number < 1_000; number++) {
             sent.add("n" + number);
-            outcomes.add(ask(a, "a", "b", RaftMessage.APPEND, "n" + number));
+            outcomes.add(call(a, "a", "b", RaftMessage.APPEND, "n" + number));
         }
         assertThat(outcomes).allSatisfy(outcome -> assertThat(outcome.get()).startsWith("n"));
         assertThat(seen).containsExactlyElementsOf(sent);
     }
 
     @Test
-    void answersControlWhileDataIsOnItsWay() throws InterruptedException {
+    void controlMessagesDoNotWaitForData() throws InterruptedException {
         Queue<Consumer<byte[]>> held = new ConcurrentLinkedQueue<>();
         member("b", (from, kind, request, answer) -> {
             if (kind == RaftMessage.APPEND) {
@@ -137,99 +137,99 @@ class NetworkTransportTest {
         String big = "x".repeat(4 << 20);
         List<Outcome> data = new ArrayList<>();
         for (int number = 0; number < 10; number++) {
-            data.add(ask(a, "a", "b", RaftMessage.APPEND, big));
+            data.add(call(a, "a", "b", RaftMessage.APPEND, big));
         }
-        assertThat(ask(a, "a", "b", RaftMessage.HEARTBEAT, "there").get()).isEqualTo("there");
+        assertThat(call(a, "a", "b", RaftMessage.HEARTBEAT, "there").get()).isEqualTo("there");
         await().atMost(LONG).until(() -> held.size() == 10);
         held.forEach(answer -> answer.accept(new byte[] {'o', 'k'}));
         assertThat(data).allSatisfy(outcome -> assertThat(outcome.get()).isEqualTo("ok"));
     }
 
     @Test
-    void refusesAMemberOfAnotherCluster() throws InterruptedException {
+    void rejectsAMemberOfAnotherCluster() throws InterruptedException {
         member("b", "dc1", "other", NetworkTransportTest::echo);
         NetworkTransport a = member("a", NetworkTransportTest::echo);
-        assertThat(ask(a, "a", "b", RaftMessage.VOTE, "1").get())
-                .startsWith("failed: b: it refused: cluster " + CLUSTER + " is not other");
+        assertThat(call(a, "a", "b", RaftMessage.VOTE, "1").get())
+                .startsWith("failed: b: rejected by peer: cluster " + CLUSTER + " is not other");
     }
 
     @Test
-    void refusesAMemberOfAnotherDatacenter() throws InterruptedException {
+    void rejectsAMemberOfAnotherDatacenter() throws InterruptedException {
         member("b", "dc2", CLUSTER, NetworkTransportTest::echo);
         NetworkTransport a = member("a", NetworkTransportTest::echo);
-        assertThat(ask(a, "a", "b", RaftMessage.VOTE, "1").get())
-                .isEqualTo("failed: b: it refused: datacenter dc1 is not dc2");
+        assertThat(call(a, "a", "b", RaftMessage.VOTE, "1").get())
+                .isEqualTo("failed: b: rejected by peer: datacenter dc1 is not dc2");
     }
 
     @Test
-    void refusesAnAddressThatIsAnotherServersByNow() throws InterruptedException {
+    void rejectsAnAddressReusedByAnotherServer() throws InterruptedException {
         NetworkTransport c = member("c", NetworkTransportTest::echo);
         NetworkTransport a = member("a", NetworkTransportTest::echo);
         network.listen("b", c::accept);
-        assertThat(ask(a, "a", "b", RaftMessage.VOTE, "1").get())
-                .isEqualTo("failed: b: it refused: this is the server with the ID c, not b");
+        assertThat(call(a, "a", "b", RaftMessage.VOTE, "1").get())
+                .isEqualTo("failed: b: rejected by peer: this is the server with the ID c, not b");
     }
 
     @Test
-    void joinsTheClusterOfTheFirstMemberThatItSpeaksTo() throws InterruptedException {
+    void adoptsTheClusterIdOfTheFirstPeer() throws InterruptedException {
         member("b", "dc1", "", NetworkTransportTest::echo);
         NetworkTransport a = member("a", NetworkTransportTest::echo);
-        assertThat(ask(a, "a", "b", RaftMessage.VOTE, "1").get()).isEqualTo("a VOTE 1");
+        assertThat(call(a, "a", "b", RaftMessage.VOTE, "1").get()).isEqualTo("a VOTE 1");
         assertThat(identities.get("b").name()).isEqualTo(CLUSTER);
         NetworkTransport c = member("c", "dc1", "other", NetworkTransportTest::echo);
-        assertThat(ask(c, "c", "b", RaftMessage.VOTE, "1").get()).contains("cluster other is not " + CLUSTER);
+        assertThat(call(c, "c", "b", RaftMessage.VOTE, "1").get()).contains("cluster other is not " + CLUSTER);
     }
 
     @Test
     void findsAMemberAtItsNewAddress() throws InterruptedException {
         NetworkTransport a = member("a", NetworkTransportTest::echo);
         NetworkTransport old = member("b", NetworkTransportTest::echo);
-        assertThat(ask(a, "a", "b", RaftMessage.VOTE, "1").get()).isEqualTo("a VOTE 1");
+        assertThat(call(a, "a", "b", RaftMessage.VOTE, "1").get()).isEqualTo("a VOTE 1");
         String before = network.address("b");
         old.close();
         member("b", NetworkTransportTest::echo);
         assertThat(network.address("b")).isNotEqualTo(before);
         await().atMost(LONG)
-                .until(() -> ask(a, "a", "b", RaftMessage.VOTE, "2").get().equals("a VOTE 2"));
+                .until(() -> call(a, "a", "b", RaftMessage.VOTE, "2").get().equals("a VOTE 2"));
     }
 
     @Test
-    void failsAtOnceWhenNobodyListensAndSaysSo() throws InterruptedException {
+    void failsFastWhenTheConnectionIsRefused() throws InterruptedException {
         NetworkTransport a = member("a", NetworkTransportTest::echo);
         member("b", NetworkTransportTest::echo);
         network.close("b");
-        assertThat(ask(a, "a", "b", RaftMessage.VOTE, "1").get()).startsWith("failed: b: cannot connect to 127.0.0.1:");
-        assertThat(ask(a, "a", "unknown", RaftMessage.VOTE, "1").get())
-                .isEqualTo("failed: unknown: its address is not known");
+        assertThat(call(a, "a", "b", RaftMessage.VOTE, "1").get())
+                .startsWith("failed: b: cannot connect to 127.0.0.1:");
+        assertThat(call(a, "a", "unknown", RaftMessage.VOTE, "1").get()).isEqualTo("failed: unknown: address unknown");
         await().atMost(LONG).until(() -> a.connected("a", "b"));
     }
 
     @Test
-    void givesUpOnAConnectionOverWhichNothingComesAndMakesANewOne() throws InterruptedException {
+    void replacesASilentConnection() throws InterruptedException {
         NetworkTransport a = member("a", NetworkTransportTest::echo);
         member("b", NetworkTransportTest::echo);
-        assertThat(ask(a, "a", "b", RaftMessage.HEARTBEAT, "1").get()).isEqualTo("a HEARTBEAT 1");
+        assertThat(call(a, "a", "b", RaftMessage.HEARTBEAT, "1").get()).isEqualTo("a HEARTBEAT 1");
         network.isolate("b");
         Outcome lost = new Outcome();
         a.send("a", "b", RaftMessage.HEARTBEAT, new byte[0], Duration.ofMillis(1200), lost);
-        assertThat(lost.get()).isEqualTo("late: b: no answer in time");
+        assertThat(lost.get()).isEqualTo("late: b: request timed out");
         network.heal();
         await().atMost(LONG)
-                .until(() -> ask(a, "a", "b", RaftMessage.HEARTBEAT, "2").get().equals("a HEARTBEAT 2"));
+                .until(() -> call(a, "a", "b", RaftMessage.HEARTBEAT, "2").get().equals("a HEARTBEAT 2"));
     }
 
     @Test
-    void failsWhatIsOnItsWayWhenTheConnectionBreaks() throws InterruptedException {
+    void failsInFlightRequestsWhenTheConnectionBreaks() throws InterruptedException {
         NetworkTransport a = member("a", NetworkTransportTest::echo);
         Queue<String> seen = new ConcurrentLinkedQueue<>();
         NetworkTransport b = member("b", (from, kind, request, answer) -> seen.add(from));
-        Outcome outcome = ask(a, "a", "b", RaftMessage.APPEND, "1");
+        Outcome outcome = call(a, "a", "b", RaftMessage.APPEND, "1");
         await().atMost(LONG).until(() -> !seen.isEmpty());
         b.close();
         assertThat(outcome.get()).isEqualTo("failed: b: the connection was closed");
     }
 
-    private record Speaker(Socket socket, OutputStream out, DataInputStream in) implements AutoCloseable {
+    private record RawClient(Socket socket, OutputStream out, DataInputStream in) implements AutoCloseable {
 
         @Override
         public void close() throws IOException {
@@ -237,12 +237,12 @@ class NetworkTransportTest {
         }
     }
 
-    private Speaker speak(String to) throws IOException {
+    private RawClient connect(String to) throws IOException {
         String address = network.address(to);
         Socket socket = new Socket("127.0.0.1", Integer.parseInt(address.substring(address.indexOf(':') + 1)));
         socket.setSoTimeout(20_000);
         socket.getOutputStream().write(1);
-        return new Speaker(socket, socket.getOutputStream(), new DataInputStream(socket.getInputStream()));
+        return new RawClient(socket, socket.getOutputStream(), new DataInputStream(socket.getInputStream()));
     }
 
     private static byte[] greeting(int version) {
@@ -261,33 +261,33 @@ class NetworkTransportTest {
     }
 
     @Test
-    void refusesAnotherVersionOfTheProtocolAndNamesBoth() throws IOException, InterruptedException {
+    void rejectsAnotherProtocolVersionAndNamesBoth() throws IOException, InterruptedException {
         member("b", NetworkTransportTest::echo);
-        try (Speaker speaker = speak("b")) {
-            speaker.out().write(greeting(9));
-            assertThat(welcome(speaker.in()).refusal()).isEqualTo("version 9 of the protocol between servers is not 1");
-            assertThat(speaker.in().read()).isEqualTo(-1);
+        try (RawClient client = connect("b")) {
+            client.out().write(greeting(9));
+            assertThat(welcome(client.in()).refusal()).isEqualTo("version 9 of the protocol between servers is not 1");
+            assertThat(client.in().read()).isEqualTo(-1);
         }
     }
 
     @Test
-    void closesAConnectionThatSpeaksSomethingElse() throws IOException, InterruptedException {
+    void closesAConnectionWithAnotherProtocol() throws IOException, InterruptedException {
         member("b", NetworkTransportTest::echo);
-        try (Speaker speaker = speak("b")) {
-            // The beginning of a message of Consul's own Raft.
-            speaker.out().write(new byte[] {0, (byte) 0x8a, (byte) 0xa9, 'R', 'P', 'C', 'H', 'e', 'a', 'd', 'e', 'r'});
-            assertThat(speaker.in().read()).isEqualTo(-1);
+        try (RawClient client = connect("b")) {
+            // The start of a message in Consul's Raft protocol.
+            client.out().write(new byte[] {0, (byte) 0x8a, (byte) 0xa9, 'R', 'P', 'C', 'H', 'e', 'a', 'd', 'e', 'r'});
+            assertThat(client.in().read()).isEqualTo(-1);
         }
-        try (Speaker speaker = speak("b")) {
-            speaker.out().write(greeting(1));
-            assertThat(welcome(speaker.in()).refusal()).isEmpty();
-            speaker.out().write(new byte[] {0x7f, 0, 0, 0, 1});
-            assertThat(speaker.in().read()).isEqualTo(-1);
+        try (RawClient client = connect("b")) {
+            client.out().write(greeting(1));
+            assertThat(welcome(client.in()).refusal()).isEmpty();
+            client.out().write(new byte[] {0x7f, 0, 0, 0, 1});
+            assertThat(client.in().read()).isEqualTo(-1);
         }
     }
 
     @Test
-    void survivesWhateverComesIn() throws IOException, InterruptedException {
+    void survivesRandomInput() throws IOException, InterruptedException {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
         List<String> faults = new CopyOnWriteArrayList<>();
@@ -298,12 +298,12 @@ class NetworkTransportTest {
             answer.accept(request);
         });
         for (int round = 0; round < 300; round++) {
-            try (Speaker speaker = speak("b")) {
+            try (RawClient client = connect("b")) {
                 byte[] greeting = greeting(1);
                 if (random.nextBoolean()) {
                     greeting[random.nextInt(greeting.length)] ^= (byte) (1 << random.nextInt(8));
                 }
-                speaker.out().write(greeting);
+                client.out().write(greeting);
                 byte[] noise = new byte[random.nextInt(200)];
                 random.nextBytes(noise);
                 if (noise.length > 6 && random.nextBoolean()) {
@@ -313,18 +313,18 @@ class NetworkTransportTest {
                     noise[4] = 1;
                     noise[5] = (byte) random.nextInt(10);
                 }
-                speaker.out().write(noise);
+                client.out().write(noise);
             } catch (IOException closed) {
                 assertThat(closed).as("seed %d", seed).hasMessageMatching("(?i).*(reset|broken pipe|closed).*");
             }
         }
         assertThat(faults).isEmpty();
         NetworkTransport a = member("a", NetworkTransportTest::echo);
-        assertThat(ask(a, "a", "b", RaftMessage.VOTE, "1").get()).isEqualTo("1");
+        assertThat(call(a, "a", "b", RaftMessage.VOTE, "1").get()).isEqualTo("1");
     }
 
     @Test
-    void knowsThatAProcessIsGoneOnlyWhenItsPortRefuses() throws InterruptedException {
+    void probeReportsAnExitOnlyWhenTheConnectionIsRefused() throws InterruptedException {
         NetworkTransport a = member("a", NetworkTransportTest::echo);
         member("b", NetworkTransportTest::echo);
         assertThat(gone(a, "b")).isFalse();
@@ -340,7 +340,7 @@ class NetworkTransportTest {
     }
 
     @Test
-    void tellsWhenConnectionsWereClosed() throws InterruptedException {
+    void reportsClosedConnections() throws InterruptedException {
         Queue<String> closed = new ConcurrentLinkedQueue<>();
         member("b", new RaftTransport.Handler() {
             @Override
@@ -354,8 +354,8 @@ class NetworkTransportTest {
             }
         });
         NetworkTransport a = member("a", NetworkTransportTest::nothing);
-        assertThat(ask(a, "a", "b", RaftMessage.APPEND, "1").get()).isEqualTo("1");
-        assertThat(ask(a, "a", "b", RaftMessage.HEARTBEAT, "2").get()).isEqualTo("2");
+        assertThat(call(a, "a", "b", RaftMessage.APPEND, "1").get()).isEqualTo("1");
+        assertThat(call(a, "a", "b", RaftMessage.HEARTBEAT, "2").get()).isEqualTo("2");
         a.close();
         await().atMost(LONG).until(() -> closed.size() == 2);
         assertThat(closed).containsOnly("a");

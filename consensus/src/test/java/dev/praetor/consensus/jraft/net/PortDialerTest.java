@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Raft through the real server port (first byte 0x01). */
+/** Tests Raft over the real server port (first byte 0x01). */
 class PortDialerTest {
 
     private final Loops loops = Loops.create(1);
@@ -43,7 +43,7 @@ class PortDialerTest {
     }
 
     @Test
-    void speaksThroughTheServerPort() throws IOException {
+    void connectsThroughTheServerPort() throws IOException {
         NetworkTransport a = member("a");
         NetworkTransport b = member("b");
         PortServices services = new PortServices((_, _, _) -> Reply.of(new byte[0]));

@@ -13,11 +13,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The names of metrics.md, seen over a transport in memory. */
+/** Checks the metric names in metrics.md over an in-memory transport. */
 class MeasuredTransportTest {
 
     @Test
-    void measuresEntriesAndHeartbeatsByPeerAndWhatIsServedByKind() throws InterruptedException {
+    void recordsReplicationByPeerAndRequestsByType() throws InterruptedException {
         try (SleepingTimers timers = new SleepingTimers("timers");
                 Metrics metrics =
                         new Metrics(new MetricNames("consul", "host", List.of(), true), Clock.SYSTEM, timers)) {

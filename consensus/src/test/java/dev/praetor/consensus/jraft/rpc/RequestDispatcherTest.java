@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 final class RequestDispatcherTest {
 
     @Test
-    void tellsALeaderTheLatestTermWithoutTheEngine() throws InvalidProtocolBufferException {
+    void respondsToLeadershipCheckWithoutJRaft() throws InvalidProtocolBufferException {
         List<byte[]> answers = new ArrayList<>();
         byte[] question = Confirmation.question("praetor", PeerId.parsePeer("a:1"), PeerId.parsePeer("b:1"), 7)
                 .toByteArray();
-        // There is no node that could answer.
+        // No JRaft node is running, so the dispatcher must respond itself.
         new RequestDispatcher(() -> 8).handle("leader", RaftMessage.HEARTBEAT, question, answers::add);
         assertThat(answers).hasSize(1);
         assertThat(ResponseForm.decode(RaftMessage.HEARTBEAT, answers.getFirst()))

@@ -21,8 +21,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 
 /**
- * The check of RocksDB's write-ahead file against files that RocksDB wrote: appends of all sizes, so that they begin and end anywhere in the blocks of
- * 32 KiB, some over several blocks, some leaving a few bytes at a block's end.
+ * Tests the write-ahead log check against files written by RocksDB. The appends vary in size, so that they start and
+ * end throughout the 32 KiB blocks, span several blocks, or leave a few bytes at the end of a block.
  */
 class WriteAheadFileTest {
 
@@ -32,7 +32,7 @@ class WriteAheadFileTest {
     Path directory;
 
     private byte[] written = {};
-    /** Where each append ends. */
+    /** The end offset of each append. */
     private final List<Integer> ends = new ArrayList<>();
 
     private Path file = Path.of("");
@@ -60,10 +60,10 @@ class WriteAheadFileTest {
         Files.createDirectories(directory.resolve("checked"));
     }
 
-    /** The next record finds no place for its header and begins in the next block. */
+    /** Leaves too little room for a header, so that the next record starts in the next block. */
     private void fillABlockUpToAFewBytes(RocksDB open, WriteOptions synced, Path log)
             throws RocksDBException, IOException {
-        // What a value of some hundred bytes costs beside itself.
+        // Measure the overhead of a value of a few hundred bytes.
         int before = Math.toIntExact(Files.size(log));
         open.put(synced, new byte[] {100}, new byte[300]);
         int overhead = Math.toIntExact(Files.size(log)) - before - 300;
@@ -95,7 +95,7 @@ class WriteAheadFileTest {
         assertThatCode(() -> check(new byte[0])).doesNotThrowAnyException();
     }
 
-    /** A crash may end the file anywhere; what is cut short was never acknowledged. */
+    /** A crash can truncate the file anywhere, and the truncated append was never acknowledged. */
     @Test
     void acceptsAFileThatEndsAtAnyByte() throws IOException {
         for (int length = 0; length <= written.length; length += length < 1_000 ? 1 : 1_013) {
@@ -108,17 +108,17 @@ class WriteAheadFileTest {
         }
     }
 
-    /** Behind a cut there may be zeros, where the file system had made room. */
+    /** The file system may leave preallocated zeros after the truncation point. */
     @Test
-    void acceptsZerosBehindACut() throws IOException {
+    void acceptsZerosAfterATruncation() throws IOException {
         for (int cut = 1; cut < written.length; cut += 16_411) {
             check(Arrays.copyOf(Arrays.copyOf(written, cut), written.length + 2 * BLOCK));
         }
     }
 
-    /** Where the append before began is the first byte that the message may name. */
+    /** The reported offset must not be past the corrupt byte. */
     @Test
-    void refusesAFlippedBitBeforeTheLastAppendAndNamesFileAndByte() throws IOException {
+    void rejectsAFlippedBitBeforeTheLastAppendAndNamesTheOffset() throws IOException {
         int lastBegins = ends.get(ends.size() - 2);
         for (int position = 0; position < lastBegins; position += position < 500 ? 1 : 2_003) {
             refuses(position, 1 << (position % 8));
@@ -148,7 +148,7 @@ class WriteAheadFileTest {
         return Integer.parseInt(message.replaceAll(".* at byte (\\d+),.*", "$1"));
     }
 
-    /** Bytes at the end of a block that are too few for a header mean nothing. */
+    /** Returns whether a byte is padding at the end of a block, where no header fits. */
     private boolean isFiller(int position) {
         int blockEnd = (position / BLOCK + 1) * BLOCK;
         for (int end : ends) {
@@ -159,9 +159,9 @@ class WriteAheadFileTest {
         return false;
     }
 
-    /** The last append may be one that was never acknowledged, whatever is wrong with it. */
+    /** The last append may be unacknowledged, so any corruption in it is tolerated. */
     @Test
-    void acceptsAnyDamageOfTheLastAppend() throws IOException {
+    void acceptsAnyCorruptionInTheLastAppend() throws IOException {
         int lastBegins = ends.get(ends.size() - 2);
         for (int position = lastBegins; position < written.length; position += 997) {
             byte[] damaged = written.clone();
