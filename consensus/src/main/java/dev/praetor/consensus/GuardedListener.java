@@ -5,7 +5,7 @@ import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 
-/** A listener whose failures are logged and counted, so that they never stop the apply thread. */
+/** Wraps a listener so that its exceptions are logged and counted instead of stopping the apply thread. */
 public final class GuardedListener implements CommitListener {
 
     private static final String TASK = "commit_listener";

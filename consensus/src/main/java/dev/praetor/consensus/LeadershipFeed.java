@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells listeners who leads: each one the present leadership when it registers, then every change, one at a time and in order, on the given executor.
- * The newest leadership can be read at any time on any thread; listeners are told later than it changes.
+ * Notifies listeners of leadership changes. Each listener receives the current leadership when it registers and then
+ * every change, one at a time and in order, on the given executor. The latest value can be read from any thread and may
+ * be ahead of the notifications.
  */
 public final class LeadershipFeed {
 
@@ -20,9 +21,9 @@ public final class LeadershipFeed {
 
     private final SerialLoop loop;
     private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
-    /** Touched by the loop only. */
+    /** Confined to the loop. */
     private final List<Consumer<Leadership>> listeners = new ArrayList<>();
-    /** What listeners were told last. Touched by the loop only. */
+    /** The last value delivered to listeners. Confined to the loop. */
     private Leadership told = new Leadership(0, "", false);
 
     private volatile Leadership newest = told;
@@ -35,7 +36,7 @@ public final class LeadershipFeed {
         return newest;
     }
 
-    /** Publishes a change; the same leadership again is ignored. Calls must come in order, from one thread at a time. */
+    /** Publishes a change, ignoring duplicates. Calls must be made in order and not concurrently. */
     public void publish(Leadership leadership) {
         if (leadership.equals(newest)) {
             return;
@@ -50,7 +51,7 @@ public final class LeadershipFeed {
         loop.wake();
     }
 
-    /** Registers a listener for the life of this feed. Any thread. */
+    /** Registers a listener for the lifetime of this feed. Thread-safe. */
     public void listen(Consumer<Leadership> listener) {
         events.add(() -> {
             listeners.add(listener);

@@ -5,7 +5,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.state.command.Command;
 
-/** A command on its way through the log, and whoever waits for what becomes of it. The first answer counts. */
+/** A proposed command and the pending reply to its caller. Only the first result is used. */
 public final class Proposal {
 
     private final Command command;
@@ -26,12 +26,12 @@ public final class Proposal {
         return expectedTerm;
     }
 
-    /** How long ago it was made. */
+    /** Returns the time since the command was proposed. */
     public long waitedNanos(long nowNanos) {
         return Math.max(0, nowNanos - madeNanos);
     }
 
-    /** Whether it may enter the log in a term. */
+    /** Returns whether the command may be appended in the given term. */
     public boolean fits(long term) {
         return expectedTerm == Consensus.ANY_TERM || expectedTerm == term;
     }
@@ -40,7 +40,9 @@ public final class Proposal {
         return reply;
     }
 
-    /** Answers; a caller that throws is logged and harms no other command of the batch. */
+    /**
+     * Completes the reply. An exception from the caller's callback is logged and does not affect the rest of the batch.
+     */
     public void answer(Submission submission) {
         try {
             reply.succeed(submission);

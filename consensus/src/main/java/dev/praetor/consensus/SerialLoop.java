@@ -5,8 +5,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs one body on an executor whenever it is woken, never twice at the same time and never missing a wake-up. Waking a loop that runs already costs
- * one atomic addition; the body is run again when wake-ups came while it ran.
+ * Runs a task on an executor whenever it is woken, without overlapping runs or lost wake-ups. Waking a running loop
+ * costs one atomic addition and makes the task run again.
  */
 public final class SerialLoop {
 
@@ -20,7 +20,7 @@ public final class SerialLoop {
         this.body = body;
     }
 
-    /** Has the body run some time after this call. Any thread. */
+    /** Ensures that the body runs after this call. Thread-safe. */
     public void wake() {
         if (wakeUps.getAndIncrement() == 0) {
             executor.execute(this::run);

@@ -316,8 +316,8 @@ public final class JRaftConsensus implements Consensus {
         }
         if (inFlight.incrementAndGet() > CAPACITY) {
             inFlight.decrementAndGet();
-            return Reply.of(
-                    new Submission.NotAccepted("the log is overloaded: " + CAPACITY + " commands wait to be applied"));
+            return Reply.of(new Submission.NotAccepted(
+                    "Raft is overloaded: " + CAPACITY + " commands are waiting to be applied"));
         }
         Proposal proposal = new Proposal(command, expectedTerm);
         ProposalClosure closure = new ProposalClosure(proposal, inFlight);

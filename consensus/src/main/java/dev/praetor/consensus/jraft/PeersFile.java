@@ -29,24 +29,23 @@ final class PeersFile {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
 
     private static final String INFO = """
-        peers.json in this directory is for emergencies: when so many servers are lost for
-        good that the others cannot elect a leader, it tells those that are left who the
-        members of the cluster are.
+        Use peers.json in this directory only to recover from a permanent loss of quorum.
+        It replaces the Raft configuration of the surviving servers.
 
-        1. Stop all servers that are left.
-        2. Write the same peers.json into this directory of each:
+        1. Stop all surviving servers.
+        2. Write the same peers.json into this directory on each of them:
 
            [
              {"id": "adf4238a-882b-9ddc-4a9d-5b6758e4159e", "address": "10.1.0.1:8300", "non_voter": false},
              {"id": "8b6dda82-3103-11e7-93ae-92361f002671", "address": "10.1.0.2:8300", "non_voter": false}
            ]
 
-           The id is what the file node-id in the data directory holds; non_voter may be
-           left out. Only servers with data may be in it; others join afterwards.
-        3. Start them. Each one takes the list in place of its own and deletes the file.
+           Each id is the content of that server's node-id file; non_voter is optional.
+           List only servers that have data. Other servers can join afterwards.
+        3. Start the servers. Each one applies the list and deletes the file.
 
-        Writes that only lost servers knew of are lost. Those that a server here has in its
-        log, agreed on or not, are kept.
+        Writes that reached only the lost servers are gone, even if they were acknowledged.
+        Writes in a surviving server's log are kept, even if they were not committed.
         """;
 
     private final Path directory;

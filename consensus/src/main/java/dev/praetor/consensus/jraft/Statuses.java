@@ -42,7 +42,7 @@ final class Statuses {
     static Submission submission(Status status) {
         String message = String.valueOf(status.getErrorMsg());
         if (status.getRaftError() == RaftError.EBUSY) {
-            return new Submission.NotAccepted("the log is overloaded or changes its leader: " + message);
+            return new Submission.NotAccepted("Raft is overloaded or changing leaders: " + message);
         }
         if (status.getRaftError() == RaftError.EPERM) {
             if (message.equals("Is not leader.")) {

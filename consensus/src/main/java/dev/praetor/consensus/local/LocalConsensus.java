@@ -160,8 +160,8 @@ public final class LocalConsensus implements Consensus {
         }
         if (inFlight.incrementAndGet() > CAPACITY) {
             inFlight.decrementAndGet();
-            return Reply.of(
-                    new Submission.NotAccepted("the log is overloaded: " + CAPACITY + " commands wait to be applied"));
+            return Reply.of(new Submission.NotAccepted(
+                    "Raft is overloaded: " + CAPACITY + " commands are waiting to be applied"));
         }
         Proposal proposal = new Proposal(command, expectedTerm);
         queue.add(proposal);

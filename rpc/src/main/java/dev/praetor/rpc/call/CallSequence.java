@@ -18,19 +18,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The calls of one stream, answered strictly one after another (wire-rpc.md section 3): the next one begins when the reply of the one before has gone out. What
- * comes in meanwhile is kept and not granted anew, so that it stays within the stream's window.
+ * Serves the calls on one stream strictly in sequence (wire-rpc.md section 3): a call starts only after the previous
+ * response has been sent. Data that arrives meanwhile is buffered without a window update, so it stays within the
+ * stream's window.
  *
- * <p>A method's own error leaves the stream usable. After a call that was turned away before its method (unknown, ill-formed, undecodable) the stream ends, as
- * measured on Consul 1.21.4, and so it does, without an answer, when the header cannot be read.
+ * <p>An error returned by a method leaves the stream usable. A call rejected before it reaches its method (unknown,
+ * ill-formed or undecodable) closes the stream, as observed with Consul 1.21.4. An unreadable header closes it without
+ * a response.
  *
- * <p>Owned by the connection's event loop; replies may come on any thread.
+ * <p>Confined to the connection's event loop; replies may complete on any thread.
  */
 final class CallSequence {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.rpc");
 
-    /** What a caller is told when replies that nobody fetches take too much memory; Consul's agents try again upon it. */
+    /** The error returned when unread responses use too much memory. Consul agents retry on this message. */
     private static final String NO_ROOM = "rate limit exceeded, try again later or against a different server";
 
     /** Characters of an error message, which may quote the request. */
@@ -47,7 +49,7 @@ final class CallSequence {
     private @Nullable Reply<byte[]> executing;
     private boolean working;
     private boolean closed;
-    /** Counts calls, so that a reply that comes late is told from the present one's. */
+    /** Numbers the calls, to distinguish a late reply from the current one. */
     private int number;
 
     CallSequence(
@@ -66,7 +68,7 @@ final class CallSequence {
         this.reader = new MessageReader(limits.largestRequest(), budget);
     }
 
-    /** Bytes came in. */
+    /** Handles inbound bytes. */
     void data(ByteBuf bytes, int from, int to) {
         if (closed) {
             return;
@@ -78,13 +80,13 @@ final class CallSequence {
         work(bytes, from, to);
     }
 
-    /** Bytes that wait for the present call to end. */
+    /** Returns the number of bytes buffered behind the current call. */
     int keptBytes() {
         ByteBuf waiting = kept;
         return waiting == null ? 0 : waiting.readableBytes();
     }
 
-    /** Whether a request has begun to come in and is not complete. */
+    /** Returns whether a request is partially received. */
     boolean isWithinRequest() {
         return reader.isWithin();
     }
@@ -96,7 +98,7 @@ final class CallSequence {
     private void keep(ByteBuf bytes, int from, int to) {
         int size = to - from;
         if (!budget.take(size)) {
-            broken("messages under way take more memory than there is for them");
+            broken("incomplete messages exceed their memory limit");
             return;
         }
         ByteBuf waiting = kept;
@@ -107,7 +109,7 @@ final class CallSequence {
         waiting.writeBytes(bytes, from, size);
     }
 
-    /** What was written has gone out. */
+    /** Called when all written data has been sent. */
     void drained() {
         resume();
     }
@@ -141,7 +143,7 @@ final class CallSequence {
         sink.consumed(used - from);
     }
 
-    /** Reads calls and has them answered, until one is not at once. Answers the index up to which bytes were used. */
+    /** Reads and executes calls until one does not complete immediately. Returns the index of the first unused byte. */
     private int read(ByteBuf bytes, int from, int to) {
         working = true;
         int at = from;
@@ -212,12 +214,12 @@ final class CallSequence {
         });
     }
 
-    /** Never throws: this is the thread of whoever made the reply. */
+    /** Never throws, because it runs on the thread that completed the reply. */
     private void answerLater(int call, RequestHeader header, Outcome<byte[]> outcome) {
         try {
             loop.execute(() -> answer(call, header, outcome));
         } catch (RejectedExecutionException ended) {
-            // The loop has ended, and with it the connection.
+            // The event loop has shut down, so the connection is closed.
         }
     }
 
@@ -269,7 +271,7 @@ final class CallSequence {
         sink.end();
     }
 
-    /** The stream is over: the call under way is cancelled, what is kept let go of. Idempotent. */
+    /** Cancels the call in flight and releases the buffered data. Idempotent. */
     void close() {
         if (closed) {
             return;

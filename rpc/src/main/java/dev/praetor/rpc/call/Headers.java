@@ -8,10 +8,10 @@ import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 
-/** The headers before bodies, as bytes. */
+/** Encodes and decodes request and response headers. */
 public final class Headers {
 
-    /** The body of an error and of a reply that says nothing. */
+    /** The body of an error response or an empty response. */
     private static final byte[] EMPTY_MAP = {(byte) 0x80};
 
     /** In bytes. A request header holds only a method name and a sequence number, and the response repeats it. */

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts messages together, each a header value and a body value back to back, from bytes that come in pieces. A message that is there at once is copied once; of
- * one that comes in pieces no more is kept than has come. Owned by one thread.
+ * Assembles messages, each a header value followed by a body value, from fragmented input. A message that arrives whole
+ * is copied once. For a fragmented message, the buffer grows only with the bytes received. Not thread-safe.
  */
 public final class MessageReader {
 
@@ -26,10 +26,10 @@ public final class MessageReader {
     private boolean complete;
 
     /**
-     * Makes a reader of messages.
+     * Creates a reader.
      *
-     * @param limit the most bytes of a message
-     * @param budget what is kept counts against it
+     * @param limit the maximum message size in bytes
+     * @param budget charged for buffered bytes
      */
     public MessageReader(int limit, MemoryBudget budget) {
         this.limit = limit;
@@ -37,10 +37,10 @@ public final class MessageReader {
     }
 
     /**
-     * Takes in bytes until a message is complete; it is to be fetched before the next call.
+     * Consumes bytes until a message is complete. Take the message before calling this again.
      *
-     * @return the index up to which they were used
-     * @throws UndecodableException when there is no telling where the message ends, or it is too large
+     * @return the index of the first unused byte
+     * @throws UndecodableException if the message is malformed or too large
      */
     public int read(ByteBuf bytes, int from, int to) throws UndecodableException {
         int at = from;
@@ -66,7 +66,7 @@ public final class MessageReader {
                 // The caller can only be told about the limit if its header is known.
                 append(bytes, from, from + headerSize - size);
             }
-            throw UndecodableException.overLimit("a message of more than " + limit + " bytes is not taken");
+            throw UndecodableException.overLimit("message exceeds the limit of " + limit + " bytes");
         }
         append(bytes, from, to);
         return to;
@@ -78,7 +78,7 @@ public final class MessageReader {
             int grown = Math.max(Math.max(FIRST_SIZE, size + more), (int) Math.min(limit, held.length * 2L));
             requireHeadroom(grown);
             if (!budget.take(grown - held.length)) {
-                throw UndecodableException.overLimit("messages under way take more memory than there is for them");
+                throw UndecodableException.overLimit("incomplete messages exceed their memory limit");
             }
             held = Arrays.copyOf(held, grown);
         }
@@ -88,7 +88,7 @@ public final class MessageReader {
 
     private void finish(ByteBuf bytes, int from, int end) throws UndecodableException {
         if (size + (end - from) > limit) {
-            throw UndecodableException.overLimit("a message of more than " + limit + " bytes is not taken");
+            throw UndecodableException.overLimit("message exceeds the limit of " + limit + " bytes");
         }
         if (size == 0) {
             header = new byte[headerSize];
@@ -119,12 +119,12 @@ public final class MessageReader {
         return headerSize > 0 && headerSize <= size ? Arrays.copyOf(held, headerSize) : null;
     }
 
-    /** Whether a message is there to be fetched. */
+    /** Returns whether a complete message is available. */
     public boolean isComplete() {
         return complete;
     }
 
-    /** Whether a message has begun and is not complete. */
+    /** Returns whether a message is partially received. */
     public boolean isWithin() {
         return size > 0;
     }
@@ -137,14 +137,14 @@ public final class MessageReader {
         return body;
     }
 
-    /** The message was fetched. */
+    /** Moves on to the next message. */
     public void next() {
         complete = false;
         header = NOTHING;
         body = NOTHING;
     }
 
-    /** Lets go of what is kept. */
+    /** Releases the buffer. */
     public void release() {
         budget.give(held.length);
         held = NOTHING;

@@ -127,7 +127,7 @@ final class ArchiveInput extends InputStream {
             value.write(first, from, to - from);
             advance(to - from);
             if (value.size() + (end < 0 ? scanner.needs() : 0) > limit) {
-                throw new IOException("a message of more than " + limit + " bytes is not taken");
+                throw new IOException("message exceeds the limit of " + limit + " bytes");
             }
             if (end >= 0) {
                 return value.toByteArray();

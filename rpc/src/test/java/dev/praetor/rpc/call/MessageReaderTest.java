@@ -65,9 +65,9 @@ class MessageReaderTest {
 
     @Test
     void rejectsOversizedMessageBeforeItArrives() {
-        assertRefused(1000, "80db000003e8", "a message of more than 1000 bytes is not taken");
-        assertRefused(1000, "ddffffffff", "a message of more than 1000 bytes is not taken");
-        assertRefused(8, "80a9616161616161616161", "a message of more than 8 bytes is not taken");
+        assertRefused(1000, "80db000003e8", "message exceeds the limit of 1000 bytes");
+        assertRefused(1000, "ddffffffff", "message exceeds the limit of 1000 bytes");
+        assertRefused(8, "80a9616161616161616161", "message exceeds the limit of 8 bytes");
     }
 
     @Test
@@ -77,7 +77,7 @@ class MessageReaderTest {
         MessageReader reader = new MessageReader(1 << 30, small);
 
         assertThatThrownBy(() -> reader.read(Unpooled.wrappedBuffer(start), 0, start.length))
-                .hasMessage("messages under way take more memory than there is for them");
+                .hasMessage("incomplete messages exceed their memory limit");
         assertThat(small.taken()).isZero();
     }
 

@@ -254,7 +254,7 @@ class ArchiveExchangeTest {
         await().until(() -> failures.size() == 4);
         assertThat(failures)
                 .containsExactlyInAnyOrder(
-                        "a message of more than 10 bytes is not taken",
+                        "message exceeds the limit of 10 bytes",
                         "codec.decoder: currentEncodedType: Undeciphered descriptor: Unrecognized descriptor byte: "
                                 + "hex: c1, dec: 193",
                         "unexpected EOF",
