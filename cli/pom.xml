@@ -28,7 +28,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- Joins texts by plain code. The usual way generates some when it first runs, a tenth of a short command's time. -->
+            <!-- Compile string concatenation inline. The default generates code at run time, which costs a tenth of a short command's time. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
           <annotationProcessorPaths combine.children="append">

@@ -35,7 +35,7 @@ import dev.praetor.cli.command.acl.token.TokenDeleteCommand;
 import dev.praetor.cli.command.acl.token.TokenReadCommand;
 import dev.praetor.cli.command.acl.token.TokenUpdateCommand;
 
-/** The commands of access control. A switch for the same reason as in {@link Commands}. */
+/** Creates the {@code acl} commands. Uses a switch for the same reason as {@link Commands}. */
 final class AclCommands {
 
     private AclCommands() {}
@@ -45,25 +45,25 @@ final class AclCommands {
             case "acl" -> new GroupCommand("""
                 Usage: praetor acl <subcommand> [options] [args]
 
-                  Looks after access control: tokens, the policies and roles that say what a token
-                  may do, and logins by which others get tokens.
+                  Manages access control lists (ACLs): tokens, the policies and roles that grant
+                  them permissions, and the auth methods that issue tokens at login.
 
                       $ praetor acl bootstrap
                       $ praetor acl policy create -name=app-read -rules=@app.hcl
                       $ praetor acl token create -policy-name=app-read
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, Commands.listOf("acl"));
             case "acl auth-method" -> new GroupCommand("""
                 Usage: praetor acl auth-method <subcommand> [options] [args]
 
-                  Looks after auth methods. They let somebody log in with what another system
-                  vouches for: Kubernetes, an issuer of JWTs, AWS.
+                  Manages auth methods. An auth method exchanges a credential from Kubernetes, a
+                  JWT issuer or AWS IAM for an ACL token.
 
                       $ praetor acl auth-method create -type=jwt -name=ci -config=@ci.json
                       $ praetor acl auth-method list
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, Commands.listOf("acl auth-method"));
             case "acl auth-method create" -> new MethodCreateCommand();
             case "acl auth-method delete" -> new MethodDeleteCommand();
@@ -73,13 +73,14 @@ final class AclCommands {
             case "acl binding-rule" -> new GroupCommand("""
                 Usage: praetor acl binding-rule <subcommand> [options] [args]
 
-                  Looks after binding rules. They say what those get who log in by an auth method.
+                  Manages binding rules, which decide the roles, policies and identities of a
+                  token issued by an auth method.
 
                       $ praetor acl binding-rule create -method=ci -bind-type=role \\
                             -bind-name=deployers
                       $ praetor acl binding-rule list
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, Commands.listOf("acl binding-rule"));
             case "acl binding-rule create" -> new BindingRuleCreateCommand();
             case "acl binding-rule delete" -> new BindingRuleDeleteCommand();
@@ -90,12 +91,13 @@ final class AclCommands {
             case "acl policy" -> new GroupCommand("""
                 Usage: praetor acl policy <subcommand> [options] [args]
 
-                  Looks after policies: sets of rules under a name, which tokens and roles have.
+                  Manages ACL policies. A policy is a named set of rules that can be attached to
+                  tokens and roles.
 
                       $ praetor acl policy create -name=app-read -rules=@app.hcl
                       $ praetor acl policy read -name=app-read
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, Commands.listOf("acl policy"));
             case "acl policy create" -> new PolicyCreateCommand();
             case "acl policy delete" -> new PolicyDeleteCommand();
@@ -105,12 +107,13 @@ final class AclCommands {
             case "acl role" -> new GroupCommand("""
                 Usage: praetor acl role <subcommand> [options] [args]
 
-                  Looks after roles: policies and identities that several tokens have in common.
+                  Manages ACL roles. A role is a named set of policies and identities that
+                  several tokens can share.
 
                       $ praetor acl role create -name=developers -policy-name=app-read
                       $ praetor acl role list
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, Commands.listOf("acl role"));
             case "acl role create" -> new RoleCreateCommand();
             case "acl role delete" -> new RoleDeleteCommand();
@@ -121,13 +124,13 @@ final class AclCommands {
             case "acl templated-policy" -> new GroupCommand("""
                 Usage: praetor acl templated-policy <subcommand> [options] [args]
 
-                  Shows templated policies, which are there for common cases and need nothing but
-                  a name.
+                  Shows templated policies: built-in policies for common cases that take a
+                  variable, such as a service name.
 
                       $ praetor acl templated-policy list
                       $ praetor acl templated-policy preview -name=builtin/service -var=name:web
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, Commands.listOf("acl templated-policy"));
             case "acl templated-policy list" -> new TemplatedPolicyListCommand();
             case "acl templated-policy preview" -> new TemplatedPolicyPreviewCommand();
@@ -135,13 +138,13 @@ final class AclCommands {
             case "acl token" -> new GroupCommand("""
                 Usage: praetor acl token <subcommand> [options] [args]
 
-                  Looks after tokens. The secret of a token is what a request shows, its accessor
-                  ID is how the token is spoken of.
+                  Manages ACL tokens. Clients authenticate with a token's secret ID. Its
+                  accessor ID identifies the token without revealing the secret.
 
                       $ praetor acl token create -description="web servers" -service-identity=web
                       $ praetor acl token read -accessor-id=4be56c77
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, Commands.listOf("acl token"));
             case "acl token clone" -> new TokenCloneCommand();
             case "acl token create" -> new TokenCreateCommand();

@@ -2,15 +2,15 @@ package dev.praetor.cli;
 
 import java.util.List;
 
-/** A command: it runs once, on one thread. */
+/** A CLI command. Each instance runs once, on one thread. */
 public interface Command {
 
-    /** What a run returns to have its help printed on the error stream, with exit code 1. */
+    /** Returned by {@link #run} to print the help text to standard error and exit with code 1. */
     int SHOW_HELP = -1;
 
-    /** Runs and returns the exit code, or {@link #SHOW_HELP}. */
+    /** Runs the command and returns its exit code, or {@link #SHOW_HELP}. */
     int run(List<String> arguments, Terminal terminal);
 
-    /** The help text, without a final newline. */
+    /** Returns the help text, without a trailing newline. */
     String help();
 }

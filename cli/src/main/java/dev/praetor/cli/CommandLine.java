@@ -4,7 +4,8 @@ import java.nio.file.InvalidPathException;
 import java.util.List;
 
 /**
- * Finds the command in a command line and runs it: the rules of cli.md section 1 about help, versions, groups and exit codes.
+ * Dispatches a command line to its command, following the rules for help, versions, groups and exit codes in cli.md
+ * section 1.
  */
 public final class CommandLine {
 
@@ -12,7 +13,7 @@ public final class CommandLine {
 
     private CommandLine() {}
 
-    /** Runs a command line (without the program's name) and returns the exit code. */
+    /** Runs a command line (without the program name) and returns the exit code. */
     public static int run(List<String> arguments, Terminal terminal) {
         String completed = terminal.environment().getOrDefault("COMP_LINE", "");
         if (!completed.isEmpty()) {
@@ -69,7 +70,7 @@ public final class CommandLine {
         try {
             code = command.run(arguments, terminal);
         } catch (InvalidPathException e) {
-            terminal.error().println("Error! No file can have this name: " + e.getInput());
+            terminal.error().println("Error! Invalid file name: " + e.getInput());
             return 1;
         }
         if (code == Command.SHOW_HELP) {

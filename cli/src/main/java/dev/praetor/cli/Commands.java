@@ -58,116 +58,116 @@ import dev.praetor.cli.command.watch.WatchCommand;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All commands that exist. A switch and not a map, so that a run loads the classes of its own command only. */
+/** The registry of commands. Uses a switch instead of a map so that only the selected command's classes are loaded. */
 final class Commands {
 
     /** Names and synopses, sorted. */
     private static final String[][] NAMES = {
-        {"acl", "Looks after tokens, policies and who may do what"},
-        {"acl auth-method", "Looks after the ways to log in"},
+        {"acl", "Manages ACL tokens, policies and roles"},
+        {"acl auth-method", "Manages auth methods"},
         {"acl auth-method create", "Creates an auth method"},
         {"acl auth-method delete", "Deletes an auth method"},
-        {"acl auth-method list", "Lists the auth methods"},
+        {"acl auth-method list", "Lists auth methods"},
         {"acl auth-method read", "Shows an auth method"},
-        {"acl auth-method update", "Changes an auth method"},
-        {"acl binding-rule", "Looks after what a login gives"},
+        {"acl auth-method update", "Updates an auth method"},
+        {"acl binding-rule", "Manages binding rules"},
         {"acl binding-rule create", "Creates a binding rule"},
         {"acl binding-rule delete", "Deletes a binding rule"},
-        {"acl binding-rule list", "Lists the binding rules"},
+        {"acl binding-rule list", "Lists binding rules"},
         {"acl binding-rule read", "Shows a binding rule"},
-        {"acl binding-rule update", "Changes a binding rule"},
-        {"acl bootstrap", "Creates the first token"},
-        {"acl policy", "Looks after policies"},
+        {"acl binding-rule update", "Updates a binding rule"},
+        {"acl bootstrap", "Creates the initial management token"},
+        {"acl policy", "Manages ACL policies"},
         {"acl policy create", "Creates a policy"},
         {"acl policy delete", "Deletes a policy"},
-        {"acl policy list", "Lists the policies"},
+        {"acl policy list", "Lists policies"},
         {"acl policy read", "Shows a policy"},
-        {"acl policy update", "Changes a policy"},
-        {"acl role", "Looks after roles"},
+        {"acl policy update", "Updates a policy"},
+        {"acl role", "Manages ACL roles"},
         {"acl role create", "Creates a role"},
         {"acl role delete", "Deletes a role"},
-        {"acl role list", "Lists the roles"},
+        {"acl role list", "Lists roles"},
         {"acl role read", "Shows a role"},
-        {"acl role update", "Changes a role"},
-        {"acl set-agent-token", "Gives the agent a token for its own requests"},
+        {"acl role update", "Updates a role"},
+        {"acl set-agent-token", "Sets a token that the agent uses for its own requests"},
         {"acl templated-policy", "Shows templated policies"},
-        {"acl templated-policy list", "Lists the templated policies"},
-        {"acl templated-policy preview", "Shows what a templated policy becomes for a name"},
-        {"acl templated-policy read", "Explains a templated policy"},
-        {"acl token", "Looks after tokens"},
-        {"acl token clone", "Creates a token that may do what another one may"},
+        {"acl templated-policy list", "Lists templated policies"},
+        {"acl templated-policy preview", "Renders a templated policy with the given variables"},
+        {"acl templated-policy read", "Shows a templated policy and its variables"},
+        {"acl token", "Manages ACL tokens"},
+        {"acl token clone", "Creates a token with the same permissions as another"},
         {"acl token create", "Creates a token"},
         {"acl token delete", "Deletes a token"},
-        {"acl token list", "Lists the tokens"},
+        {"acl token list", "Lists tokens"},
         {"acl token read", "Shows a token"},
-        {"acl token update", "Changes a token"},
-        {"agent", "Runs an agent"},
-        {"catalog", "Reads the catalog of nodes and services"},
-        {"catalog datacenters", "Lists the datacenters"},
-        {"catalog nodes", "Lists the nodes of a datacenter"},
-        {"catalog services", "Lists the services of a datacenter"},
-        {"config", "Looks after configuration entries"},
-        {"config delete", "Deletes a configuration entry"},
-        {"config list", "Lists the configuration entries of a kind"},
-        {"config read", "Shows a configuration entry"},
-        {"config write", "Writes a configuration entry"},
-        {"debug", "Records an agent into an archive"},
-        {"event", "Fires an event of your own"},
-        {"exec", "Has nodes run a command"},
-        {"force-leave", "Has the cluster take a failed member for one that left"},
-        {"info", "Shows the agent's figures for debugging"},
-        {"intention", "Says which services may connect to which"},
-        {"intention check", "Tells whether a service may connect to another"},
+        {"acl token update", "Updates a token"},
+        {"agent", "Runs a server or client agent"},
+        {"catalog", "Queries the catalog of nodes and services"},
+        {"catalog datacenters", "Lists known datacenters"},
+        {"catalog nodes", "Lists the nodes in a datacenter"},
+        {"catalog services", "Lists the services in a datacenter"},
+        {"config", "Manages config entries"},
+        {"config delete", "Deletes a config entry"},
+        {"config list", "Lists the config entries of a kind"},
+        {"config read", "Shows a config entry"},
+        {"config write", "Creates or updates a config entry"},
+        {"debug", "Captures an agent's logs, metrics and profiles for debugging"},
+        {"event", "Fires a user event"},
+        {"exec", "Runs a command on remote nodes"},
+        {"force-leave", "Marks a failed member as left"},
+        {"info", "Shows the agent's runtime statistics"},
+        {"intention", "Manages intentions, which authorize connections between services"},
+        {"intention check", "Checks whether a service may connect to another"},
         {"intention create", "Allows or denies connections between two services"},
         {"intention delete", "Deletes an intention"},
         {"intention get", "Shows an intention"},
-        {"intention list", "Lists the intentions"},
-        {"intention match", "Lists the intentions that are about a service"},
-        {"join", "Has the agent join a cluster"},
-        {"keygen", "Makes a key for the encryption of gossip"},
-        {"keyring", "Lists and changes the keys of gossip"},
+        {"intention list", "Lists intentions"},
+        {"intention match", "Lists the intentions that apply to a service"},
+        {"join", "Joins the agent to a cluster"},
+        {"keygen", "Generates a gossip encryption key"},
+        {"keyring", "Manages gossip encryption keys"},
         {"kv", "Reads and writes the key/value store"},
-        {"kv delete", "Removes keys"},
-        {"kv export", "Prints a tree of keys as JSON"},
+        {"kv delete", "Deletes a key or a prefix"},
+        {"kv export", "Exports keys as JSON"},
         {"kv get", "Reads or lists keys"},
-        {"kv import", "Writes a tree of keys given as JSON"},
+        {"kv import", "Imports keys from JSON"},
         {"kv put", "Writes a key"},
-        {"leave", "Makes the agent leave the cluster and shut down"},
-        {"lock", "Runs a program while a lock is held"},
-        {"login", "Gets a token from an auth method"},
-        {"logout", "Gives a token of a login back"},
-        {"maint", "Takes the node or a service out of use, and back"},
-        {"members", "Lists the members of the cluster"},
-        {"monitor", "Prints the agent's log while it is written"},
-        {"operator", "Looks after the servers"},
-        {"operator autopilot", "Reads and changes how the leader looks after the servers"},
-        {"operator autopilot get-config", "Shows autopilot's settings"},
-        {"operator autopilot set-config", "Changes autopilot's settings"},
-        {"operator autopilot state", "Shows the health of the servers"},
-        {"operator raft", "Reads and changes the servers that Raft counts"},
-        {"operator raft list-peers", "Lists the servers that Raft counts"},
-        {"operator raft remove-peer", "Takes a server that is gone out of Raft"},
-        {"operator raft transfer-leader", "Has another server lead"},
-        {"operator usage", "Counts what is registered"},
+        {"leave", "Leaves the cluster gracefully and stops the agent"},
+        {"lock", "Runs a command while holding a distributed lock"},
+        {"login", "Logs in with an auth method to obtain an ACL token"},
+        {"logout", "Deletes a token created by login"},
+        {"maint", "Turns maintenance mode on or off for a node or service"},
+        {"members", "Lists cluster members"},
+        {"monitor", "Streams the agent's logs"},
+        {"operator", "Manages Raft peers and autopilot, and reports usage"},
+        {"operator autopilot", "Configures autopilot and shows server health"},
+        {"operator autopilot get-config", "Shows the autopilot configuration"},
+        {"operator autopilot set-config", "Updates the autopilot configuration"},
+        {"operator autopilot state", "Shows server health and failure tolerance"},
+        {"operator raft", "Manages the Raft peer set"},
+        {"operator raft list-peers", "Lists the Raft peers"},
+        {"operator raft remove-peer", "Removes a server from the Raft peer set"},
+        {"operator raft transfer-leader", "Transfers leadership to another server"},
+        {"operator usage", "Reports catalog usage"},
         {"operator usage instances", "Counts services, instances and nodes"},
-        {"reload", "Has the agent read its configuration again"},
-        {"rtt", "Estimates the time between two nodes"},
-        {"services", "Registers services with the agent"},
-        {"services deregister", "Takes services back from the agent"},
+        {"reload", "Reloads the agent's configuration"},
+        {"rtt", "Estimates the round-trip time between two nodes"},
+        {"services", "Registers and deregisters services"},
+        {"services deregister", "Deregisters services from the agent"},
         {"services register", "Registers services with the agent"},
-        {"snapshot", "Saves, restores and shows the state of the servers"},
-        {"snapshot decode", "Prints the records of an archive"},
-        {"snapshot inspect", "Tells what is in an archive"},
-        {"snapshot restore", "Restores the state of the servers from an archive"},
-        {"snapshot save", "Saves the state of the servers as an archive"},
-        {"tls", "Makes certificates for agents"},
-        {"tls ca", "Makes authorities"},
-        {"tls ca create", "Makes an authority"},
-        {"tls cert", "Makes certificates"},
-        {"tls cert create", "Makes a certificate"},
-        {"validate", "Checks configuration files"},
+        {"snapshot", "Saves, restores and inspects snapshots of the cluster state"},
+        {"snapshot decode", "Prints a snapshot's records as JSON"},
+        {"snapshot inspect", "Summarizes the contents of a snapshot"},
+        {"snapshot restore", "Restores the cluster state from a snapshot"},
+        {"snapshot save", "Saves a snapshot of the cluster state"},
+        {"tls", "Creates a CA and TLS certificates for agents"},
+        {"tls ca", "Creates certificate authorities (CAs)"},
+        {"tls ca create", "Creates a CA certificate and key"},
+        {"tls cert", "Creates TLS certificates"},
+        {"tls cert create", "Creates a certificate and key signed by a CA"},
+        {"validate", "Validates configuration files"},
         {"version", "Prints the version"},
-        {"watch", "Runs a program when something in the cluster changes"},
+        {"watch", "Watches for changes and runs a handler"},
     };
 
     private Commands() {}
@@ -181,14 +181,14 @@ final class Commands {
             case "catalog" -> new GroupCommand("""
                 Usage: praetor catalog <subcommand> [options] [args]
 
-                  Reads the catalog: what the servers know of nodes and services, in contrast
-                  to what one agent knows of its own.
+                  Queries the catalog, the servers' registry of all nodes and services that is
+                  used for service discovery.
 
                       $ praetor catalog datacenters
                       $ praetor catalog nodes -service=web
                       $ praetor catalog services -tags
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("catalog"));
             case "catalog datacenters" -> new CatalogDatacentersCommand();
             case "catalog nodes" -> new CatalogNodesCommand();
@@ -196,15 +196,15 @@ final class Commands {
             case "config" -> new GroupCommand("""
                 Usage: praetor config <subcommand> [options] [args]
 
-                  Looks after configuration entries: settings for services, gateways and the
-                  whole mesh that the servers keep.
+                  Manages config entries, the central configuration for services, gateways and
+                  the service mesh.
 
                       $ praetor config write web.hcl
                       $ praetor config read -kind service-defaults -name web
                       $ praetor config list -kind service-defaults
                       $ praetor config delete -kind service-defaults -name web
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("config"));
             case "config delete" -> new ConfigDeleteCommand();
             case "config list" -> new ConfigListCommand();
@@ -218,15 +218,15 @@ final class Commands {
             case "intention" -> new GroupCommand("""
                 Usage: praetor intention <subcommand> [options] [args]
 
-                  Intentions say which services may connect to which. The one that names the
-                  services most exactly decides.
+                  Manages intentions, which allow or deny connections between services. If
+                  several intentions match a connection, the most specific one applies.
 
                       $ praetor intention create web db
                       $ praetor intention create -deny '*' db
                       $ praetor intention check web db
                       $ praetor intention match db
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("intention"));
             case "intention check" -> new IntentionCheckCommand();
             case "intention create" -> new IntentionCreateCommand();
@@ -240,13 +240,13 @@ final class Commands {
             case "kv" -> new GroupCommand("""
                 Usage: praetor kv <subcommand> [options] [args]
 
-                  Works with the key/value store. Write a key, read it back, remove it:
+                  Reads and writes the key/value (KV) store.
 
                       $ praetor kv put redis/config/connections 5
                       $ praetor kv get redis/config/connections
                       $ praetor kv delete redis/config/connections
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("kv"));
             case "kv delete" -> new KvDeleteCommand();
             case "kv export" -> new KvExportCommand();
@@ -263,21 +263,21 @@ final class Commands {
             case "operator" -> new GroupCommand("""
                 Usage: praetor operator <subcommand> [options]
 
-                  Looks after the servers of a cluster: those that Raft counts, and how the
-                  leader sees their health.
+                  Tools for cluster operators: manage the Raft peer set, configure autopilot,
+                  check server health and report usage.
 
                       $ praetor operator raft list-peers
                       $ praetor operator autopilot state
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("operator"));
             case "operator autopilot" -> new GroupCommand("""
                 Usage: praetor operator autopilot <subcommand> [options]
 
-                  The leader looks after the servers: it takes dead ones out and lets new ones
-                  vote once they have been healthy for a while.
+                  Configures autopilot and shows its state. Autopilot runs on the leader. It
+                  removes dead servers and promotes new servers to voters once they are stable.
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("operator autopilot"));
             case "operator autopilot get-config" -> new AutopilotGetConfigCommand();
             case "operator autopilot set-config" -> new AutopilotSetConfigCommand();
@@ -285,9 +285,9 @@ final class Commands {
             case "operator raft" -> new GroupCommand("""
                 Usage: praetor operator raft <subcommand> [options]
 
-                  Reads and changes the list of the servers that Raft counts.
+                  Lists and removes Raft peers, and transfers leadership.
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("operator raft"));
             case "operator raft list-peers" -> new RaftListPeersCommand();
             case "operator raft remove-peer" -> new RaftRemovePeerCommand();
@@ -295,11 +295,11 @@ final class Commands {
             case "operator usage" -> new GroupCommand("""
                 Usage: praetor operator usage <subcommand> [options] [args]
 
-                  Counts what is registered in the cluster.
+                  Reports how many nodes, services and service instances are registered.
 
                       $ praetor operator usage instances
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("operator usage"));
             case "operator usage instances" -> new UsageInstancesCommand();
             case "reload" -> new ReloadCommand();
@@ -307,28 +307,29 @@ final class Commands {
             case "services" -> new GroupCommand("""
                 Usage: praetor services <subcommand> [options] [args]
 
-                  Registers services with the agent and takes them back. Services that belong
-                  to a machine are better kept in its agent's configuration.
+                  Registers and deregisters services with the local agent. If a service always
+                  runs on the same node, consider defining it in the agent's configuration
+                  instead.
 
                       $ praetor services register web.json
                       $ praetor services deregister -id=web
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("services"));
             case "services deregister" -> new ServicesDeregisterCommand();
             case "services register" -> new ServicesRegisterCommand();
             case "snapshot" -> new GroupCommand("""
                 Usage: praetor snapshot <subcommand> [options] [args]
 
-                  Saves the whole state of the servers at one moment and restores it: keys,
-                  the catalog, sessions, prepared queries, ACLs and the rest. Archives are
-                  Consul's own.
+                  Backs up and restores the cluster state. A snapshot is a point-in-time copy of
+                  the KV store, catalog, sessions, prepared queries, ACLs and all other server
+                  state, in Consul's snapshot format.
 
                       $ praetor snapshot save backup.snap
                       $ praetor snapshot inspect backup.snap
                       $ praetor snapshot restore backup.snap
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("snapshot"));
             case "snapshot decode" -> new SnapshotDecodeCommand();
             case "snapshot inspect" -> new SnapshotInspectCommand();
@@ -337,34 +338,34 @@ final class Commands {
             case "tls" -> new GroupCommand("""
                 Usage: praetor tls <subcommand> <subcommand> [options]
 
-                  Makes the certificates that agents need to speak TLS with each other: an
-                  authority first, with it one certificate for each server and client.
+                  Creates the certificates for TLS between agents. Create a certificate
+                  authority (CA) first, then a certificate for each server and client.
 
                       $ praetor tls ca create
                       $ praetor tls cert create -server
                       $ praetor tls cert create -client
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("tls"));
             case "tls ca" -> new GroupCommand("""
                 Usage: praetor tls ca <subcommand> [options]
 
-                  Makes authorities, which sign the certificates of agents.
+                  Creates a certificate authority (CA) for signing agent certificates.
 
                       $ praetor tls ca create
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("tls ca"));
             case "tls ca create" -> new TlsCaCreateCommand();
             case "tls cert" -> new GroupCommand("""
                 Usage: praetor tls cert <subcommand> [options]
 
-                  Makes certificates for agents.
+                  Creates TLS certificates for agents.
 
                       $ praetor tls cert create -server
                       $ praetor tls cert create -server -ca my-ca.pem -key my-ca-key.pem
 
-                  Each subcommand explains itself with -h.
+                  Run a subcommand with -h for details.
                 """, listOf("tls cert"));
             case "tls cert create" -> new TlsCertCreateCommand();
             case "validate" -> new ValidateCommand();
@@ -374,7 +375,7 @@ final class Commands {
         };
     }
 
-    /** The longest command name that the words begin with, empty when there is none. */
+    /** Returns the longest command name that is a prefix of {@code words}, or an empty string if there is none. */
     static String longest(List<String> words) {
         String found = "";
         StringBuilder name = new StringBuilder();
@@ -392,7 +393,7 @@ final class Commands {
         return found;
     }
 
-    /** The list of all commands. */
+    /** Returns the top-level help text. */
     static String list() {
         return """
             Usage: praetor [--version] [--help] <command> [<args>]
@@ -401,7 +402,7 @@ final class Commands {
             """ + lines("");
     }
 
-    /** The names of a command's subcommands, sorted; of the commands themselves for an empty name. */
+    /** Returns the sorted subcommand names of {@code command}, or the top-level commands if it is empty. */
     static List<String> subcommands(String command) {
         String prefix = command.isEmpty() ? "" : command + " ";
         List<String> names = new ArrayList<>();
@@ -413,7 +414,7 @@ final class Commands {
         return names;
     }
 
-    /** The part of a group's help that lists its subcommands. */
+    /** Returns the "Subcommands" section of a group's help text. */
     static String listOf(String group) {
         return "Subcommands:\n" + lines(group + " ").stripTrailing();
     }

@@ -3,10 +3,7 @@ package dev.praetor.cli;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * What a shell may put in place of the last word of a command line, for {@code complete -C praetor praetor}: names of
- * commands, as Consul completes them. Pure.
- */
+/** Shell completion for {@code complete -C praetor praetor}. Completes command names, as Consul does. */
 final class Completion {
 
     private static final List<String> FLAGS = List.of("-help", "-version");
@@ -14,9 +11,9 @@ final class Completion {
     private Completion() {}
 
     /**
-     * The candidates, sorted.
+     * Returns the sorted candidates for the last word.
      *
-     * @param line as the shell gives it in {@code COMP_LINE}, beginning with the program
+     * @param line the value of {@code COMP_LINE}, including the program name
      */
     static List<String> of(String line) {
         String[] words = line.stripLeading().split("\\s+", -1);

@@ -8,7 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The entry point of the program. */
+/** The entry point of the {@code praetor} binary. */
 public final class Main {
 
     private Main() {}
@@ -23,10 +23,10 @@ public final class Main {
         terminal.out().flush();
         terminal.error().flush();
         if (arguments.length > 0 && arguments[0].equals("agent")) {
-            // Runs what the JVM's own tools do at the end, such as writing a flight recording.
+            // Run shutdown hooks, which JVM tools need, for example to write a flight recording.
             System.exit(code);
         }
-        // System.exit would look through all jars for a logger, which takes a quarter of a short command's time.
+        // System.exit scans all jars for a logger, which takes a quarter of a short command's run time.
         Runtime.getRuntime().halt(code);
     }
 

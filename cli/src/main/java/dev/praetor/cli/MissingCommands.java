@@ -2,7 +2,7 @@ package dev.praetor.cli;
 
 import java.util.List;
 
-/** Commands that Consul has and this program does not have yet: they are told apart from words that are no command at all. */
+/** Consul commands that Praetor does not implement yet. They get a different error from unknown commands. */
 final class MissingCommands {
 
     private static final List<String> NAMES =
@@ -10,7 +10,7 @@ final class MissingCommands {
 
     private MissingCommands() {}
 
-    /** The missing command that the words begin with, empty when there is none. */
+    /** Returns the unimplemented command that {@code words} starts with, or an empty string. */
     static String find(List<String> words) {
         for (String name : NAMES) {
             List<String> parts = List.of(name.split(" ", -1));

@@ -5,23 +5,27 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Tells whether a stream of this process ends on a screen, where its first lines may be gone before somebody reads them. */
+/** Detects whether a standard stream is attached to a terminal, where long output scrolls out of view. */
 final class Screen {
 
     private Screen() {}
 
-    /** Whether standard output does. */
+    /** Whether standard output is a terminal. */
     static boolean showsOutput() {
         return isScreen(Path.of("/proc/self/fd/1"));
     }
 
-    /** Whether the error stream does. */
+    /** Whether standard error is a terminal. */
     static boolean showsErrors() {
         return isScreen(Path.of("/proc/self/fd/2"));
     }
 
-    /** Whether an open file does; where the system has no such links, whether this process was started from a screen at all. */
-    @SuppressWarnings("SystemConsoleNull") // since JDK 25 it is null again when the streams are redirected
+    /**
+     * Whether a file descriptor link points to a terminal. On systems without such links, falls back to whether the
+     * process has a console.
+     */
+    @SuppressWarnings(
+            "SystemConsoleNull") // since JDK 25, System.console() is null again when the streams are redirected
     static boolean isScreen(Path openFile) {
         try {
             Path file = Files.readSymbolicLink(openFile);

@@ -5,14 +5,14 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.Map;
 
-/** What a command talks to: its streams and its environment variables. */
+/** A command's standard streams and environment variables. */
 public record Terminal(InputStream in, PrintStream out, PrintStream error, Map<String, String> environment) {
 
     /**
-     * Whether these are the streams of this process: a child may then use them itself, and signals are meant for the command. Otherwise somebody runs the
-     * command inside of a program.
+     * Whether the command uses this process's standard streams, as opposed to running inside another program. If so,
+     * child processes can inherit the streams and the command handles signals.
      */
-    @SuppressWarnings("ReferenceEquality") // the very stream
+    @SuppressWarnings("ReferenceEquality") // identity comparison is intended
     public boolean isProcess() {
         return in == System.in;
     }
@@ -29,14 +29,14 @@ public record Terminal(InputStream in, PrintStream out, PrintStream error, Map<S
                 : name;
     }
 
-    /** Whether the error stream ends on a screen; otherwise a program or a file takes it, byte by byte as Consul writes it. */
+    /** Whether standard error is a terminal. If it is not, the output must match Consul's byte for byte. */
     public boolean showsErrors() {
         return isProcess() && Screen.showsErrors();
     }
 
     /**
-     * An environment variable without the spaces and line ends around it, empty when it is not set. Files of variables that were saved on Windows give each
-     * value a carriage return.
+     * Returns an environment variable without surrounding whitespace, or an empty string if it is not set. Environment
+     * files saved on Windows leave a carriage return after each value.
      */
     public String variable(String name) {
         return environment.getOrDefault(name, "").strip();

@@ -1,4 +1,4 @@
-/** The command line: the entry point, what a command is, and the terminal it talks to. */
+/** The command-line interface: the entry point, command dispatch and terminal I/O. */
 @NullMarked
 package dev.praetor.cli;
 

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No command line, no file and no answer of an agent ends a command otherwise than with a code of its own: seeded
- * random flags, arguments, files, and answers of random JSON, cut JSON and odd statuses.
+ * Checks that commands always finish with a regular exit code. Feeds them seeded random flags, arguments and files, and
+ * agent responses with random JSON, truncated JSON and unusual statuses.
  */
 class CommandFuzzTest {
 
@@ -185,7 +185,7 @@ class CommandFuzzTest {
             "\u0000",
             "token");
 
-    private static volatile Random answers = new Random(0);
+    private static volatile Random responses = new Random(0);
 
     private static HttpServer server;
     private static String address;
@@ -198,7 +198,7 @@ class CommandFuzzTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         server.createContext("/", exchange -> {
             exchange.getRequestBody().readAllBytes();
-            Random random = answers;
+            Random random = responses;
             StringBuilder text = new StringBuilder();
             json(random, text, 0);
             if (random.nextInt(5) == 0) {
@@ -282,10 +282,10 @@ class CommandFuzzTest {
     }
 
     @Test
-    void endsWithACodeOfItsOwnWhateverComes() throws IOException {
+    void neverThrowsOnRandomInput() throws IOException {
         for (int seed = 0; seed < ROUNDS; seed++) {
             Random random = new Random(seed);
-            answers = new Random(seed);
+            responses = new Random(seed);
             List<String> arguments = new ArrayList<>();
             String command = pick(random, COMMANDS);
             if (!command.isEmpty()) {

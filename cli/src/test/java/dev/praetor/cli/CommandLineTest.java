@@ -23,9 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * cli.md sections 1 and the rows of kv, members, info and version, against an agent that says what the test tells it.
- */
+/** Tests cli.md section 1 and the kv, members, info and version rows against an agent with scripted responses. */
 class CommandLineTest {
 
     private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -34,7 +32,7 @@ class CommandLineTest {
     private final ByteArrayOutputStream error = new ByteArrayOutputStream();
     private HttpServer agent;
     private volatile int status = 200;
-    private volatile String answer = "true";
+    private volatile String response = "true";
     private String input = "";
 
     @BeforeEach
@@ -52,7 +50,7 @@ class CommandLineTest {
                 exchange.close();
                 return;
             }
-            byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = response.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(status, bytes.length);
             exchange.getResponseBody().write(bytes);
             exchange.close();
@@ -86,7 +84,7 @@ class CommandLineTest {
     }
 
     @Test
-    void listsCommandsOnTheErrorStreamWithoutAKnownOne() {
+    void listsCommandsOnStandardErrorForAnUnknownCommand() {
         for (String[] arguments : new String[][] {{}, {"bogus"}, {"help"}, {""}, {"KV"}, {"--bogus"}}) {
             assertThat(run(arguments)).isEqualTo(127);
             assertThat(error())
@@ -97,7 +95,7 @@ class CommandLineTest {
     }
 
     @Test
-    void showsHelpOnRequestWithoutDoingAnything() {
+    void printsHelpWithoutContactingTheAgent() {
         assertThat(run("kv", "get", "a", "-h")).isZero();
         assertThat(out())
                 .startsWith("Usage: praetor kv get [options] [KEY_OR_PREFIX]\n")
@@ -108,7 +106,7 @@ class CommandLineTest {
     }
 
     @Test
-    void saysWhichCommandOfConsulIsMissing() {
+    void reportsUnimplementedConsulCommands() {
         assertThat(run("connect", "envoy", "a")).isEqualTo(127);
         assertThat(error()).isEqualTo("Praetor does not have Consul's command \"connect\" yet.\n");
         assertThat(run("peering", "-h")).isEqualTo(127);
@@ -120,14 +118,14 @@ class CommandLineTest {
     }
 
     @Test
-    void failsForAGroupAlone() {
+    void failsForAGroupWithoutASubcommand() {
         assertThat(run("kv")).isEqualTo(1);
         assertThat(run("kv", "bogus")).isEqualTo(1);
         assertThat(error()).startsWith("Usage: praetor kv <subcommand> [options] [args]\n");
     }
 
     @Test
-    void printsTheVersionForFlagsToo() {
+    void acceptsVersionAsAFlag() {
         assertThat(run("--version")).isZero();
         assertThat(out()).startsWith("Consul v1.21.4\nRevision ").contains("compatible agents)\nPraetor ");
         assertThat(run("version", "-format=xml")).isEqualTo(1);
@@ -147,20 +145,20 @@ class CommandLineTest {
     }
 
     @Test
-    void tellsWhyAKeyWasNotWritten() {
-        answer = "false";
+    void reportsWhyAWriteFailed() {
+        response = "false";
         assertThat(run("kv", "put", "-cas", "-modify-index=3", "a", "b")).isEqualTo(1);
         assertThat(error()).isEqualTo("Error! Did not write to a: CAS failed\n");
         assertThat(run("kv", "put", "-release", "-session=s", "a", "b")).isEqualTo(1);
         assertThat(error()).isEqualTo("Error! Did not release lock\n");
         status = 413;
-        answer = "too large\n";
+        response = "too large\n";
         assertThat(run("kv", "put", "a", "b")).isEqualTo(1);
         assertThat(error()).startsWith("Error! Failed writing data: Unexpected response code: 413 (too large)\n");
     }
 
     @Test
-    void readsValuesFromFilesAndTheInput(@TempDir Path directory) throws IOException {
+    void readsValuesFromFilesAndStandardInput(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("value");
         Files.writeString(file, "from file");
         input = "from input";
@@ -171,7 +169,7 @@ class CommandLineTest {
 
     @Test
     void printsKeysPlainAndDetailed() {
-        answer =
+        response =
                 "[{\"LockIndex\":1,\"Key\":\"a\",\"Flags\":42,\"Value\":\"aGk=\",\"CreateIndex\":5,\"ModifyIndex\":6}]";
         assertThat(run("kv", "get", "/a")).isZero();
         assertThat(out()).isEqualTo("hi\n");
@@ -185,9 +183,9 @@ class CommandLineTest {
     }
 
     @Test
-    void tellsOfAKeyThatIsNotThere() {
+    void reportsAMissingKey() {
         status = 404;
-        answer = "";
+        response = "";
         assertThat(run("kv", "get", "a")).isEqualTo(1);
         assertThat(error()).isEqualTo("Error! No key exists at: a\n");
         assertThat(run("kv", "get", "-keys", "a")).isZero();
@@ -196,7 +194,7 @@ class CommandLineTest {
     }
 
     @Test
-    void importsUnderAPrefixWithoutRegardToCase() {
+    void importsUnderAPrefixWithCaseInsensitiveFields() {
         assertThat(run(
                         "kv",
                         "import",
@@ -208,7 +206,7 @@ class CommandLineTest {
     }
 
     @Test
-    void namesTheAgentThatIsNotThere() {
+    void reportsAnUnreachableAgent() {
         agent.stop(0);
         String address = environment.get("CONSUL_HTTP_ADDR");
         assertThat(run("info")).isEqualTo(1);
@@ -224,7 +222,7 @@ class CommandLineTest {
     }
 
     @Test
-    void prefersTokensInTheirOrder(@TempDir Path directory) throws IOException {
+    void appliesTokenPrecedence(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("token");
         Files.writeString(file, " of-file\n");
         environment.put("CONSUL_HTTP_TOKEN", "of-environment");
@@ -240,7 +238,7 @@ class CommandLineTest {
 
     @Test
     void listsMembersInColumns() {
-        answer =
+        response =
                 "[{\"Name\":\"n2\",\"Addr\":\"::1\",\"Port\":8301,\"Status\":4,\"Tags\":{\"role\":\"node\",\"build\":\"1.21.4:x\","
                     + "\"vsn\":\"2\",\"dc\":\"dc1\",\"segment\":\"\"}},{\"Name\":\"server-1\",\"Addr\":\"10.0.0.1\",\"Port\":8301,"
                     + "\"Status\":1,\"Tags\":{\"role\":\"consul\",\"build\":\"1.21.4:x\",\"vsn\":\"2\",\"dc\":\"dc1\"}}]";
@@ -257,16 +255,18 @@ class CommandLineTest {
     }
 
     @Test
-    void printsFiguresSorted() {
-        answer = "{\"Stats\":{\"raft\":{\"term\":\"2\",\"state\":\"Leader\"},\"agent\":{\"checks\":\"1\"}}}";
+    void printsStatsSorted() {
+        response = "{\"Stats\":{\"raft\":{\"term\":\"2\",\"state\":\"Leader\"},\"agent\":{\"checks\":\"1\"}}}";
         assertThat(run("info")).isZero();
         assertThat(out()).isEqualTo("agent:\n\tchecks = 1\nraft:\n\tstate = Leader\n\tterm = 2\n");
     }
 
     @Test
-    void refusesAnAgentThatCannotStart() {
+    void reportsAgentStartupErrors() {
         assertThat(run("agent")).isEqualTo(1);
-        assertThat(error()).isEqualTo("==> data_dir cannot be empty\ngive -data-dir, or -dev\n");
+        assertThat(error())
+                .isEqualTo("==> data_dir cannot be empty\n"
+                        + "Set -data-dir, or use -dev for an in-memory development server.\n");
         assertThat(run("agent", "-dev", "x")).isEqualTo(1);
         assertThat(error()).isEqualTo("==> Unexpected extra arguments: [x]\n");
         assertThat(run("agent", "-dev", "-log-level=purple")).isEqualTo(1);
@@ -275,19 +275,19 @@ class CommandLineTest {
         assertThat(out()).isEmpty();
     }
 
-    /** A Consul's command follows the agent's redirect for {@code a//b}, with method and body. */
+    /** Consul's CLI follows the agent's redirect for {@code a//b}, keeping the method and body. */
     @Test
-    void followsRedirectsOfTheAgent() {
+    void followsAgentRedirects() {
         assertThat(run("kv", "put", "-flags=3", "a//b", "v")).isZero();
         assertThat(requests).containsExactly("PUT /v1/kv/a//b?flags=3 v", "PUT /v1/kv/a/b?flags=3 v");
         assertThat(out()).isEqualTo("Success! Data written to: a//b\n");
     }
 
-    /** cli.md 2.2, kv delete and kv put: the text before an error of the agent. */
+    /** cli.md 2.2, kv delete and kv put: the prefix of an error from the agent. */
     @Test
-    void namesTheFailedKindOfWrite() {
+    void prefixesErrorsByKindOfWrite() {
         status = 500;
-        answer = "No path to datacenter";
+        response = "No path to datacenter";
         String cause = "Unexpected response code: 500 (No path to datacenter)\n";
         assertThat(run("kv", "delete", "b")).isEqualTo(1);
         assertThat(error()).isEqualTo("Error deleting key b: " + cause);
@@ -299,9 +299,9 @@ class CommandLineTest {
         assertThat(error()).isEqualTo("Error! Did not write to b: " + cause);
     }
 
-    /** Addresses that are none, and CONSUL_HTTP_SSL over the scheme, as a Consul 1.21.4 answers. */
+    /** The expected messages are those of Consul 1.21.4. */
     @Test
-    void namesWhatIsWrongWithAnAddress() {
+    void reportsInvalidAddresses() {
         assertThat(run("kv", "get", "-http-addr=127.0.0.1:99999", "a")).isEqualTo(1);
         assertThat(error())
                 .isEqualTo(
@@ -315,9 +315,9 @@ class CommandLineTest {
         assertThat(requests).isEmpty();
     }
 
-    /** cli.md 1.2: CONSUL_HTTP_SSL wins over the scheme of the address. */
+    /** cli.md 1.2: CONSUL_HTTP_SSL overrides the scheme in the address. */
     @Test
-    void namesAServerWithoutTls() throws IOException {
+    void reportsAPlaintextServerWhenTlsIsRequired() throws IOException {
         try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> {
                 try (Socket client = plain.accept()) {
@@ -325,7 +325,7 @@ class CommandLineTest {
                             .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                     client.getInputStream().readAllBytes();
                 } catch (IOException gone) {
-                    // The client hangs up once it has seen that this is not TLS.
+                    // The client disconnects when it sees that the server does not speak TLS.
                 }
             });
             environment.put("CONSUL_HTTP_SSL", "true");
@@ -335,7 +335,7 @@ class CommandLineTest {
     }
 
     @Test
-    void showsTheFlagsAloneWhenHelpIsAskedForAsAFlagWithAValue() {
+    void printsOnlyTheFlagListWhenHelpHasAValue() {
         assertThat(run("kv", "get", "-h=1", "a")).isEqualTo(1);
         assertThat(error()).startsWith("Usage:\n  -base64\n");
         assertThat(run("keygen", "-help=false")).isEqualTo(1);
@@ -345,7 +345,7 @@ class CommandLineTest {
     }
 
     @Test
-    void knowsNoCommandInOneWordOrBehindTwoDashes() {
+    void rejectsACommandInOneArgumentOrAfterTwoDashes() {
         for (String[] arguments : new String[][] {{"kv get"}, {"--", "kv", "get"}}) {
             assertThat(run(arguments)).isEqualTo(127);
             assertThat(error()).startsWith("Usage: praetor [--version] [--help] <command> [<args>]");
@@ -353,7 +353,7 @@ class CommandLineTest {
     }
 
     @Test
-    void importCleansKeysBelowAPrefix() {
+    void importNormalizesKeysUnderAPrefix() {
         String[][] keys = {{"q//b/./c/../d//", "p/q/b/d/"}, {"../x/", "x/"}, {"", "p"}, {"/", "p/"}, {"..", "."}};
         for (String[] key : keys) {
             run("kv", "import", "-prefix=p", "[{\"key\":\"" + key[0] + "\",\"value\":\"\"}]");
@@ -363,9 +363,9 @@ class CommandLineTest {
         assertThat(error()).isEqualTo("Error! Empty DATA argument\n");
     }
 
-    /** cli.md 1.2: every command sends the tenant of the environment. */
+    /** cli.md 1.2: every command sends the tenant from the environment. */
     @Test
-    void sendsTheTenantOfTheEnvironment() {
+    void sendsTheNamespaceFromTheEnvironment() {
         environment.put("CONSUL_NAMESPACE", "n");
         run("info");
         run("leave");
@@ -373,7 +373,7 @@ class CommandLineTest {
     }
 
     @Test
-    void asksNobodyWhenAPortStandsWhereAnAddressBelongs() {
+    void explainsThatABarePortIsNotAnAddress() {
         run("kv", "get", "-http-addr=8500", "a");
         assertThat(error()).contains("lookup 8500: no such host (8500 alone is a port: write 127.0.0.1:8500)");
     }

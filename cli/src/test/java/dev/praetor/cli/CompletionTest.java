@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What a Consul 1.21.4 completes, as far as the commands are there. */
+/** Compares completion with Consul 1.21.4, for the commands that Praetor has. */
 class CompletionTest {
 
     @Test
-    void completesNamesOfCommands() {
+    void completesCommandNames() {
         assertThat(Completion.of("consul ")).contains("agent", "kv", "watch").doesNotContain("kv get", "-help");
         assertThat(Completion.of("consul k")).containsExactly("keygen", "keyring", "kv");
         assertThat(Completion.of("consul kv ")).containsExactly("delete", "export", "get", "import", "put");
@@ -17,7 +17,7 @@ class CompletionTest {
     }
 
     @Test
-    void completesNothingBehindACommandAndOverlooksWordsThatAreNone() {
+    void completesNothingAfterACommandAndSkipsUnknownWords() {
         assertThat(Completion.of("consul kv get ")).isEmpty();
         assertThat(Completion.of("consul kv get -")).isEmpty();
         assertThat(Completion.of("consul kv get a ")).isEmpty();
@@ -27,7 +27,7 @@ class CompletionTest {
     }
 
     @Test
-    void answersAShellInPlaceOfRunning() {
+    void printsCompletionsInsteadOfRunningTheCommand() {
         try (FakeAgent agent = new FakeAgent().variable("COMP_LINE", "consul services ")) {
             assertThat(agent.run("consul", "services", ""))
                     .isEqualTo(new FakeAgent.Ended(0, "deregister\nregister\n", ""));

@@ -16,18 +16,18 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** An agent that says what a test tells it and notes what it is asked, and the commands that talk to it. */
+/** An HTTP agent with scripted responses that records requests and runs commands against itself. */
 public final class FakeAgent implements AutoCloseable {
 
-    /** How a command ended and what it printed. */
+    /** A command's exit code and output. */
     public record Ended(int code, String out, String error) {}
 
-    private record Answer(int status, String body) {}
+    private record Response(int status, String body) {}
 
     private final HttpServer server;
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final List<Headers> headers = new CopyOnWriteArrayList<>();
-    private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<String, Response> responses = new ConcurrentHashMap<>();
     private final Map<String, String> environment = new HashMap<>();
 
     public FakeAgent() {
@@ -42,8 +42,8 @@ public final class FakeAgent implements AutoCloseable {
             requests.add(request + (body.isEmpty() ? "" : " " + body));
             headers.add(exchange.getRequestHeaders());
             int query = request.indexOf('?');
-            Answer answer = answers.getOrDefault(
-                    query < 0 ? request : request.substring(0, query), new Answer(404, "no answer for " + request));
+            Response answer = responses.getOrDefault(
+                    query < 0 ? request : request.substring(0, query), new Response(404, "no answer for " + request));
             byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(answer.status(), bytes.length == 0 ? -1 : bytes.length);
             exchange.getResponseBody().write(bytes);
@@ -53,9 +53,9 @@ public final class FakeAgent implements AutoCloseable {
         environment.put("CONSUL_HTTP_ADDR", "127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** Sets what is answered to a method and path: {@code GET /v1/agent/self}. */
+    /** Sets the response for a method and path, such as {@code GET /v1/agent/self}. */
     public FakeAgent answer(String request, int status, String body) {
-        answers.put(request, new Answer(status, body));
+        responses.put(request, new Response(status, body));
         return this;
     }
 
@@ -63,7 +63,7 @@ public final class FakeAgent implements AutoCloseable {
         return answer(request, 200, body);
     }
 
-    /** Where it listens, {@code host:port}. */
+    /** The listen address as {@code host:port}. */
     public String address() {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
@@ -73,17 +73,16 @@ public final class FakeAgent implements AutoCloseable {
         return this;
     }
 
-    /** All requests so far: method, path with query, body. */
+    /** All requests so far, each as method, path with query, and body. */
     public List<String> requests() {
         return List.copyOf(requests);
     }
 
-    /** The last request. */
     public String lastRequest() {
         return requests.getLast();
     }
 
-    /** A header of the last request, {@code null} as a text when it had none. */
+    /** Returns a header of the last request, or the string {@code "null"} if it was absent. */
     public String lastHeader(String name) {
         return String.valueOf(headers.getLast().getFirst(name));
     }

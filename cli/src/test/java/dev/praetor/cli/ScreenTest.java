@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ScreenTest {
 
     @Test
-    void tellsScreensFromFilesAndPipes(@TempDir Path folder) throws IOException {
+    void distinguishesTerminalsFromFilesAndPipes(@TempDir Path directory) throws IOException {
         String[] others = {"/dev/null", "pipe:[1234]", "/var/log/a.log", "/dev/pts/3", "/dev/tty1"};
         for (String file : others) {
-            Path link = Files.createSymbolicLink(folder.resolve("fd"), Path.of(file));
+            Path link = Files.createSymbolicLink(directory.resolve("fd"), Path.of(file));
             assertThat(Screen.isScreen(link))
                     .as(file)
                     .isEqualTo(file.startsWith("/dev/pts") || file.startsWith("/dev/tty"));

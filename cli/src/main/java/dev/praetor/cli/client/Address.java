@@ -1,20 +1,20 @@
 package dev.praetor.cli.client;
 
 /**
- * Where the agent listens.
+ * The agent's HTTP address.
  *
  * @param scheme {@code http}, {@code https} or {@code unix}
- * @param host for {@code unix} the path of the socket
+ * @param host the host, or the socket path for {@code unix}
  * @param port 0 for {@code unix}
- * @param pathPrefix before every path, empty or with a leading slash
- * @param given host and port as they were given, for {@code unix} {@code localhost}, or a relative path
+ * @param pathPrefix prepended to every request path; empty or starting with a slash
+ * @param given host and port as the user wrote them; for {@code unix}, {@code localhost} or a relative socket path
  */
 record Address(String scheme, String host, int port, String pathPrefix, String given) {
 
     /**
-     * Reads {@code -http-addr} or its environment variable.
+     * Parses {@code -http-addr} or its environment variable.
      *
-     * @param secure the scheme when the text names none: HTTPS instead of HTTP
+     * @param secure whether to use HTTPS instead of HTTP
      */
     static Address parse(String text, boolean secure) throws ClientException {
         String given = text.isEmpty() ? "127.0.0.1:8500" : text;
@@ -28,7 +28,7 @@ record Address(String scheme, String host, int port, String pathPrefix, String g
             throw new ClientException("Unknown protocol scheme: " + scheme);
         }
         if (secure) {
-            // CONSUL_HTTP_SSL=true wins over a http:// in the address.
+            // CONSUL_HTTP_SSL=true overrides an http:// scheme in the address.
             scheme = "https";
         }
         String prefix = "";
@@ -54,12 +54,12 @@ record Address(String scheme, String host, int port, String pathPrefix, String g
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** The host with its port as a {@code Host} header has it. */
+    /** The value of the {@code Host} header. */
     String authority() {
         return given;
     }
 
-    /** The start of a URL in error texts. */
+    /** The scheme and authority, for URLs in error messages. */
     String origin() {
         return (scheme.equals("unix") ? "http" : scheme) + "://" + authority();
     }

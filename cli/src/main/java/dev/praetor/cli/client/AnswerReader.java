@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one HTTP/1.1 answer: of a stated length, chunked, or up to the end of the connection. */
+/** Reads one HTTP/1.1 response, delimited by {@code Content-Length}, chunked encoding or the end of the connection. */
 public final class AnswerReader {
 
     private static final int MAX_LINE = 64 * 1024;
@@ -27,16 +27,16 @@ public final class AnswerReader {
     }
 
     /**
-     * Reads an answer.
+     * Reads a response.
      *
-     * @param sink takes the chunks of a success as they come, each flushed, in place of the answer's body; {@code
-     *     null} for none
+     * @param sink if not null, receives the chunks of a successful response as they arrive, and the returned body is
+     *     empty; flushed after each chunk
      */
     public static HttpAnswer read(InputStream in, @Nullable OutputStream sink) throws IOException {
-        return new AnswerReader(in, sink).answer();
+        return new AnswerReader(in, sink).response();
     }
 
-    private HttpAnswer answer() throws IOException {
+    private HttpAnswer response() throws IOException {
         int status = status(line());
         Map<String, String> headers = headers();
         while (status == 100) {
@@ -47,7 +47,7 @@ public final class AnswerReader {
             return new HttpAnswer(status, headers, new byte[0]);
         }
         if ("chunked".equalsIgnoreCase(headers.get("transfer-encoding"))) {
-            return new HttpAnswer(status, headers, status == 200 && sink != null ? passOn(sink) : chunks());
+            return new HttpAnswer(status, headers, status == 200 && sink != null ? streamChunks(sink) : chunks());
         }
         String length = headers.get("content-length");
         if (length == null) {
@@ -99,7 +99,7 @@ public final class AnswerReader {
         }
     }
 
-    private byte[] passOn(OutputStream to) throws IOException {
+    private byte[] streamChunks(OutputStream to) throws IOException {
         for (int size = chunkSize(); size > 0; size = chunkSize()) {
             to.write(exactly(size));
             to.flush();

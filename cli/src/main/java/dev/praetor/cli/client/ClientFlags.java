@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** The flags and environment variables that say how the agent is reached (cli.md sections 1.1 and 1.2). */
+/** The flags and environment variables for connecting to the agent (cli.md sections 1.1 and 1.2). */
 public final class ClientFlags {
 
     private final FlagSet flags = new FlagSet();
@@ -38,11 +38,11 @@ public final class ClientFlags {
             "File containing the ACL token to use in the request instead of one specified via the -token argument or"
                     + " CONSUL_HTTP_TOKEN environment variable. This can also be specified via the"
                     + " CONSUL_HTTP_TOKEN_FILE environment variable.");
-    private final Setting<String> authorityFile = flags.value(
+    private final Setting<String> caFile = flags.value(
             "ca-file",
             "Path to a CA file to use for TLS when communicating with Consul. This can also be specified via the"
                     + " CONSUL_CACERT environment variable.");
-    private final Setting<String> authorityPath = flags.value(
+    private final Setting<String> caPath = flags.value(
             "ca-path",
             "Path to a directory of CA certificates to use for TLS when communicating with Consul. This can also be"
                     + " specified via the CONSUL_CAPATH environment variable.");
@@ -59,21 +59,21 @@ public final class ClientFlags {
             "The server name to use as the SNI host when connecting via TLS. This can also be specified via the"
                     + " CONSUL_TLS_SERVER_NAME environment variable.");
 
-    /** The flags, to be parsed with the command's own. */
+    /** The flags, to be parsed together with the command's own. */
     public FlagSet flags() {
         return flags;
     }
 
     /**
-     * A client as the flags and the environment say.
+     * Creates a client from the flags and the environment.
      *
-     * @throws ClientException when a file cannot be read or the address is none
+     * @throws ClientException if a file cannot be read or the address is invalid
      */
     public ConsulClient connect(Terminal terminal) throws ClientException {
         return connect(terminal, secret(terminal));
     }
 
-    /** The same without a token, for who is about to get one: what the flags and the environment name may be old, or not be there yet. */
+    /** Creates a client without a token, for logging in. The configured token may be stale or may not exist yet. */
     public ConsulClient connectAsNobody(Terminal terminal) throws ClientException {
         return connect(terminal, "");
     }
@@ -81,8 +81,8 @@ public final class ClientFlags {
     private ConsulClient connect(Terminal terminal, String secret) throws ClientException {
         boolean secure = isTrue(terminal, "CONSUL_HTTP_SSL", false);
         ClientTls tls = new TlsSettings(
-                        choose(authorityFile, terminal, "CONSUL_CACERT"),
-                        choose(authorityPath, terminal, "CONSUL_CAPATH"),
+                        choose(caFile, terminal, "CONSUL_CACERT"),
+                        choose(caPath, terminal, "CONSUL_CAPATH"),
                         choose(certificate, terminal, "CONSUL_CLIENT_CERT"),
                         choose(key, terminal, "CONSUL_CLIENT_KEY"),
                         choose(serverName, terminal, "CONSUL_TLS_SERVER_NAME"),
@@ -90,7 +90,7 @@ public final class ClientFlags {
                 .load();
         List<String> headers = new ArrayList<>();
         if (secret.chars().anyMatch(Character::isISOControl)) {
-            throw new ClientException("the ACL token has a line end or another control character in it");
+            throw new ClientException("the ACL token contains a newline or another control character");
         }
         if (!secret.isEmpty()) {
             headers.add("X-Consul-Token: " + secret);
@@ -164,7 +164,7 @@ public final class ClientFlags {
                         "WARN",
                         "consul-api: could not parse " + variable,
                         "strconv.ParseBool: parsing " + GoQuote.quote(text) + ": invalid syntax");
-                // Consul reads the variables twice, and says so twice (cli.md 1.2).
+                // Consul parses these variables twice and prints the warning twice (cli.md 1.2).
                 terminal.error().println(warning);
                 terminal.error().println(warning);
                 yield otherwise;

@@ -19,12 +19,12 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts TLS on the connections of one client. Nothing of TLS is loaded before the first one; those after it share what
- * was loaded. Safe for use by several threads.
+ * Adds TLS to a client's connections. TLS classes and trust anchors are loaded on the first connection and then reused.
+ * Thread-safe.
  */
 final class ClientTls {
 
-    /** How long a server may take over a handshake: what Consul's client allows. */
+    /** The handshake timeout, the same as in Consul's client. */
     private static final int HANDSHAKE_MILLIS = 10_000;
 
     private final @Nullable Identity identity;
@@ -32,16 +32,16 @@ final class ClientTls {
     private final String serverName;
     private final boolean verify;
 
-    /** Made by the first connection, under the lock of this object. */
+    /** Created lazily. Guarded by {@code this}. */
     private @Nullable X509ExtendedTrustManager trust;
 
     /**
-     * Makes it; nothing is read.
+     * Creates an instance without reading any files.
      *
-     * @param identity the client's certificate and key; {@code null} for none
-     * @param trusted whose certificates are believed; {@code null} for the system's authorities
-     * @param serverName the name to ask for and to expect, in place of the host's; may be empty
-     * @param verify whether the agent's certificate is checked
+     * @param identity the client certificate and key, or null
+     * @param trusted the trusted CA certificates, or null for the system's
+     * @param serverName overrides the host name for SNI and verification; may be empty
+     * @param verify whether to verify the agent's certificate
      */
     ClientTls(@Nullable Identity identity, @Nullable List<X509Certificate> trusted, String serverName, boolean verify) {
         this.identity = identity;
@@ -50,7 +50,7 @@ final class ClientTls {
         this.verify = verify;
     }
 
-    /** Puts TLS on a connected socket and shakes hands. */
+    /** Wraps a connected socket in TLS and performs the handshake. */
     Socket secure(Socket plain, String host, int port) throws IOException, ClientException {
         String name = serverName.isEmpty() ? host : serverName;
         SSLSocket socket = (SSLSocket) context().getSocketFactory().createSocket(plain, name, port, true);
@@ -67,7 +67,9 @@ final class ClientTls {
         return socket;
     }
 
-    /** A context for each connection: with a shared one a later handshake would skip the server's certificate. */
+    /**
+     * Creates a context per connection. With a shared context, a resumed session would skip certificate verification.
+     */
     private SSLContext context() throws ClientException {
         try {
             return TlsContexts.with(identity, trust());

@@ -21,10 +21,10 @@ import java.nio.channels.SocketChannel;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** An open connection to the agent. Used by one thread. */
+/** An open connection to the agent. Not thread-safe. */
 record Connection(Closeable socket, InputStream in, OutputStream out) implements Closeable {
 
-    /** Connects to the socket of an agent on this machine. */
+    /** Connects to a Unix domain socket. */
     static Connection openUnix(String path) throws ClientException {
         SocketChannel channel = null;
         try {
@@ -38,10 +38,10 @@ record Connection(Closeable socket, InputStream in, OutputStream out) implements
     }
 
     /**
-     * Connects to a host, by the first of its addresses that answers.
+     * Connects to the first reachable address of a host.
      *
-     * @param host a name or an IP address, without brackets; empty for this machine
-     * @throws ClientException with the cause as Go names it: {@code dial tcp 127.0.0.1:8500: connect: connection refused}
+     * @param host a name or an IP address without brackets; empty for loopback
+     * @throws ClientException with Go's wording: {@code dial tcp 127.0.0.1:8500: connect: connection refused}
      */
     static Socket dial(String host, int port) throws ClientException {
         InetAddress[] candidates;
@@ -52,7 +52,7 @@ record Connection(Closeable socket, InputStream in, OutputStream out) implements
         }
         String failure = "";
         for (InetAddress candidate : candidates) {
-            // The proxies that the JDK knows are not those of the environment, and it would read a file for them.
+            // Skip the JDK's proxy selection, which ignores the environment variables and reads a file.
             Socket socket = new Socket(Proxy.NO_PROXY);
             try {
                 socket.setTcpNoDelay(true);
@@ -61,25 +61,25 @@ record Connection(Closeable socket, InputStream in, OutputStream out) implements
             } catch (IOException e) {
                 closeQuietly(socket);
                 if (failure.isEmpty()) {
-                    failure = "dial tcp " + (host.isEmpty() ? "" : shown(candidate)) + ":" + port + ": connect: "
-                            + cause(e);
+                    failure = "dial tcp " + (host.isEmpty() ? "" : formatAddress(candidate)) + ":" + port
+                            + ": connect: " + cause(e);
                 }
             }
         }
         throw new ClientException(failure);
     }
 
-    /** What is done on a connected socket before it is used. */
+    /** Prepares a connected socket for use, for example with a TLS handshake or a proxy tunnel. */
     @FunctionalInterface
     interface Greeting {
-        /** Returns the socket to use in its place. */
+        /** Returns the socket to use from now on. */
         Socket apply(Socket socket) throws IOException, ClientException;
     }
 
-    /** Greets whoever is at the other end; the socket is closed when that fails. */
+    /** Runs {@code greeting} on the socket, and closes the socket if it fails. */
     static Connection greet(Socket socket, Greeting greeting) throws ClientException {
-        String ends = shown(socket.getLocalAddress()) + ":" + socket.getLocalPort() + "->"
-                + shown(socket.getInetAddress()) + ":" + socket.getPort();
+        String ends = formatAddress(socket.getLocalAddress()) + ":" + socket.getLocalPort() + "->"
+                + formatAddress(socket.getInetAddress()) + ":" + socket.getPort();
         try {
             Socket used = greeting.apply(socket);
             return new Connection(used, used.getInputStream(), used.getOutputStream());
@@ -101,7 +101,7 @@ record Connection(Closeable socket, InputStream in, OutputStream out) implements
         }
     }
 
-    private static String shown(InetAddress address) {
+    private static String formatAddress(InetAddress address) {
         String text = address.getHostAddress();
         if (text.indexOf(':') < 0) {
             return text;
@@ -136,7 +136,7 @@ record Connection(Closeable socket, InputStream in, OutputStream out) implements
         try {
             closeable.close();
         } catch (IOException e) {
-            // The connection failed already, for a reason that is about to be told.
+            // The caller reports the original failure, if any.
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.Locale;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to an agent, one connection each. */
+/** An HTTP client for the agent's API. Opens one connection per request. */
 public final class ConsulClient {
 
     private static final int MAX_REDIRECTS = 10;
@@ -33,10 +33,7 @@ public final class ConsulClient {
         return send("GET", target, new byte[0], null);
     }
 
-    /**
-     * Reads an answer that comes bit by bit: each bit of a success is written and flushed as it comes, and the answer
-     * has no body then.
-     */
+    /** Streams a successful response to {@code sink}, flushing after each chunk. The returned body is then empty. */
     public HttpAnswer get(Target target, OutputStream sink) throws ClientException {
         return send("GET", target, new byte[0], sink);
     }
@@ -45,7 +42,7 @@ public final class ConsulClient {
         return send("PUT", target, body, null);
     }
 
-    /** Sends what a stream gives, without ever holding all of it. */
+    /** Streams the request body without buffering all of it. */
     public HttpAnswer put(Target target, InputStream body) throws ClientException {
         String path = address.pathPrefix() + target;
         try {
@@ -62,7 +59,7 @@ public final class ConsulClient {
         byte[] chunk = new byte[UPLOAD_CHUNK];
         int count = body.read(chunk);
         try (Connection connection = route.open()) {
-            IOException notWritten = null;
+            IOException writeFailure = null;
             try {
                 OutputStream out = new BufferedOutputStream(connection.out(), UPLOAD_CHUNK);
                 out.write(head);
@@ -75,12 +72,12 @@ public final class ConsulClient {
                 out.write(LAST_CHUNK);
                 out.flush();
             } catch (IOException e) {
-                notWritten = e;
+                writeFailure = e;
             }
             try {
                 return AnswerReader.read(connection.in(), null);
             } catch (IOException e) {
-                throw notWritten == null ? e : notWritten;
+                throw writeFailure == null ? e : writeFailure;
             }
         }
     }
@@ -89,7 +86,7 @@ public final class ConsulClient {
         return send("DELETE", target, new byte[0], null);
     }
 
-    /** Any other request: {@code POST}, or {@code DELETE} with a body. */
+    /** Sends a request with any method, such as {@code POST}, or {@code DELETE} with a body. */
     public HttpAnswer send(String method, Target target, byte[] body) throws ClientException {
         return send(method, target, body, null);
     }
@@ -106,22 +103,25 @@ public final class ConsulClient {
         }
     }
 
-    /** Follows the agent's redirects on itself, as for keys with empty or dotted parts: {@code a//b} is {@code a/b}. */
+    /**
+     * Follows redirects within the agent, which it sends for keys with empty or dot segments ({@code a//b} becomes
+     * {@code a/b}).
+     */
     private HttpAnswer follow(String method, String path, byte[] body, @Nullable OutputStream sink)
             throws ClientException, IOException {
         String currentMethod = method;
         String currentPath = path;
         for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-            HttpAnswer answer = exchange(currentMethod, currentPath, body, sink);
-            String location = answer.headers().getOrDefault("location", "");
+            HttpAnswer response = exchange(currentMethod, currentPath, body, sink);
+            String location = response.headers().getOrDefault("location", "");
             if (!location.startsWith("/") || location.startsWith("//")) {
-                return answer;
+                return response;
             }
-            switch (answer.status()) {
+            switch (response.status()) {
                 case 307, 308 -> {}
                 case 301, 302, 303 -> currentMethod = "GET";
                 default -> {
-                    return answer;
+                    return response;
                 }
             }
             currentPath = location;
@@ -134,7 +134,7 @@ public final class ConsulClient {
         return verb + " \"" + address.origin() + path + "\": " + cause;
     }
 
-    /** A request up to the headers about its body. */
+    /** Builds the request line and all headers except those that describe the body. */
     private StringBuilder head(String method, String path) throws ClientException {
         StringBuilder head = new StringBuilder(256);
         head.append(method)
@@ -163,18 +163,19 @@ public final class ConsulClient {
         System.arraycopy(headBytes, 0, request, 0, headBytes.length);
         System.arraycopy(body, 0, request, headBytes.length, request.length - headBytes.length);
         try (Connection connection = route.open()) {
-            IOException notWritten = null;
+            IOException writeFailure = null;
             try {
                 connection.out().write(request);
                 connection.out().flush();
             } catch (IOException e) {
-                // The agent may have refused the request before it read all of it: its answer, if there is one, tells.
-                notWritten = e;
+                // The agent may have rejected the request before reading all of it. Prefer its response, if there is
+                // one.
+                writeFailure = e;
             }
             try {
                 return AnswerReader.read(connection.in(), sink);
             } catch (IOException e) {
-                throw notWritten instanceof SSLException refused ? refused : e;
+                throw writeFailure instanceof SSLException refused ? refused : e;
             }
         }
     }

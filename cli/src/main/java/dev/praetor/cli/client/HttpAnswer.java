@@ -7,9 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the agent answered.
+ * A response from the agent.
  *
- * @param headers by lower-case name
+ * @param headers keyed by lowercase name
  */
 public record HttpAnswer(int status, Map<String, String> headers, byte[] body) {
 
@@ -17,7 +17,7 @@ public record HttpAnswer(int status, Map<String, String> headers, byte[] body) {
         return new String(body, StandardCharsets.UTF_8);
     }
 
-    /** This answer when it is a success. */
+    /** Returns this response if its status is 200, and throws otherwise. */
     public HttpAnswer requireSuccess() throws ClientException {
         if (status == 200) {
             return this;
@@ -25,7 +25,7 @@ public record HttpAnswer(int status, Map<String, String> headers, byte[] body) {
         throw new ClientException("Unexpected response code: " + status + " (" + text().strip() + ")");
     }
 
-    /** The JSON value in this answer when it is a success, as {@link JsonTree} gives it. */
+    /** Parses the body of a successful response with {@link JsonTree}. */
     public @Nullable Object json() throws ClientException {
         requireSuccess();
         if (body.length == 0) {

@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps that every command begins with: parse the flags, make a client. When one fails it prints the reason
- * itself and returns {@code null}; the command then ends with exit code 1.
+ * The setup shared by all commands: parsing flags and creating a client. On failure, each method prints the error and
+ * returns null, and the command exits with code 1.
  */
 public final class Preparation {
 
     private Preparation() {}
 
-    /** The arguments behind the flags; {@code null} after telling what is wrong with the flags. */
+    /** Returns the positional arguments, or null after printing a flag error. */
     public static @Nullable List<String> parse(List<String> arguments, FlagSet flags, Terminal terminal) {
         try {
             return flags.parse(arguments);
@@ -24,7 +24,7 @@ public final class Preparation {
         }
     }
 
-    /** The same for commands that tell it twice, as some of Consul's do. */
+    /** Like {@link #parse}, but prints the error twice, as some Consul commands do. */
     public static @Nullable List<String> parseInsistently(List<String> arguments, FlagSet flags, Terminal terminal) {
         try {
             return flags.parse(arguments);
@@ -37,15 +37,15 @@ public final class Preparation {
         }
     }
 
-    /** A client; {@code null} after telling why there is none. */
+    /** Returns a client, or null after printing the error. */
     public static @Nullable ConsulClient connect(ClientFlags flags, Terminal terminal) {
         return connect(flags, "Error connecting to Consul agent: ", terminal);
     }
 
     /**
-     * The same for commands that begin the message differently.
+     * Returns a client, or null after printing the error with a custom prefix.
      *
-     * @param failure stands in front of the reason
+     * @param failure the prefix of the error message
      */
     public static @Nullable ConsulClient connect(ClientFlags flags, String failure, Terminal terminal) {
         try {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.net.Socket;
 import org.jspecify.annotations.Nullable;
 
-/** The way to the agent: where it listens, how TLS is spoken, and through which proxy. Safe for use by several threads. */
+/** Opens connections to the agent, through a proxy and with TLS if configured. Thread-safe. */
 final class Route {
 
     private static final int HIGHEST_PORT = 65_535;
@@ -41,24 +41,25 @@ final class Route {
         }
     }
 
-    /** What a request's first line asks for: the path, or the whole address when a proxy has to find the agent. */
+    /** Returns the request target: the path, or the absolute URL if the request goes to an HTTP proxy. */
     String asked(String path) throws ClientException {
-        return isAskedWhole(proxy()) ? address.origin() + path : path;
+        return needsAbsoluteUrl(proxy()) ? address.origin() + path : path;
     }
 
-    /** The header for the proxy with its line end, empty when none is needed. */
+    /** Returns the {@code Proxy-Authorization} header line, or an empty string if none is needed. */
     String proxyHeader() throws ClientException {
         ProxyAddress proxy = proxy();
-        return proxy != null && isAskedWhole(proxy) && !proxy.authorization().isEmpty()
+        return proxy != null
+                        && needsAbsoluteUrl(proxy)
+                        && !proxy.authorization().isEmpty()
                 ? "Proxy-Authorization: " + proxy.authorization() + "\r\n"
                 : "";
     }
 
-    private boolean isAskedWhole(@Nullable ProxyAddress proxy) {
+    private boolean needsAbsoluteUrl(@Nullable ProxyAddress proxy) {
         return proxy != null && !Tunnel.isNeeded(proxy, isSecure());
     }
 
-    /** Connects. */
     Connection open() throws ClientException {
         if (address.authority().isEmpty()) {
             throw new ClientException("http: no Host in request URL");

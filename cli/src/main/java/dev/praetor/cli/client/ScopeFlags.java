@@ -4,7 +4,7 @@ import dev.praetor.cli.Terminal;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 
-/** The flags for datacenter, namespace, partition and {@code -stale}, which are sent as parameters of requests. */
+/** The datacenter, namespace, partition and {@code -stale} flags, which become query parameters. */
 public final class ScopeFlags {
 
     private final FlagSet servers = new FlagSet();
@@ -26,9 +26,9 @@ public final class ScopeFlags {
     private final Setting<String> namespace;
 
     /**
-     * Makes them.
+     * Declares the flags.
      *
-     * @param withNamespace whether the command takes a namespace as well as a partition
+     * @param withNamespace whether the command accepts {@code -namespace} in addition to {@code -partition}
      */
     public ScopeFlags(boolean withNamespace) {
         FlagSet optional = withNamespace ? tenants : new FlagSet();
@@ -54,12 +54,12 @@ public final class ScopeFlags {
         return !datacenter.get().isEmpty();
     }
 
-    /** Adds the datacenter that was given to a request. */
+    /** Adds the datacenter to a request, if one was given. */
     public Target datacenter(Target target) {
         return datacenter.get().isEmpty() ? target : target.with("dc", datacenter.get());
     }
 
-    /** Adds what was given to a request. */
+    /** Adds the datacenter, namespace, partition and {@code -stale} to a request. */
     public Target scope(Target target, Terminal terminal) {
         if (stale.get()) {
             target.with("stale", "");
@@ -67,7 +67,7 @@ public final class ScopeFlags {
         return place(target, terminal);
     }
 
-    /** Adds the datacenter, namespace and partition that were given to a request, but not {@code -stale}. */
+    /** Adds the datacenter, namespace and partition to a request, but not {@code -stale}. */
     public Target place(Target target, Terminal terminal) {
         datacenter(target);
         String ns = namespace.get().isEmpty() ? terminal.variable("CONSUL_NAMESPACE") : namespace.get();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A path with its query, escaped as Go's {@code net/url} does. Used by one thread. */
+/** A request path and query, escaped like Go's {@code net/url}. Not thread-safe. */
 public final class Target {
 
     private static final String NAME_MARKS = "$&+,:;=@-_.~";
@@ -17,24 +17,25 @@ public final class Target {
     private final Map<String, List<String>> query = new TreeMap<>();
 
     /**
-     * Starts with a path.
+     * Creates a target for a path.
      *
-     * @param path not escaped, with a leading slash
+     * @param path unescaped, with a leading slash
      */
     public Target(String path) {
         this(path, "");
     }
 
     /**
-     * Starts with a path that ends with a name of the user's. The agent gets it as it is, even when it has slashes or dots that mean something in a path.
+     * Creates a target whose last segment is a user-supplied name. The name is escaped so that slashes and dots in it
+     * reach the agent unchanged.
      *
-     * @param path not escaped, with a leading slash, and one at its end
+     * @param path unescaped, with leading and trailing slashes
      */
     public Target(String path, String name) {
         String separator = "";
         for (String part : path.split("/", -1)) {
             this.path.append(separator);
-            // A key below ".." would be a key beside it: deleting "a/.." would delete everything.
+            // Escape ".." so that it is not resolved: deleting "a/.." would otherwise delete everything.
             escape(this.path, part, part.equals("..") ? "" : PATH_MARKS, false);
             separator = "/";
         }
@@ -47,7 +48,7 @@ public final class Target {
         return this;
     }
 
-    /** Adds a parameter to those of the same name. */
+    /** Adds another value for a parameter. */
     public Target add(String name, String value) {
         query.computeIfAbsent(name, key -> new ArrayList<>()).add(value);
         return this;

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How connections are to be secured, as flags and environment say. All texts may be empty.
+ * TLS settings from flags and environment variables. Any string may be empty.
  *
- * @param authorityFile certificates to trust, PEM
- * @param authorityPath a directory of such files, looked at when there is no file
- * @param serverName the name to ask for and to expect, in place of the host's
- * @param verify whether the agent's certificate is checked
+ * @param authorityFile a PEM file of CA certificates
+ * @param authorityPath a directory of such files, used if there is no {@code authorityFile}
+ * @param serverName overrides the host name for SNI and verification
+ * @param verify whether to verify the agent's certificate
  */
 record TlsSettings(
         String authorityFile,
@@ -32,9 +32,9 @@ record TlsSettings(
         boolean verify) {
 
     /**
-     * Reads the files, before anything is sent.
+     * Loads the certificate and key files.
      *
-     * @throws ClientException with Consul's text
+     * @throws ClientException with Consul's message
      */
     ClientTls load() throws ClientException {
         if (certificateFile.isEmpty() != keyFile.isEmpty()) {
@@ -48,7 +48,7 @@ record TlsSettings(
         }
     }
 
-    /** A server's name is taken as an address, whose port does not count. */
+    /** Strips the port, if any, from a server name. */
     private static String host(String address) throws ClientException {
         if (address.lastIndexOf(':') <= address.lastIndexOf(']')) {
             return address;
@@ -60,15 +60,15 @@ record TlsSettings(
         }
     }
 
-    /** Whom to trust; {@code null} when nothing says so. */
+    /** Returns the configured CA certificates, or null if none are configured. */
     private @Nullable List<X509Certificate> trusted() throws ClientException {
         if (!authorityFile.isEmpty()) {
-            return in(authorityFile, "Error loading CA File: ");
+            return readCaFile(authorityFile, "Error loading CA File: ");
         }
-        return authorityPath.isEmpty() ? null : below(authorityPath);
+        return authorityPath.isEmpty() ? null : readCaDirectory(authorityPath);
     }
 
-    private static List<X509Certificate> in(String file, String context) throws ClientException {
+    private static List<X509Certificate> readCaFile(String file, String context) throws ClientException {
         try {
             List<X509Certificate> found = Authorities.in(file);
             if (found.isEmpty()) {
@@ -80,8 +80,8 @@ record TlsSettings(
         }
     }
 
-    /** The certificates of all files below a directory, which may hold none. */
-    private static List<X509Certificate> below(String directory) throws ClientException {
+    /** Loads the certificates from all files under a directory. The result may be empty. */
+    private static List<X509Certificate> readCaDirectory(String directory) throws ClientException {
         List<Path> files;
         try (Stream<Path> all = Files.walk(Path.of(directory))) {
             files = all.filter(each -> !Files.isDirectory(each))
@@ -93,7 +93,7 @@ record TlsSettings(
         }
         List<X509Certificate> trusted = new ArrayList<>();
         for (Path file : files) {
-            trusted.addAll(in(file.toString(), "Error loading CA Path: "));
+            trusted.addAll(readCaFile(file.toString(), "Error loading CA Path: "));
         }
         return trusted;
     }

@@ -1,4 +1,4 @@
-/** The HTTP client of the commands: small and quick to start. */
+/** A small HTTP client for CLI commands, optimized for startup time. */
 @NullMarked
 package dev.praetor.cli.client;
 

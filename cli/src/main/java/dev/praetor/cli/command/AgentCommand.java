@@ -11,10 +11,10 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
 import java.util.List;
 
-/** {@code agent}: runs an agent until a signal ends it. */
+/** {@code agent}: runs an agent until it receives a stop signal. */
 public final class AgentCommand implements Command {
 
-    /** The first thing that a newcomer sees. Only this command has the flags that help. */
+    /** The first error that new users see. The hint is added here because it names this command's flags. */
     private static final String NO_DIRECTORY = "data_dir cannot be empty";
 
     private final AgentFlags flags = new AgentFlags();
@@ -26,17 +26,19 @@ public final class AgentCommand implements Command {
             rest = flags.flags().parse(arguments);
         } catch (FlagException e) {
             e.tell(flags.flags(), terminal.error());
-            return e.isHelp() ? 1 : refuse(terminal, "error parsing flags: " + e.getMessage());
+            return e.isHelp() ? 1 : fail(terminal, "error parsing flags: " + e.getMessage());
         }
         if (!rest.isEmpty()) {
-            return refuse(terminal, "Unexpected extra arguments: [" + String.join(" ", rest) + "]");
+            return fail(terminal, "Unexpected extra arguments: [" + String.join(" ", rest) + "]");
         }
         ConfigSources sources = flags.sources(HostName.ofThisMachine());
         try {
             return new AgentProcess(sources, terminal.rawOut(), terminal.rawOut(), terminal.error()).run();
         } catch (StartException e) {
-            int code = refuse(terminal, e.text());
-            String advice = e.text().equals(NO_DIRECTORY) ? "give -data-dir, or -dev" : e.advice();
+            int code = fail(terminal, e.text());
+            String advice = e.text().equals(NO_DIRECTORY)
+                    ? "Set -data-dir, or use -dev for an in-memory development server."
+                    : e.advice();
             if (!advice.isEmpty()) {
                 terminal.error().println(advice);
             }
@@ -44,7 +46,7 @@ public final class AgentCommand implements Command {
         }
     }
 
-    private static int refuse(Terminal terminal, String text) {
+    private static int fail(Terminal terminal, String text) {
         terminal.error().println("==> " + text);
         return 1;
     }
@@ -52,7 +54,8 @@ public final class AgentCommand implements Command {
     @Override
     public String help() {
         return Help.of(
-                "Usage: praetor agent [options]\n\n  Runs an agent until it is interrupted.",
+                "Usage: praetor agent [options]\n\n  Runs a server or client agent in the foreground until it"
+                        + " is stopped.",
                 new FlagSet(),
                 flags.flags());
     }

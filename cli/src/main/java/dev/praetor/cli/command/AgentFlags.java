@@ -8,129 +8,145 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The flags of {@code agent} (config.md 8.1): most equal a key of the configuration, and are handed over under its name. Used by one thread.
- */
+/** The flags of {@code agent} (config.md 8.1). Most map directly to a configuration key. Not thread-safe. */
 final class AgentFlags {
 
     private final FlagSet flags = new FlagSet();
     private final List<Scalar> scalars = new ArrayList<>();
-    private final List<Listed> lists = new ArrayList<>();
+    private final List<ListFlag> lists = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Setting<Boolean> dev =
-            flags.longBool("dev", "Starts a server that keeps everything in memory, for development.");
+            flags.longBool("dev", "Runs an in-memory server for development. Nothing is saved to disk.");
     private final PathList paths = new PathList();
     private final Setting<String> format = flags.string(
-            "config-format", "", "Reads all configuration files in this format, whatever their names: hcl or json.");
-    private final Setting<List<String>> fragments =
-            flags.list("hcl", "A fragment of configuration. Can be given several times.");
+            "config-format", "", "Parses all configuration files as hcl or json, regardless of their extensions.");
+    private final Setting<List<String>> fragments = flags.list("hcl", "Inline configuration in HCL. May be repeated.");
     private final Setting<Map<String, String>> nodeMeta =
-            flags.pairs("node-meta", "A pair of metadata of this node, `key:value`. Can be given several times.");
+            flags.pairs("node-meta", "Node metadata as `key:value`. May be repeated.");
 
-    /** A flag that equals one key. */
+    /** A flag that sets one configuration key. */
     private record Scalar(String key, Setting<?> setting) {}
 
-    /** A flag that makes a list. */
-    private record Listed(String key, Setting<List<String>> setting, String old) {}
+    /** A repeatable flag that appends to a list. */
+    private record ListFlag(String key, Setting<List<String>> setting, String old) {}
 
-    /** Files and directories share one order. */
+    /** Keeps configuration files and directories in command-line order. */
     private static final class PathList {
 
         private final List<String> all = new ArrayList<>();
     }
 
     AgentFlags() {
-        flags.each("config-file", "A configuration file. Can be given several times.", paths.all::add);
+        flags.each("config-file", "Configuration file to load. May be repeated.", paths.all::add);
         flags.each(
                 "config-dir",
-                "A directory whose .json and .hcl files are read in order of their names. Can be given several times.",
+                "Directory of .json and .hcl configuration files, loaded in name order. May be repeated.",
                 paths.all::add);
-        texts();
-        switches();
-        numbers();
-        list("allow-write-http-from", "http_config.allow_write_http_from", "A network that may write over HTTP, CIDR.");
-        list("primary-gateway", "primary_gateways", "A mesh gateway of the primary datacenter.");
-        list("recursor", "recursors", "An upstream DNS server.");
-        list("retry-join", "retry_join", "A server to join, tried again until it answers.");
+        stringFlags();
+        boolFlags();
+        numberFlags();
+        list(
+                "allow-write-http-from",
+                "http_config.allow_write_http_from",
+                "CIDR block that may call HTTP write endpoints.");
+        list("primary-gateway", "primary_gateways", "Address of a mesh gateway in the primary datacenter.");
+        list("recursor", "recursors", "Address of an upstream DNS server.");
+        list("retry-join", "retry_join", "Address of an agent to join at startup, retrying on failure.");
         list(
                 "retry-join-wan",
                 "retry_join_wan",
-                "A server of another datacenter to join, tried again until it answers.");
-        list("serf-lan-allowed-cidrs", "serf_lan_allowed_cidrs", "A network whose members may join, CIDR.");
-        list("serf-wan-allowed-cidrs", "serf_wan_allowed_cidrs", "A network whose servers may join, CIDR.");
-        lists.add(new Listed("retry_join", flags.list("join", "Deprecated: -retry-join."), "join"));
-        lists.add(new Listed("retry_join_wan", flags.list("join-wan", "Deprecated: -retry-join-wan."), "join-wan"));
+                "Address of a server to join for WAN federation, retrying on failure.");
+        list(
+                "serf-lan-allowed-cidrs",
+                "serf_lan_allowed_cidrs",
+                "CIDR block from which members may join the LAN pool.");
+        list(
+                "serf-wan-allowed-cidrs",
+                "serf_wan_allowed_cidrs",
+                "CIDR block from which servers may join the WAN pool.");
+        lists.add(new ListFlag("retry_join", flags.list("join", "Deprecated. Use -retry-join instead."), "join"));
+        lists.add(new ListFlag(
+                "retry_join_wan", flags.list("join-wan", "Deprecated. Use -retry-join-wan instead."), "join-wan"));
     }
 
-    private void texts() {
-        text("advertise", "advertise_addr", "The address that others reach this agent at.");
-        text("advertise-wan", "advertise_addr_wan", "The address that other datacenters reach this agent at.");
-        text("alt-domain", "alt_domain", "A second domain for DNS.");
-        text("bind", "bind_addr", "The address to listen on for the cluster.");
-        text("client", "client_addr", "The address to listen on for clients: HTTP, gRPC and DNS.");
-        text("data-dir", "data_dir", "The directory that keeps this agent's state.");
-        text("datacenter", "datacenter", "The datacenter of this agent.");
-        text("default-query-time", "default_query_time", "How long a blocking query waits that names no time.");
-        text("domain", "domain", "The domain of DNS.");
-        text("encrypt", "encrypt", "The key of gossip encryption, base 64.");
-        text("log-file", "log_file", "A file that gets the log too.");
-        text("log-level", "log_level", "From which level on is logged: trace, debug, info, warn or err.");
-        text("log-rotate-duration", "log_rotate_duration", "How old a log file gets.");
-        text("max-query-time", "max_query_time", "How long a blocking query waits at most.");
-        text("node", "node_name", "The name of this node, unique in the cluster.");
-        text("node-id", "node_id", "The ID of this node, a UUID that is unique for ever.");
-        text("pid-file", "pid_file", "A file for the process ID.");
-        text("retry-interval", "retry_interval", "How long to wait between attempts to join.");
-        text(
-                "retry-interval-wan",
-                "retry_interval_wan",
-                "How long to wait between attempts to join other datacenters.");
-        text("segment", "segment", "The network segment (Enterprise).");
-        text("serf-lan-bind", "serf_lan", "The address to listen on for gossip.");
-        text("serf-wan-bind", "serf_wan", "The address to listen on for gossip between datacenters.");
-        text("ui-content-path", "ui_config.content_path", "The path of the web UI.");
-        text("ui-dir", "ui_config.dir", "A directory with an own web UI.");
+    private void stringFlags() {
+        text("advertise", "advertise_addr", "Address to advertise to other cluster members.");
+        text("advertise-wan", "advertise_addr_wan", "Address to advertise to other datacenters.");
+        text("alt-domain", "alt_domain", "Additional domain to serve DNS queries for.");
+        text("bind", "bind_addr", "Bind address for cluster traffic (gossip and server RPC).");
+        text("client", "client_addr", "Bind address for the HTTP, gRPC and DNS interfaces.");
+        text("data-dir", "data_dir", "Directory in which the agent stores its state.");
+        text("datacenter", "datacenter", "Name of the agent's datacenter.");
+        text("default-query-time", "default_query_time", "Wait time for blocking queries that do not specify one.");
+        text("domain", "domain", "Domain to serve DNS queries for.");
+        text("encrypt", "encrypt", "Gossip encryption key, base64-encoded.");
+        text("log-file", "log_file", "File to write logs to, in addition to standard output.");
+        text("log-level", "log_level", "Log level: trace, debug, info, warn or err.");
+        text("log-rotate-duration", "log_rotate_duration", "Age at which the log file is rotated.");
+        text("max-query-time", "max_query_time", "Maximum wait time for blocking queries.");
+        text("node", "node_name", "Node name. Must be unique in the cluster.");
+        text("node-id", "node_id", "Node ID. Must be a UUID that no other node has used.");
+        text("pid-file", "pid_file", "File to write the process ID to.");
+        text("retry-interval", "retry_interval", "Delay between attempts to join the LAN pool.");
+        text("retry-interval-wan", "retry_interval_wan", "Delay between attempts to join the WAN pool.");
+        text("segment", "segment", "Network segment (Consul Enterprise only).");
+        text("serf-lan-bind", "serf_lan", "Bind address for LAN gossip.");
+        text("serf-wan-bind", "serf_wan", "Bind address for WAN gossip.");
+        text("ui-content-path", "ui_config.content_path", "URL path at which the web UI is served.");
+        text("ui-dir", "ui_config.dir", "Directory of a custom web UI to serve.");
     }
 
-    private void switches() {
+    private void boolFlags() {
         bool("auto-reload-config", "auto_reload_config", "Reloads configuration files when they change.");
-        bool("bootstrap", "bootstrap", "Lets this server begin a cluster alone.");
+        bool("bootstrap", "bootstrap", "Lets this server elect itself leader to bootstrap a cluster.");
         bool(
                 "disable-host-node-id",
                 "disable_host_node_id",
-                "Makes a random node ID and not one derived from the host.");
-        bool("disable-keyring-file", "disable_keyring_file", "Keeps gossip keys in memory only.");
+                "Generates a random node ID instead of deriving it from the host.");
+        bool(
+                "disable-keyring-file",
+                "disable_keyring_file",
+                "Keeps gossip encryption keys in memory instead of saving them to disk.");
         bool(
                 "enable-local-script-checks",
                 "enable_local_script_checks",
-                "Lets checks of the configuration run commands.");
-        bool("enable-script-checks", "enable_script_checks", "Lets all checks run commands.");
-        bool("log-json", "log_json", "Writes log lines as JSON.");
-        bool("non-voting-server", "read_replica", "Makes a server that does not vote (Enterprise).");
-        bool("read-replica", "read_replica", "Makes a server that does not vote (Enterprise).");
-        bool("rejoin", "rejoin_after_leave", "Joins again after having left.");
-        bool("server", "server", "Makes this agent a server.");
-        bool("syslog", "enable_syslog", "Logs to syslog.");
-        bool("ui", "ui_config.enabled", "Serves the web UI.");
+                "Allows script checks that are defined in configuration files.");
+        bool(
+                "enable-script-checks",
+                "enable_script_checks",
+                "Allows script checks, including those registered through the HTTP API.");
+        bool("log-json", "log_json", "Writes logs as JSON.");
+        bool("non-voting-server", "read_replica", "Runs a non-voting server (Consul Enterprise only).");
+        bool("read-replica", "read_replica", "Runs a non-voting server (Consul Enterprise only).");
+        bool("rejoin", "rejoin_after_leave", "Rejoins the cluster at startup, even after a graceful leave.");
+        bool("server", "server", "Runs the agent in server mode.");
+        bool("syslog", "enable_syslog", "Sends logs to syslog.");
+        bool("ui", "ui_config.enabled", "Enables the web UI.");
     }
 
-    private void numbers() {
-        number("bootstrap-expect", "bootstrap_expect", "How many servers begin a cluster together.");
-        number("check_output_max_size", "check_output_max_size", "How many bytes of a check's output are kept.");
-        number("dns-port", "ports.dns", "The DNS port.");
-        number("grpc-port", "ports.grpc", "The gRPC port.");
-        number("grpc-tls-port", "ports.grpc_tls", "The gRPC port with TLS.");
-        number("http-port", "ports.http", "The HTTP port.");
-        number("https-port", "ports.https", "The HTTPS port.");
-        number("log-rotate-bytes", "log_rotate_bytes", "How large a log file gets, in bytes.");
-        number("log-rotate-max-files", "log_rotate_max_files", "How many old log files are kept.");
-        number("protocol", "protocol", "The protocol version.");
-        number("raft-protocol", "raft_protocol", "The version of the Raft protocol.");
-        number("retry-max", "retry_max", "How often joining is tried, 0 for ever.");
-        number("retry-max-wan", "retry_max_wan", "How often joining other datacenters is tried, 0 for ever.");
-        number("serf-lan-port", "ports.serf_lan", "The gossip port.");
-        number("serf-wan-port", "ports.serf_wan", "The gossip port between datacenters.");
-        number("server-port", "ports.server", "The port of servers.");
+    private void numberFlags() {
+        number(
+                "bootstrap-expect",
+                "bootstrap_expect",
+                "Number of servers to wait for before bootstrapping the cluster.");
+        number(
+                "check_output_max_size",
+                "check_output_max_size",
+                "Maximum number of bytes of health check output to keep.");
+        number("dns-port", "ports.dns", "DNS port.");
+        number("grpc-port", "ports.grpc", "Plaintext gRPC port.");
+        number("grpc-tls-port", "ports.grpc_tls", "gRPC port with TLS.");
+        number("http-port", "ports.http", "HTTP API port.");
+        number("https-port", "ports.https", "HTTPS API port.");
+        number("log-rotate-bytes", "log_rotate_bytes", "Size in bytes at which the log file is rotated.");
+        number("log-rotate-max-files", "log_rotate_max_files", "Number of rotated log files to keep.");
+        number("protocol", "protocol", "Consul protocol version.");
+        number("raft-protocol", "raft_protocol", "Raft protocol version.");
+        number("retry-max", "retry_max", "Maximum number of attempts to join the LAN pool. 0 means no limit.");
+        number("retry-max-wan", "retry_max_wan", "Maximum number of attempts to join the WAN pool. 0 means no limit.");
+        number("serf-lan-port", "ports.serf_lan", "LAN gossip port.");
+        number("serf-wan-port", "ports.serf_wan", "WAN gossip port.");
+        number("server-port", "ports.server", "Server RPC port.");
     }
 
     private void text(String name, String key, String usage) {
@@ -146,17 +162,17 @@ final class AgentFlags {
     }
 
     private void list(String name, String key, String usage) {
-        lists.add(new Listed(key, flags.list(name, usage + " Can be given several times."), ""));
+        lists.add(new ListFlag(key, flags.list(name, usage + " May be repeated."), ""));
     }
 
     FlagSet flags() {
         return flags;
     }
 
-    /** What the parsed flags say. */
+    /** Converts the parsed flags to configuration sources. */
     ConfigSources sources(String hostName) {
         Map<String, Object> listTree = new LinkedHashMap<>();
-        for (Listed each : lists) {
+        for (ListFlag each : lists) {
             if (each.setting().isGiven()) {
                 if (!each.old().isEmpty()) {
                     warnings.add("The flag '-" + each.old() + "' is deprecated. Use the '-retry-" + each.old()
@@ -186,7 +202,7 @@ final class AgentFlags {
                 hostName);
     }
 
-    @SuppressWarnings("unchecked") // only maps with text keys are put here
+    @SuppressWarnings("unchecked") // nested maps always have string keys
     private static void put(Map<String, Object> tree, String key, Object value) {
         int dot = key.indexOf('.');
         if (dot < 0) {

@@ -8,14 +8,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the agent for the name of its node. Some commands do this first, so that an agent that does not answer is
- * reported as such.
+ * Fetches the agent's node name. Some commands do this first so that an unreachable agent gets its own error message.
  */
 public final class AgentName {
 
     private AgentName() {}
 
-    /** Asks the agent. */
     public static String of(ConsulClient agent) throws ClientException {
         Map<String, @Nullable Object> self =
                 Fields.object(agent.get(new Target("/v1/agent/self")).json());

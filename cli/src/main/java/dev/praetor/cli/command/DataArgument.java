@@ -11,15 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** An argument that may stand for other data: {@code @file}, or {@code -} for the input stream. */
+/** Resolves an argument that is a literal value, {@code @file}, or {@code -} for standard input. */
 public final class DataArgument {
 
     private DataArgument() {}
 
     /**
-     * The data.
+     * Returns the argument's data.
      *
-     * @throws IOException with a message for the user
+     * @throws IOException with a user-facing message
      */
     public static byte[] read(String argument, InputStream in) throws IOException {
         if (argument.equals("-")) {
@@ -36,9 +36,10 @@ public final class DataArgument {
     }
 
     /**
-     * The data as a text. Files and the input stream may have a byte-order mark or be UTF-16, as {@link SavedText} says.
+     * Returns the argument's data as a string. Files and standard input may have a byte-order mark or be UTF-16; see
+     * {@link SavedText}.
      *
-     * @throws IOException with a message for the user
+     * @throws IOException with a user-facing message
      */
     public static String text(String argument, InputStream in) throws IOException {
         byte[] data = read(argument, in);
@@ -46,9 +47,10 @@ public final class DataArgument {
     }
 
     /**
-     * The text in a file, read in the same way.
+     * Reads a text file, decoded as in {@link #text}.
      *
-     * @throws IOException with a message for the user that begins with what failed: {@code open f: no such file or directory}
+     * @throws IOException with a user-facing message that starts with the operation: {@code open f: no such file or
+     *     directory}
      */
     public static String textOfFile(String name) throws IOException {
         return new String(SavedText.utf8(content(name)), UTF_8);

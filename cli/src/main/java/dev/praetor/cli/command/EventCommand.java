@@ -14,7 +14,7 @@ import dev.praetor.cli.format.Help;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** {@code event}: fires an event of the user's own, to all agents or to those that filters choose. */
+/** {@code event}: fires a user event to all agents, or to those that match the filters. */
 public final class EventCommand implements Command {
 
     private final FlagSet own = new FlagSet();
@@ -50,7 +50,7 @@ public final class EventCommand implements Command {
 
     private int fire(ConsulClient agent, String payload, Terminal terminal) {
         try {
-            // Whether there is an agent at all is told apart from what it thinks of the event.
+            // Report an unreachable agent separately from a rejected event.
             agent.get(new Target("/v1/agent/self")).requireSuccess();
         } catch (ClientException e) {
             terminal.error().println("Error querying Consul agent: " + e.getMessage());
@@ -73,12 +73,12 @@ public final class EventCommand implements Command {
         return Help.of("""
             Usage: praetor event [options] [payload]
 
-              Fires an event with a name and, if given, some bytes that it carries, to all agents
-              of the datacenter. What they do about it is up to their watches.
+              Broadcasts a user event with an optional payload to the agents in the
+              datacenter. Agents react to events through their watches.
 
                   $ praetor event -name=deploy 1f0c8a7
 
-              Only nodes that run a service with a tag:
+              Target only nodes that run a service with a given tag:
 
                   $ praetor event -name=restart -service='^web$' -tag=canary\
             """, client.flags(), own);

@@ -13,7 +13,7 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
 import java.util.List;
 
-/** {@code force-leave}: has the cluster take a failed member for one that left. */
+/** {@code force-leave}: marks a failed member as left. */
 public final class ForceLeaveCommand implements Command {
 
     private final FlagSet own = new FlagSet();
@@ -58,11 +58,11 @@ public final class ForceLeaveCommand implements Command {
         return Help.of("""
             Usage: praetor force-leave [options] name
 
-              Has the cluster take a member for one that left. That is for members that failed
-              and will not be back; one that is alive comes back by itself.
+              Marks a failed member as left. Use this for nodes that will not return. A
+              member that is still running rejoins automatically.
 
-              -prune    Forgets the member at once
-              -wan      In the pool of all datacenters only\
+              Use -prune to remove the member from the member list immediately, and -wan to
+              apply the change to the WAN pool only.\
             """, client.flags(), own.and(scope.tenants()));
     }
 }

@@ -4,7 +4,7 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import java.util.List;
 
-/** A command that only has subcommands: run alone it shows its help and fails. */
+/** A command that only groups subcommands. Run on its own, it prints its help and fails. */
 public final class GroupCommand implements Command {
 
     private final String usage;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** {@code info}: the agent's figures, grouped and sorted. */
+/** {@code info}: prints the agent's statistics, grouped and sorted. */
 public final class InfoCommand implements Command {
 
     private final ClientFlags client = new ClientFlags();
@@ -56,7 +56,7 @@ public final class InfoCommand implements Command {
         return Help.of("""
             Usage: praetor info [options]
 
-              Prints figures of the agent that help to find faults.\
+              Prints the agent's runtime, gossip and Raft statistics for troubleshooting.\
             """, client.flags(), new FlagSet());
     }
 }

@@ -13,7 +13,7 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
 import java.util.List;
 
-/** {@code join}: has the agent join a cluster through some of its members, one request each. */
+/** {@code join}: joins the agent to a cluster, with one request per address. */
 public final class JoinCommand implements Command {
 
     private final FlagSet own = new FlagSet();
@@ -62,8 +62,8 @@ public final class JoinCommand implements Command {
         return Help.of("""
             Usage: praetor join [options] address ...
 
-              Has the running agent join the cluster that the members at these addresses are
-              in. One that answers is enough.\
+              Joins the running agent to a cluster by contacting the given members. The
+              command succeeds if at least one of them responds.\
             """, client.flags(), own.and(scope.tenants()));
     }
 }

@@ -9,7 +9,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 
-/** {@code keygen}: makes a key for the encryption of gossip, 32 random bytes in base 64. */
+/** {@code keygen}: generates a gossip encryption key of 32 random bytes, base64-encoded. */
 public final class KeygenCommand implements Command {
 
     private static final int KEY_BYTES = 32;
@@ -30,8 +30,7 @@ public final class KeygenCommand implements Command {
         return Help.of("""
             Usage: praetor keygen
 
-              Prints a new random key for the encryption of gossip, as the setting "encrypt" of
-              an agent takes it.\
+              Generates a random gossip encryption key for the agent's "encrypt" setting.\
             """, new FlagSet(), new FlagSet());
     }
 }

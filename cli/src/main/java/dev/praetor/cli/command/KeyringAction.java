@@ -1,6 +1,6 @@
 package dev.praetor.cli.command;
 
-/** What {@code keyring} can do. */
+/** The operations of {@code keyring}. */
 enum KeyringAction {
     LIST("Gathering installed encryption keys...", "Keys"),
     LIST_PRIMARY("Gathering installed primary encryption keys...", "PrimaryKeys"),
@@ -20,12 +20,12 @@ enum KeyringAction {
         return this == LIST || this == LIST_PRIMARY;
     }
 
-    /** The first line. */
+    /** The progress line printed before the operation. */
     String announcement() {
         return "==> " + announcement;
     }
 
-    /** The field of the answer that a list shows, the HTTP method of a change. */
+    /** The response field to print for a list operation, or the HTTP method for a change. */
     String detail() {
         return detail;
     }

@@ -18,27 +18,26 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** {@code keyring}: lists and changes the keys of gossip on all members of a cluster. */
+/** {@code keyring}: manages the gossip encryption keys of all cluster members. */
 public final class KeyringCommand implements Command {
 
     private static final long HIGHEST_RELAY_FACTOR = 5;
 
     private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> list = own.bool("list", "List all keys currently in use within the cluster.");
-    private final Setting<Boolean> listPrimary =
-            own.bool("list-primary", "List all primary keys currently in use within the cluster.");
+    private final Setting<Boolean> list = own.bool("list", "Lists the installed keys.");
+    private final Setting<Boolean> listPrimary = own.bool("list-primary", "Lists the primary keys.");
     private final Setting<String> install =
-            own.string("install", "", "Installs a key: all members can read what is encrypted with it from then on.");
+            own.string("install", "", "Installs a key on all members, which can then decrypt messages that use it.");
     private final Setting<String> use =
-            own.string("use", "", "Makes an installed key the primary one, with which members encrypt what they send.");
+            own.string("use", "", "Makes an installed key the primary key, which members use to encrypt messages.");
     private final Setting<String> remove =
-            own.string("remove", "", "Removes a key, which must not be the primary one.");
+            own.string("remove", "", "Removes a key. The primary key cannot be removed.");
     private final Setting<Long> relayFactor = own.integer(
             "relay-factor",
             0,
-            "How many other members, 5 at most, each answer is sent through as well, for bad networks.");
+            "Relays each response through this many other members (at most 5), for unreliable networks.");
     private final Setting<Boolean> localOnly =
-            own.bool("local-only", "Asks the servers of this datacenter only. For lists.");
+            own.bool("local-only", "Queries the local datacenter only. Requires -list.");
     private final ClientFlags client = new ClientFlags();
 
     @Override
@@ -46,26 +45,26 @@ public final class KeyringCommand implements Command {
         if (Preparation.parse(arguments, own.and(client.flags()), terminal) == null) {
             return 1;
         }
-        Map<KeyringAction, String> wanted = wanted();
-        if (wanted.isEmpty()) {
+        Map<KeyringAction, String> requested = requested();
+        if (requested.isEmpty()) {
             return SHOW_HELP;
         }
-        String fault = fault(wanted);
-        if (fault != null) {
-            terminal.error().println(fault);
+        String validate = validate(requested);
+        if (validate != null) {
+            terminal.error().println(validate);
             return 1;
         }
         ConsulClient agent = Preparation.connect(client, terminal);
         if (agent == null) {
             return 1;
         }
-        KeyringAction action = wanted.keySet().iterator().next();
+        KeyringAction action = requested.keySet().iterator().next();
         terminal.out().println(action.announcement());
         try {
             if (action.isList()) {
                 print(Fields.objects(agent.get(target()).json()), action.detail(), terminal);
             } else {
-                change(agent, action, wanted.getOrDefault(action, ""));
+                change(agent, action, requested.getOrDefault(action, ""));
             }
             return 0;
         } catch (ClientException e) {
@@ -74,34 +73,34 @@ public final class KeyringCommand implements Command {
         }
     }
 
-    private Map<KeyringAction, String> wanted() {
-        Map<KeyringAction, String> wanted = new TreeMap<>();
+    private Map<KeyringAction, String> requested() {
+        Map<KeyringAction, String> requested = new TreeMap<>();
         if (list.get()) {
-            wanted.put(KeyringAction.LIST, "");
+            requested.put(KeyringAction.LIST, "");
         }
         if (listPrimary.get()) {
-            wanted.put(KeyringAction.LIST_PRIMARY, "");
+            requested.put(KeyringAction.LIST_PRIMARY, "");
         }
-        putGiven(wanted, KeyringAction.INSTALL, install);
-        putGiven(wanted, KeyringAction.USE, use);
-        putGiven(wanted, KeyringAction.REMOVE, remove);
-        return wanted;
+        putGiven(requested, KeyringAction.INSTALL, install);
+        putGiven(requested, KeyringAction.USE, use);
+        putGiven(requested, KeyringAction.REMOVE, remove);
+        return requested;
     }
 
-    private static void putGiven(Map<KeyringAction, String> wanted, KeyringAction action, Setting<String> key) {
+    private static void putGiven(Map<KeyringAction, String> requested, KeyringAction action, Setting<String> key) {
         if (!key.get().isEmpty()) {
-            wanted.put(action, key.get());
+            requested.put(action, key.get());
         }
     }
 
-    private @Nullable String fault(Map<KeyringAction, String> wanted) {
-        if (wanted.size() > 1) {
+    private @Nullable String validate(Map<KeyringAction, String> requested) {
+        if (requested.size() > 1) {
             return "Only a single action is allowed";
         }
         if (relayFactor.get() < 0 || relayFactor.get() > HIGHEST_RELAY_FACTOR) {
             return "Error parsing relay factor: Relay factor must be in range: [0, 5]";
         }
-        if (localOnly.get() && !wanted.containsKey(KeyringAction.LIST)) {
+        if (localOnly.get() && !requested.containsKey(KeyringAction.LIST)) {
             return "Error validating local-only: local-only can only be set for list requests";
         }
         return null;
@@ -147,14 +146,14 @@ public final class KeyringCommand implements Command {
         return Help.of("""
             Usage: praetor keyring [options]
 
-              Lists and changes the keys that gossip is encrypted with, on all members of the
-              cluster, in the datacenter's pool and in that of all datacenters. A key is
-              replaced in three steps: install the new one, use it, remove the old one.
+              Manages the gossip encryption keys of all members of the LAN and WAN pools. To
+              rotate the key, install the new key, make it the primary key with -use, then
+              remove the old key.
 
                   $ praetor keyring -install=$(praetor keygen)
                   $ praetor keyring -list
 
-              It succeeds when all members did.\
+              The command fails unless every member completes the operation.\
             """, client.flags(), own);
     }
 }

@@ -12,7 +12,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
 import java.util.List;
 
-/** {@code leave}: has the agent leave its cluster and end. */
+/** {@code leave}: gracefully removes the agent from the cluster and stops it. */
 public final class LeaveCommand implements Command {
 
     private final ClientFlags client = new ClientFlags();
@@ -48,8 +48,8 @@ public final class LeaveCommand implements Command {
         return Help.of("""
             Usage: praetor leave [options]
 
-              Makes the agent leave its cluster in good order, so that the others do not
-              take it for failed, and shut down.\
+              Gracefully removes the agent from the cluster and stops it. Other members mark
+              it as left instead of failed.\
             """, client.flags(), new FlagSet());
     }
 }

@@ -17,19 +17,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** {@code maint}: takes the node or one of its services out of use and back, or tells what is out of use. */
+/** {@code maint}: enables, disables or shows maintenance mode for the node or one of its services. */
 public final class MaintCommand implements Command {
 
     private static final String NODE_CHECK = "_node_maintenance";
     private static final String SERVICE_CHECK = "_service_maintenance:";
 
     private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> enable = own.bool("enable", "Begin maintenance.");
-    private final Setting<Boolean> disable = own.bool("disable", "End maintenance.");
+    private final Setting<Boolean> enable = own.bool("enable", "Enables maintenance mode.");
+    private final Setting<Boolean> disable = own.bool("disable", "Disables maintenance mode.");
     private final Setting<String> reason =
-            own.string("reason", "", "Why maintenance begins; stands in the health check that it creates.");
-    private final Setting<String> service =
-            own.string("service", "", "The ID of the service of this agent that is meant, in place of the whole node.");
+            own.string("reason", "", "Reason for the maintenance, shown in the notes of the maintenance health check.");
+    private final Setting<String> service = own.string(
+            "service", "", "ID of a service on this agent. Without it, the command applies to the whole node.");
     private final ClientFlags client = new ClientFlags();
 
     @Override
@@ -125,19 +125,21 @@ public final class MaintCommand implements Command {
         return Help.of("""
             Usage: praetor maint [options]
 
-              Takes this agent's node, or with -service one of its services, out of use: it
-              gets a critical health check, so that DNS and health queries leave it out.
+              Turns maintenance mode on or off for this agent's node or one of its services.
+              Maintenance mode adds a critical health check, which excludes the node or
+              service from DNS results and from queries for healthy instances.
 
-              Out of use, with a reason for those who wonder, and back:
+              Enable and disable maintenance mode for the node:
 
-                  $ praetor maint -enable -reason="disk is replaced"
+                  $ praetor maint -enable -reason="replacing a disk"
                   $ praetor maint -disable
 
-              One service:
+              Enable it for one service:
 
                   $ praetor maint -enable -service=web-1
 
-              Without -enable and -disable it prints what is out of use now.\
+              Without -enable or -disable, the command prints the current maintenance
+              status.\
             """, client.flags(), own);
     }
 }

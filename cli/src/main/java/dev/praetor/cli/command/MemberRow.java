@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member as {@code members} shows it.
+ * One row of {@code members} output.
  *
- * @param address with the gossip port
+ * @param address includes the gossip port
  * @param status alive, leaving, left, failed or none
  */
 record MemberRow(String name, String address, String status, Map<String, String> tags) {
 
-    /** By partition, then servers, then segment and name. */
+    /** Sorts by partition, then servers before clients, then segment and name. */
     static final Comparator<MemberRow> ORDER = (left, right) -> Arrays.compare(left.rank(), right.rank());
 
     static MemberRow of(Map<String, @Nullable Object> member) {
@@ -49,7 +49,7 @@ record MemberRow(String name, String address, String status, Map<String, String>
         };
     }
 
-    /** The release without its revision. */
+    /** The version without its revision suffix. */
     String build() {
         String build = tag("build");
         int colon = build.indexOf(':');
@@ -67,7 +67,7 @@ record MemberRow(String name, String address, String status, Map<String, String>
         return tag("segment").isEmpty() ? "<default>" : tag("segment");
     }
 
-    /** All tags with the partition and the segment as shown, {@code k=v} joined by commas. */
+    /** All tags, including the displayed partition and segment, as comma-separated {@code k=v} pairs. */
     String allTags() {
         Map<String, String> all = new TreeMap<>(tags);
         all.put("ap", partition());

@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code members}: the members of the cluster as the agent's gossip knows them. */
+/** {@code members}: lists the cluster members that the agent knows from gossip. */
 public final class MembersCommand implements Command {
 
-    private static final int NOBODY = 2;
+    private static final int NO_MEMBERS = 2;
 
     private final FlagSet own = new FlagSet();
     private final Setting<Boolean> detailed = own.bool("detailed", "Provides detailed information about nodes.");
@@ -93,12 +93,12 @@ public final class MembersCommand implements Command {
         if (clusters != null) {
             terminal.error().println(SplitClusterWarning.of(clusters, serversByCluster(members)));
         }
-        return shown.isEmpty() ? NOBODY : 0;
+        return shown.isEmpty() ? NO_MEMBERS : 0;
     }
 
     /**
-     * Whether ACLs explain an empty response. The agent tells only callers that have a token, but an agent is always a
-     * member of its own LAN pool, so nothing else can empty an unfiltered list.
+     * Whether ACLs explain an empty response. The agent sets the header only for requests with a token. However, an
+     * agent is always a member of its own LAN pool, so only ACLs can empty an unfiltered list.
      */
     private boolean isHiddenByAcls(HttpAnswer response) {
         return response.headers().containsKey("x-consul-results-filtered-by-acls")
@@ -146,7 +146,7 @@ public final class MembersCommand implements Command {
         return Help.of("""
             Usage: praetor members [options]
 
-              Lists the members of the cluster that the agent is in.\
+              Lists the cluster members known to the agent, with their addresses and status.\
             """, client.flags(), own.and(scope.tenants()));
     }
 }

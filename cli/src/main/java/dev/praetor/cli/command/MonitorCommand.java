@@ -14,13 +14,13 @@ import dev.praetor.cli.process.Interruption;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code monitor}: prints the agent's log as it is written, until it is interrupted or the agent ends. */
+/** {@code monitor}: streams the agent's logs until the command is interrupted or the agent stops. */
 public final class MonitorCommand implements Command {
 
     private final FlagSet own = new FlagSet();
     private final Setting<String> level =
-            own.string("log-level", "INFO", "The least severe level to print: trace, debug, info, warn or err.");
-    private final Setting<Boolean> json = own.bool("log-json", "Print each line of the log as a JSON object.");
+            own.string("log-level", "INFO", "Minimum log level to stream: trace, debug, info, warn or err.");
+    private final Setting<Boolean> json = own.bool("log-json", "Prints each log line as a JSON object.");
     private final ClientFlags client = new ClientFlags();
 
     @Override
@@ -67,8 +67,8 @@ public final class MonitorCommand implements Command {
         return Help.of("""
             Usage: praetor monitor [options]
 
-              Prints the log of the agent while it is written, at a level of its own: the
-              agent's configuration may be quieter. Ctrl-C ends it.\
+              Streams the agent's logs until you press Ctrl-C. The log level can be more
+              verbose than the one in the agent's configuration.\
             """, client.flags(), own);
     }
 }

@@ -7,8 +7,8 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.model.filter.GoRegexp;
 
 /**
- * The flags that choose the nodes which an event is meant for: regular expressions that each node compares with its
- * own name, services and tags.
+ * The flags that select an event's target nodes: regular expressions that each node matches against its name, services
+ * and tags.
  */
 public final class NodeFilter {
 
@@ -16,14 +16,14 @@ public final class NodeFilter {
     private final Setting<String> service;
     private final Setting<String> tag;
 
-    /** Adds the flags to those of the command. */
+    /** Declares the flags in {@code flags}. */
     public NodeFilter(FlagSet flags) {
         node = flags.string("node", "", "Regular expression to filter on node names.");
         service = flags.string("service", "", "Regular expression to filter on service instances.");
         tag = flags.string("tag", "", "Regular expression to filter on service tags. Must be used with -service.");
     }
 
-    /** What is wrong with them, empty for nothing. */
+    /** Returns an error message if the flags are invalid, or an empty string. */
     public String misuse() {
         try {
             compile("node", node);
@@ -45,7 +45,7 @@ public final class NodeFilter {
         }
     }
 
-    /** Adds them to the request that fires the event. */
+    /** Adds the filters to the request that fires the event. */
     public Target apply(Target target) {
         with(target, "node", node);
         with(target, "service", service);

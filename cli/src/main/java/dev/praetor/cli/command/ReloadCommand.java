@@ -12,7 +12,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
 import java.util.List;
 
-/** {@code reload}: has the agent read its configuration again. */
+/** {@code reload}: reloads the agent's configuration. */
 public final class ReloadCommand implements Command {
 
     private final ClientFlags client = new ClientFlags();
@@ -27,9 +27,9 @@ public final class ReloadCommand implements Command {
             return 1;
         }
         try {
-            HttpAnswer answer =
+            HttpAnswer response =
                     agent.put(new Target("/v1/agent/reload"), new byte[0]).requireSuccess();
-            String warning = answer.headers().get("x-praetor-warning");
+            String warning = response.headers().get("x-praetor-warning");
             if (warning != null) {
                 terminal.error().println("Warning: " + warning);
             }
@@ -46,9 +46,8 @@ public final class ReloadCommand implements Command {
         return Help.of("""
             Usage: praetor reload
 
-              Has the running agent read its configuration files again and apply what may
-              change while it runs. Changed settings that need a restart are named in a
-              warning.\
+              Reloads the agent's configuration files and applies the reloadable settings. A
+              warning lists any changed settings that require a restart.\
             """, client.flags(), new FlagSet());
     }
 }

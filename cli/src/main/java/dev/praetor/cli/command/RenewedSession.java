@@ -10,12 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
-/** A session that is renewed on a thread of its own until it is closed. Made and closed by one thread. */
+/** A session that a background thread renews until it is closed. Create and close it on the same thread. */
 public final class RenewedSession implements AutoCloseable {
 
     private static final Duration TTL = Duration.ofSeconds(15);
-    private static final Duration PAUSE = TTL.dividedBy(2);
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration RENEW_INTERVAL = TTL.dividedBy(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final ConsulClient agent;
     private final UnaryOperator<Target> place;
@@ -30,17 +30,20 @@ public final class RenewedSession implements AutoCloseable {
     }
 
     /**
-     * Makes one that ends with the agent's node.
+     * Creates a session tied to the agent's node.
      *
-     * @param place adds datacenter and tenant to a request
-     * @param behavior what happens to its keys when it ends, empty for Consul's default
+     * @param place adds the datacenter and tenant to a request
+     * @param behavior the session's invalidation behavior; empty for the default
      */
     public static RenewedSession create(ConsulClient agent, UnaryOperator<Target> place, String name, String behavior)
             throws ClientException {
         return create(agent, place, name, behavior, "");
     }
 
-    /** The same in another datacenter, where the agent's node is unknown: its only end is that it is not renewed. */
+    /**
+     * Creates a session in another datacenter, where the agent's node is not registered. It has no health checks, so
+     * only its TTL can invalidate it.
+     */
     public static RenewedSession createAt(
             ConsulClient agent, UnaryOperator<Target> place, String node, String name, String behavior)
             throws ClientException {
@@ -59,37 +62,37 @@ public final class RenewedSession implements AutoCloseable {
         if (!behavior.isEmpty()) {
             body.append(",\"Behavior\":\"").append(behavior).append('"');
         }
-        HttpAnswer answer = agent.put(
+        HttpAnswer response = agent.put(
                 place.apply(new Target("/v1/session/create")),
                 body.append('}').toString().getBytes(StandardCharsets.UTF_8));
-        return new RenewedSession(agent, place, Fields.text(Fields.object(answer.json()), "ID"));
+        return new RenewedSession(agent, place, Fields.text(Fields.object(response.json()), "ID"));
     }
 
     public String id() {
         return id;
     }
 
-    /** Renews at half of the time to live; after a failure every second, until the session must have ended. */
+    /** Renews at half the TTL. After a failure, retries every second until the TTL has passed. */
     private void renew() {
         long lastRenewal = System.nanoTime();
-        Duration pause = PAUSE;
+        Duration pause = RENEW_INTERVAL;
         try {
             while (System.nanoTime() - lastRenewal <= TTL.toNanos()) {
                 Thread.sleep(pause);
                 try {
-                    HttpAnswer answer = send("renew");
-                    if (answer.status() == 404) {
+                    HttpAnswer response = send("renew");
+                    if (response.status() == 404) {
                         return;
                     }
-                    answer.requireSuccess();
+                    response.requireSuccess();
                     lastRenewal = System.nanoTime();
-                    pause = PAUSE;
+                    pause = RENEW_INTERVAL;
                 } catch (ClientException e) {
-                    pause = PAUSE_AFTER_FAILURE;
+                    pause = RETRY_INTERVAL;
                 }
             }
         } catch (InterruptedException closed) {
-            // nothing is renewed any more
+            // The session was closed.
         }
     }
 
@@ -97,14 +100,14 @@ public final class RenewedSession implements AutoCloseable {
         return agent.put(place.apply(new Target("/v1/session/" + action + "/" + id)), new byte[0]);
     }
 
-    /** Ends the session, which gives back or removes what it holds. */
+    /** Destroys the session, which releases or deletes the keys that it holds. */
     @Override
     public void close() {
         renewal.interrupt();
         try {
             send("destroy").requireSuccess();
         } catch (ClientException ignored) {
-            // it ends by itself when its time to live is over
+            // The session will expire when its TTL runs out.
         }
     }
 }

@@ -23,11 +23,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** {@code rtt}: estimates the time between two nodes from their network coordinates. */
+/** {@code rtt}: estimates the round-trip time between two nodes from their network coordinates. */
 public final class RttCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> wan = own.bool("wan", "Use WAN coordinates instead of LAN coordinates.");
+    private final Setting<Boolean> wan = own.bool("wan", "Uses coordinates from the WAN pool instead of the LAN pool.");
     private final ClientFlags client = new ClientFlags();
 
     @Override
@@ -78,7 +78,7 @@ public final class RttCommand implements Command {
         }
     }
 
-    /** The agent's own node. */
+    /** Returns the name of the agent's node. */
     private String self(ConsulClient agent) throws ClientException {
         try {
             Map<String, @Nullable Object> self =
@@ -92,8 +92,8 @@ public final class RttCommand implements Command {
     }
 
     /**
-     * The coordinates of the nodes by name, one map for each network: only coordinates of the same network can be
-     * compared.
+     * Returns coordinates by node name, with one map per segment or WAN area. Coordinates from different maps are not
+     * comparable.
      */
     private List<Map<String, Coord>> areas(ConsulClient agent) throws ClientException {
         String path = wan.get() ? "/v1/coordinate/datacenters" : "/v1/coordinate/nodes";
@@ -142,7 +142,7 @@ public final class RttCommand implements Command {
             throw new ClientException("dimensions do not match");
         }
         double estimate = Coordinates.distance(from, to);
-        // Beyond 292 years Go's durations turn around.
+        // Go's durations overflow at 292 years.
         double seconds = Double.isInfinite(estimate) ? Long.MIN_VALUE / 1e9 : estimate;
         return new BigDecimal(seconds * 1000)
                 .setScale(3, RoundingMode.HALF_EVEN)
@@ -154,12 +154,12 @@ public final class RttCommand implements Command {
         return Help.of("""
             Usage: praetor rtt [options] node1 [node2]
 
-              Estimates how long a packet travels from one node to another and back, out of
-              their network coordinates. Without a second node it is the agent's own.
+              Estimates the round-trip time between two nodes from their network
+              coordinates. The second node defaults to the agent's own node.
 
                   $ praetor rtt web-1 db-1
 
-              Servers of different datacenters are named with these:
+              To compare servers in different datacenters, use -wan and NODE.DATACENTER:
 
                   $ praetor rtt -wan server-1.dc1 server-1.dc2\
             """, client.flags(), own);

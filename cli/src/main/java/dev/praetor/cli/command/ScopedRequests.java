@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags and requests of commands that take a datacenter and {@code -stale}; some take a namespace and a partition
- * too. Used by one thread.
+ * Flags and request builders for commands that accept {@code -datacenter} and {@code -stale}, and optionally a
+ * namespace and partition. Not thread-safe.
  */
 public final class ScopedRequests {
 
@@ -24,10 +24,10 @@ public final class ScopedRequests {
     private final FlagSet tenants;
 
     /**
-     * Makes them.
+     * Declares the flags.
      *
-     * @param own the command's flags
-     * @param tenants how many of namespace and partition the command takes flags for: 0, 1 (the partition) or 2
+     * @param own the command's own flags
+     * @param tenants 0 for no tenancy flags, 1 for {@code -partition}, 2 for {@code -partition} and {@code -namespace}
      */
     public ScopedRequests(FlagSet own, int tenants) {
         this.own = own;
@@ -35,37 +35,37 @@ public final class ScopedRequests {
         this.tenants = tenants == 0 ? new FlagSet() : scope.tenants();
     }
 
-    /** The arguments behind the flags; {@code null} after telling what is wrong with the flags. */
+    /** Returns the positional arguments, or null after printing a flag error. */
     public @Nullable List<String> parse(List<String> arguments, Terminal terminal) {
         return Preparation.parse(arguments, all(), terminal);
     }
 
-    /** A client; {@code null} after telling why there is none. */
+    /** Returns a client, or null after printing the error. */
     public @Nullable ConsulClient connect(Terminal terminal) {
         return Preparation.connect(client, terminal);
     }
 
     /**
-     * The same for commands that begin the message differently.
+     * Returns a client, or null after printing the error with a custom prefix.
      *
-     * @param failure stands in front of the reason
+     * @param failure the prefix of the error message
      */
     public @Nullable ConsulClient connect(String failure, Terminal terminal) {
         return Preparation.connect(client, failure, terminal);
     }
 
     /**
-     * A client that shows no token.
+     * Returns a client that sends no token.
      *
-     * @throws ClientException when there is none; nothing is printed
+     * @throws ClientException if the client cannot be configured; nothing is printed
      */
     public ConsulClient connectAsNobody(Terminal terminal) throws ClientException {
         return client.connectAsNobody(terminal);
     }
 
     /**
-     * A client for the {@code operator} commands, which ignore arguments. Like Consul's they print what is wrong with
-     * a flag twice. {@code null} after printing what is wrong.
+     * Parses the flags and returns a client for the {@code operator} commands, which ignore positional arguments and,
+     * as in Consul, print flag errors twice. Returns null after printing an error.
      */
     public @Nullable ConsulClient connect(List<String> arguments, Terminal terminal) {
         return Preparation.parseInsistently(arguments, all(), terminal) == null
@@ -77,12 +77,12 @@ public final class ScopedRequests {
         return own.and(client.flags()).and(scope.servers()).and(tenants);
     }
 
-    /** A request that any server may answer when {@code -stale} says so. */
+    /** Builds a request that honors {@code -stale}. */
     public Target read(String path, Terminal terminal) {
         return scope.scope(new Target(path), terminal);
     }
 
-    /** A request without {@code -stale}: many of Consul's commands accept that flag and never send it. */
+    /** Builds a request without {@code -stale}. Many Consul commands accept that flag but never send it. */
     public Target target(String path, Terminal terminal) {
         return place(new Target(path), terminal);
     }
@@ -92,12 +92,12 @@ public final class ScopedRequests {
         return scope.place(target, terminal);
     }
 
-    /** A request that says nothing but the datacenter. */
+    /** Builds a request with only the datacenter parameter. */
     public Target inDatacenter(String path) {
         return scope.datacenter(new Target(path));
     }
 
-    /** The help of the command. */
+    /** Builds the command's help text. */
     public String help(String prose) {
         return Help.of(prose, client.flags().and(scope.servers()), own.and(tenants));
     }

@@ -3,7 +3,7 @@ package dev.praetor.cli.command;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Passes bytes on and remembers whether any came. Written by one thread. */
+/** Forwards bytes and records whether any were written. Not thread-safe. */
 final class StartedStream extends OutputStream {
 
     private final OutputStream to;

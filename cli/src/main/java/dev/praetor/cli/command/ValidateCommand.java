@@ -17,7 +17,7 @@ import dev.praetor.cli.format.Help;
 import java.util.List;
 import java.util.Map;
 
-/** {@code validate}: loads configuration files as the agent does and tells what is wrong with them. */
+/** {@code validate}: loads configuration files as the agent does and reports errors. */
 public final class ValidateCommand implements Command {
 
     private final FlagSet own = new FlagSet();
@@ -44,7 +44,7 @@ public final class ValidateCommand implements Command {
         if (!format.get().isEmpty()
                 && !format.get().equals("hcl")
                 && !format.get().equals("json")) {
-            // Consul's text lacks the last quote as well.
+            // The closing quote is missing in Consul's message too.
             terminal.error().println("-config-format must be either 'hcl' or 'json");
             return 1;
         }
@@ -77,12 +77,11 @@ public final class ValidateCommand implements Command {
         return Help.of("""
             Usage: praetor validate [options] FILE_OR_DIRECTORY...
 
-              Reads configuration files as an agent would, all of them together, and tells
-              the first thing that would keep the agent from starting, or that the
-              configuration is valid. Give all files of an agent: parts of a configuration
-              are seldom valid alone.
+              Loads configuration files as the agent would and reports the first error that
+              would prevent it from starting. Pass all of the agent's files together,
+              because a partial configuration is rarely valid on its own.
 
-              The exit code is 0 for a valid configuration and 1 for another.\
+              Exits with 0 if the configuration is valid, and with 1 otherwise.\
             """, new FlagSet(), own);
     }
 }

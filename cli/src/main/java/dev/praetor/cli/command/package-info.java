@@ -1,4 +1,4 @@
-/** One class per command. */
+/** The top-level commands, one class each. */
 @NullMarked
 package dev.praetor.cli.command;
 

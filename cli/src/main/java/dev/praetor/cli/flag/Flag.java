@@ -1,16 +1,16 @@
 package dev.praetor.cli.flag;
 
 /**
- * A flag that a command has.
+ * The definition of a flag.
  *
- * @param isBoolean whether it may stand alone, for true
- * @param kind the kind of its value as help shows it; empty when it shows none
- * @param usage one sentence or more; a word in backquotes is the kind in the list of flags
- * @param shownDefault as {@code (default …)} shows it, empty when it is not shown
+ * @param isBoolean whether the flag may appear without a value, meaning true
+ * @param kind the value placeholder shown in help; empty for none
+ * @param usage the description; a backquoted word in it becomes the placeholder
+ * @param shownDefault the text for {@code (default …)}; empty to omit it
  */
 record Flag(String name, boolean isBoolean, String kind, String usage, String shownDefault, FlagValue value) {
 
-    /** A flag that shows the kind of its value unless it is a boolean. */
+    /** Creates a flag that is boolean if {@code kind} is empty. */
     Flag(String name, String kind, String usage, String shownDefault, FlagValue value) {
         this(name, kind.isEmpty(), kind, usage, shownDefault, value);
     }

@@ -2,7 +2,7 @@ package dev.praetor.cli.flag;
 
 import java.io.PrintStream;
 
-/** A flag that is not allowed; the message is what the user is told, or says that help was asked for. */
+/** An invalid flag, with a user-facing message, or a request for help. */
 public final class FlagException extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -13,25 +13,25 @@ public final class FlagException extends Exception {
         super(message, null, false, false);
     }
 
-    /** {@code -h=x} or the like where no such flag is defined: only the list of flags is shown for it. */
+    /** Signals {@code -h=x} or similar when no such flag is defined. Only the flag list is printed. */
     static FlagException help() {
         return new FlagException(HELP);
     }
 
-    /** Whether help was asked for and nothing is wrong else. */
+    /** Whether this is a request for help rather than an error. */
     public boolean isHelp() {
         return HELP.equals(getMessage());
     }
 
-    /** Prints what is wrong, if anything is, and the list of flags. */
+    /** Prints the error, if any, and the flag list. */
     public void tell(FlagSet flags, PrintStream error) {
         tell(flags, error, false);
     }
 
     /**
-     * Prints what is wrong, if anything is, and the list of flags.
+     * Prints the error, if any, and the flag list.
      *
-     * @param again whether what is wrong is said once more below the list, which is longer than a screen
+     * @param again whether to repeat the error after the list, which may be longer than the screen
      */
     public void tell(FlagSet flags, PrintStream error, boolean again) {
         if (!isHelp()) {

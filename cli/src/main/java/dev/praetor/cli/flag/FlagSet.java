@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags of a command, written {@code -f v}, {@code -f=v} or {@code --f}. Parsing ends at the first argument that
- * is no flag. Used by one thread.
+ * A command's flags, written as {@code -f v}, {@code -f=v} or {@code --f}. Parsing stops at the first non-flag
+ * argument. Not thread-safe.
  */
 public final class FlagSet {
 
@@ -26,7 +26,7 @@ public final class FlagSet {
     private final Map<String, Flag> flags = new TreeMap<>();
     private final Set<String> outdated = new HashSet<>();
 
-    /** A switch, off unless given. */
+    /** Declares a boolean flag that defaults to false. */
     public Setting<Boolean> bool(String name, String usage) {
         Setting<Boolean> setting = new Setting<>(false);
         add(new Flag(name, "", usage, "", text -> setting.set(parseBoolean(text))));
@@ -40,21 +40,21 @@ public final class FlagSet {
         return setting;
     }
 
-    /** A text that is kept apart from "not given", shown as {@code value}. */
+    /** Declares a string flag with no default and the placeholder {@code value}. */
     public Setting<String> value(String name, String usage) {
         Setting<String> setting = new Setting<>("");
         add(new Flag(name, kind(usage, "value"), usage, "", setting::set));
         return setting;
     }
 
-    /** An unsigned number of 64 bits. */
+    /** Declares an unsigned 64-bit integer flag. */
     public Setting<Long> unsigned(String name, String usage) {
         Setting<Long> setting = new Setting<>(0L);
         add(new Flag(name, kind(usage, "uint"), usage, "", text -> setting.set(parseUnsigned(text))));
         return setting;
     }
 
-    /** A whole number of 64 bits with a default that the list of flags shows unless it is 0. */
+    /** Declares a 64-bit integer flag. A nonzero default is shown in the flag list. */
     public Setting<Long> integer(String name, long initial, String usage) {
         Setting<Long> setting = new Setting<>(initial);
         add(new Flag(name, kind(usage, "int"), usage, initial == 0 ? "" : Long.toString(initial), text -> {
@@ -70,7 +70,7 @@ public final class FlagSet {
         return setting;
     }
 
-    /** A duration in Go's form with a default that the list of flags shows unless it is 0. */
+    /** Declares a flag that takes a Go duration. A nonzero default is shown in the flag list. */
     public Setting<Duration> duration(String name, Duration initial, String usage) {
         Setting<Duration> setting = new Setting<>(initial);
         String shown = initial.isZero() ? "" : GoDuration.format(initial);
@@ -84,14 +84,14 @@ public final class FlagSet {
         return setting;
     }
 
-    /** A switch with a default, shown when it is on. */
+    /** Declares a boolean flag. A default of true is shown in the flag list. */
     public Setting<Boolean> bool(String name, boolean initial, String usage) {
         Setting<Boolean> setting = new Setting<>(initial);
         add(new Flag(name, "", usage, initial ? "true" : "", text -> setting.set(parseBoolean(text))));
         return setting;
     }
 
-    /** A whole number, kept apart from "not given", with the longer error text. */
+    /** Declares an integer flag with no default. Errors use the wording of Go's {@code strconv}. */
     public Setting<Integer> integerValue(String name, String usage) {
         Setting<Integer> setting = new Setting<>(0);
         add(new Flag(name, kind(usage, "value"), usage, "", text -> {
@@ -107,7 +107,7 @@ public final class FlagSet {
         return setting;
     }
 
-    /** An unsigned number of 64 bits, kept apart from "not given", with the longer error text. */
+    /** Declares an unsigned 64-bit integer flag with no default. Errors use the wording of Go's {@code strconv}. */
     public Setting<Long> unsignedValue(String name, String usage) {
         Setting<Long> setting = new Setting<>(0L);
         add(new Flag(name, kind(usage, "value"), usage, "", text -> {
@@ -121,7 +121,7 @@ public final class FlagSet {
         return setting;
     }
 
-    /** A duration in Go's form. */
+    /** Declares a flag that takes a Go duration and has no default. */
     public Setting<Duration> durationValue(String name, String usage) {
         Setting<Duration> setting = new Setting<>(Duration.ZERO);
         add(new Flag(name, kind(usage, "value"), usage, "", text -> {
@@ -134,7 +134,7 @@ public final class FlagSet {
         return setting;
     }
 
-    /** A switch that is kept apart from "not given", with the longer error text. */
+    /** Declares a boolean flag with no default. Errors use the wording of Go's {@code strconv}. */
     public Setting<Boolean> longBool(String name, String usage) {
         Setting<Boolean> setting = new Setting<>(false);
         add(new Flag(name, true, kind(usage, ""), usage, "", text -> {
@@ -148,14 +148,14 @@ public final class FlagSet {
     }
 
     /**
-     * A text that may be given several times. Each is handed to the taker at once, so that several flags can fill one
-     * list in the order of the command line.
+     * Declares a repeatable string flag that passes each value to {@code consumer} as it is parsed, so that several
+     * flags can fill one list in command-line order.
      */
-    public void each(String name, String usage, Consumer<String> taker) {
-        add(new Flag(name, kind(usage, "value"), usage, "", taker::accept));
+    public void each(String name, String usage, Consumer<String> consumer) {
+        add(new Flag(name, kind(usage, "value"), usage, "", consumer::accept));
     }
 
-    /** A text that may be given several times. */
+    /** Declares a repeatable string flag. */
     public Setting<List<String>> list(String name, String usage) {
         Setting<List<String>> setting = new Setting<>(List.of());
         add(new Flag(name, kind(usage, "value"), usage, "", text -> {
@@ -166,7 +166,7 @@ public final class FlagSet {
         return setting;
     }
 
-    /** Pairs {@code key:value} that may be given several times; what has no colon is a key with an empty value. */
+    /** Declares a repeatable {@code key:value} flag. A value without a colon is a key with an empty value. */
     public Setting<Map<String, String>> pairs(String name, String usage) {
         Setting<Map<String, String>> setting = new Setting<>(Map.of());
         add(new Flag(name, kind(usage, "key:value"), usage, "", text -> {
@@ -178,7 +178,7 @@ public final class FlagSet {
         return setting;
     }
 
-    /** Pairs {@code key=value} that may be given several times, in order of their keys. */
+    /** Declares a repeatable {@code key=value} flag. The result is sorted by key. */
     public Setting<Map<String, String>> assignments(String name, String usage) {
         Setting<Map<String, String>> setting = new Setting<>(Map.of());
         add(new Flag(name, kind(usage, "value"), usage, "", text -> {
@@ -193,7 +193,9 @@ public final class FlagSet {
         return setting;
     }
 
-    /** Leaves flags out of help texts. Old scripts may go on to use them, and the list that follows a wrong flag has them. */
+    /**
+     * Hides deprecated flags from help texts. They still work, and still appear in the list printed after a flag error.
+     */
     public void outdated(String... names) {
         outdated.addAll(List.of(names));
     }
@@ -208,9 +210,9 @@ public final class FlagSet {
     }
 
     /**
-     * Parses the flags at the front and returns the arguments behind them.
+     * Parses the leading flags and returns the remaining arguments.
      *
-     * @throws FlagException at the first flag that is not allowed; flags before it are set
+     * @throws FlagException at the first invalid flag; earlier flags have already been set
      */
     public List<String> parse(List<String> arguments) throws FlagException {
         int at = 0;
@@ -278,7 +280,7 @@ public final class FlagSet {
         return number.longValue();
     }
 
-    /** The list that follows the text of a wrong flag, beginning with {@code Usage:}. */
+    /** Returns the flag list printed after a flag error, starting with {@code Usage:}. */
     public String usage() {
         StringBuilder out = new StringBuilder("Usage:\n");
         for (Flag flag : flags.values()) {
@@ -295,7 +297,7 @@ public final class FlagSet {
         return out.toString();
     }
 
-    /** The flags for a help text, with an empty line before each. */
+    /** Returns the flag descriptions for a help text, each preceded by a blank line. */
     public String help() {
         StringBuilder out = new StringBuilder();
         for (Flag flag : flags.values()) {
@@ -325,7 +327,7 @@ public final class FlagSet {
         out.append('\n');
     }
 
-    /** These flags and those of another set together. */
+    /** Returns the union of this set and {@code other}. */
     public FlagSet and(FlagSet other) {
         FlagSet both = new FlagSet();
         both.flags.putAll(flags);

@@ -1,13 +1,13 @@
 package dev.praetor.cli.flag;
 
-/** Takes what follows a flag. */
+/** Parses and stores the value of a flag. */
 @FunctionalInterface
 interface FlagValue {
 
     /**
-     * Takes the text.
+     * Sets the value.
      *
-     * @throws FlagException with the reason alone, when the text is not allowed
+     * @throws FlagException if the value is invalid; the message gives only the reason
      */
     void set(String text) throws FlagException;
 }

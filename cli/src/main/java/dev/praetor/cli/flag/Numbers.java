@@ -4,12 +4,15 @@ import java.math.BigInteger;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers as Go's {@code strconv} reads them with base 0: {@code 0x10}, {@code 0b1}, {@code 0o17}, {@code 017}, {@code 1_000}. */
+/**
+ * Parses integers like Go's {@code strconv} with base 0: {@code 0x10}, {@code 0b1}, {@code 0o17}, {@code 017},
+ * {@code 1_000}.
+ */
 final class Numbers {
 
     private Numbers() {}
 
-    /** The number, {@code null} when the text is none. */
+    /** Returns the number, or null if {@code text} is not a valid integer. */
     static @Nullable BigInteger parse(String text) {
         String digits = text.startsWith("-") || text.startsWith("+") ? text.substring(1) : text;
         int base = 10;

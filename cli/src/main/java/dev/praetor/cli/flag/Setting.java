@@ -2,7 +2,7 @@ package dev.praetor.cli.flag;
 
 import org.jspecify.annotations.Nullable;
 
-/** The value of a flag. Written while the command line is parsed, by the same thread that reads it later. */
+/** The value of a flag, set while the command line is parsed. Not thread-safe. */
 public final class Setting<T> {
 
     private T value;
@@ -17,17 +17,17 @@ public final class Setting<T> {
         given = true;
     }
 
-    /** What was given, or the default. */
+    /** Returns the value from the command line, or the default. */
     public T get() {
         return value;
     }
 
-    /** Whether the command line gave it. */
+    /** Whether the flag appeared on the command line. */
     public boolean isGiven() {
         return given;
     }
 
-    /** What was given, {@code null} when nothing was. */
+    /** Returns the value from the command line, or null if the flag was absent. */
     public @Nullable T orNull() {
         return given ? value : null;
     }

@@ -1,4 +1,4 @@
-/** Flags by the rules of Go's {@code flag} package, texts included (cli.md section 1). */
+/** Flag parsing with the syntax and error messages of Go's {@code flag} package (cli.md section 1). */
 @NullMarked
 package dev.praetor.cli.flag;
 

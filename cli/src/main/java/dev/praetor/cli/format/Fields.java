@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads fields out of a JSON tree, leniently: what is absent or of another kind is the zero value. */
+/** Lenient accessors for JSON trees. A field that is missing or has the wrong type yields the zero value. */
 public final class Fields {
 
     private Fields() {}
 
-    /** The objects of a list. */
-    @SuppressWarnings("unchecked") // JsonTree's objects are maps with text keys
+    /** Returns the objects in a JSON array. */
+    @SuppressWarnings("unchecked") // JsonTree objects are maps with string keys
     public static List<Map<String, @Nullable Object>> objects(@Nullable Object tree) {
         if (!(tree instanceof List<?> list)) {
             return List.of();
@@ -26,7 +26,7 @@ public final class Fields {
         return object.get(name) instanceof String text ? text : "";
     }
 
-    /** A list of texts, empty when there is none. */
+    /** Returns the strings in an array field, or an empty list. */
     public static List<String> texts(Map<String, @Nullable Object> object, String name) {
         return object.get(name) instanceof List<?> list
                 ? list.stream()
@@ -36,13 +36,13 @@ public final class Fields {
                 : List.of();
     }
 
-    /** A number as it was written, {@code 0} when there is none. */
+    /** Returns a number field as it was written, or {@code "0"}. */
     public static String number(Map<String, @Nullable Object> object, String name) {
         return object.get(name) instanceof JsonNumber number ? number.text() : "0";
     }
 
-    /** An object, empty when there is none. */
-    @SuppressWarnings("unchecked") // JsonTree's objects are maps with text keys
+    /** Returns the value as an object, or an empty map. */
+    @SuppressWarnings("unchecked") // JsonTree objects are maps with string keys
     public static Map<String, @Nullable Object> object(@Nullable Object value) {
         return value instanceof Map<?, ?> map ? (Map<String, @Nullable Object>) map : Map.of();
     }

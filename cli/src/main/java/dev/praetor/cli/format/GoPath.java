@@ -3,12 +3,14 @@ package dev.praetor.cli.format;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Names of keys as Go's {@code path.Join} makes them: no empty parts, no {@code .}, and {@code ..} takes the part before away. Pure. */
+/**
+ * Joins key paths like Go's {@code path.Join}: empty and {@code .} segments are dropped, and {@code ..} removes the
+ * preceding segment.
+ */
 public final class GoPath {
 
     private GoPath() {}
 
-    /** A name below a prefix. */
     public static String join(String prefix, String name) {
         Deque<String> parts = new ArrayDeque<>();
         boolean absolute = prefix.startsWith("/");

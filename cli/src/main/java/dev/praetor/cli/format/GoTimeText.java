@@ -8,13 +8,13 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Times of the API as Go's {@code Time.String} shows them: {@code 2026-12-23 16:20:28.140195 +0000 UTC}. Pure. */
+/** Formats API timestamps like Go's {@code Time.String}: {@code 2026-12-23 16:20:28.140195 +0000 UTC}. */
 public final class GoTimeText {
 
     private static final DateTimeFormatter OFFSET = DateTimeFormatter.ofPattern("xx", Locale.ROOT);
     private static final DateTimeFormatter ZONE = DateTimeFormatter.ofPattern("zzz", Locale.ENGLISH);
 
-    /** What zones are called that have no letters: {@code -03}, {@code +0545}. */
+    /** The format for zones that have no abbreviation: {@code -03}, {@code +0545}. */
     private static final DateTimeFormatter NAMELESS = DateTimeFormatter.ofPattern("x", Locale.ROOT);
 
     private static final DateTimeFormatter LONG =
@@ -23,10 +23,10 @@ public final class GoTimeText {
     private GoTimeText() {}
 
     /**
-     * The text.
+     * Formats a timestamp.
      *
-     * @param time as the API gives it; any other text stays as it is
-     * @param local whose name for its zone is shown when a time has the offset that holds there
+     * @param time a timestamp from the API; any other string is returned unchanged
+     * @param local the zone whose abbreviation is shown if the timestamp has that zone's offset
      */
     public static String of(String time, ZoneId local) {
         OffsetDateTime parsed;
@@ -39,7 +39,7 @@ public final class GoTimeText {
         return time.substring(0, zone).replace('T', ' ') + " " + OFFSET.format(parsed) + " " + name(parsed, local);
     }
 
-    /** A time as Go's form {@code RFC850} has it: {@code Saturday, 21-Nov-26 07:13:06 UTC}. */
+    /** Formats a time in Go's {@code RFC850} layout: {@code Saturday, 21-Nov-26 07:13:06 UTC}. */
     public static String longForm(Instant time, ZoneId local) {
         OffsetDateTime there = time.atZone(local).toOffsetDateTime();
         return LONG.format(there) + " " + name(there, local);

@@ -2,17 +2,17 @@ package dev.praetor.cli.format;
 
 import dev.praetor.cli.flag.FlagSet;
 
-/** Help texts of commands. */
+/** Builds help texts. */
 public final class Help {
 
     private Help() {}
 
     /**
-     * A command's help.
+     * Builds a command's help text.
      *
-     * @param prose starts with the usage line and ends without a newline
-     * @param client flags of the section "HTTP API Options"
-     * @param own flags of the section "Command Options"
+     * @param prose starts with the usage line and has no trailing newline
+     * @param client the flags for the "HTTP API Options" section
+     * @param own the flags for the "Command Options" section
      */
     public static String of(String prose, FlagSet client, FlagSet own) {
         String clientText = client.help();

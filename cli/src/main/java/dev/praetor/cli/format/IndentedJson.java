@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes JSON trees in the order of the tree, over several lines or in one. Used once, by one thread. */
+/** Writes JSON trees, indented or compact, preserving the order of fields. */
 public final class IndentedJson {
 
     private final @Nullable String indentation;
@@ -19,15 +19,15 @@ public final class IndentedJson {
     }
 
     /**
-     * The text, without a final newline.
+     * Returns indented JSON without a trailing newline.
      *
-     * @param indentation what each level is indented by
+     * @param indentation the indent for each level
      */
     public static byte[] write(@Nullable Object tree, String indentation) {
         return new IndentedJson(indentation).bytes(tree);
     }
 
-    /** The text in one line, without blanks. */
+    /** Returns compact JSON on one line. */
     public static byte[] inOneLine(@Nullable Object tree) {
         return new IndentedJson(null).bytes(tree);
     }

@@ -8,17 +8,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields that an object has in the JSON output of a command, in their order. Fields of the agent's answer that are not among them are left out.
- * Immutable.
+ * Selects and orders the fields of an object in a command's JSON output. Other fields in the agent's response are
+ * dropped. Immutable.
  */
 public final class JsonForm {
 
     /**
-     * A field.
+     * A field of the output.
      *
-     * @param absent what stands for a value that is not there
-     * @param isOptional whether the field is left out when its value is empty
-     * @param parts the form of the objects in it
+     * @param absent the value to print if the field is missing
+     * @param isOptional whether to omit the field if it is empty
+     * @param parts the layout of nested objects
      */
     private record Field(
             String name,
@@ -32,12 +32,12 @@ public final class JsonForm {
         this.fields = fields;
     }
 
-    /** A form with texts, each always there. */
+    /** Creates a layout of string fields that are always printed. */
     public static JsonForm ofTexts(String... names) {
         return new JsonForm(List.of()).with("", names);
     }
 
-    /** This form and further fields that are always there, with what stands for values that are not. */
+    /** Appends fields that are always printed, with {@code absent} in place of missing values. */
     public JsonForm with(@Nullable Object absent, String... names) {
         JsonForm more = this;
         for (String name : names) {
@@ -46,7 +46,7 @@ public final class JsonForm {
         return more;
     }
 
-    /** This form and further fields that are left out when they are empty. */
+    /** Appends fields that are omitted if empty. */
     public JsonForm optional(String... names) {
         JsonForm more = this;
         for (String name : names) {
@@ -55,17 +55,17 @@ public final class JsonForm {
         return more;
     }
 
-    /** This form and a field with an object, or a list of objects, which is left out when it is empty. */
+    /** Appends a field that holds an object or a list of objects and is omitted if empty. */
     public JsonForm optional(String name, JsonForm parts) {
         return and(new Field(name, null, true, parts));
     }
 
-    /** This form and a field with a list of objects, {@code null} when there is none. */
+    /** Appends a field that holds a list of objects and is printed as {@code null} if missing. */
     public JsonForm list(String name, JsonForm parts) {
         return and(new Field(name, null, false, parts));
     }
 
-    /** This form and behind it another. */
+    /** Appends the fields of another layout. */
     public JsonForm and(JsonForm other) {
         List<Field> all = new ArrayList<>(fields);
         all.addAll(other.fields);
@@ -76,7 +76,7 @@ public final class JsonForm {
         return and(new JsonForm(List.of(field)));
     }
 
-    /** An object in this form. */
+    /** Applies this layout to an object. */
     public Map<String, @Nullable Object> of(Map<String, @Nullable Object> object) {
         Map<String, @Nullable Object> formed = new LinkedHashMap<>();
         for (Field field : fields) {
@@ -88,7 +88,7 @@ public final class JsonForm {
         return formed;
     }
 
-    /** All objects in this form. */
+    /** Applies this layout to each object. */
     public List<Map<String, @Nullable Object>> of(List<Map<String, @Nullable Object>> objects) {
         return objects.stream().map(this::of).toList();
     }
@@ -104,7 +104,7 @@ public final class JsonForm {
         };
     }
 
-    /** A field by its name; as Go does it, capitals make no difference. */
+    /** Looks up a field, falling back to a case-insensitive match as Go does. */
     private static @Nullable Object find(Map<String, @Nullable Object> object, String name) {
         if (object.containsKey(name)) {
             return object.get(name);

@@ -5,16 +5,16 @@ import dev.praetor.base.json.JsonSyntaxException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What Go says of JSON that has another form than it expects. */
+/** Builds Go's error messages for JSON values of the wrong type. */
 public final class JsonMismatch {
 
     private JsonMismatch() {}
 
     /**
-     * The error.
+     * Creates the error for a value of the wrong type.
      *
-     * @param content what was found
-     * @param into what was expected, such as {@code struct field Entry.key of type string}
+     * @param content the actual value
+     * @param into the expected Go type, such as {@code struct field Entry.key of type string}
      */
     public static JsonSyntaxException of(@Nullable Object content, String into) {
         String kind = switch (content) {

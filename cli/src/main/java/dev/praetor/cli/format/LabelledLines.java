@@ -2,7 +2,7 @@ package dev.praetor.cli.format;
 
 import java.util.List;
 
-/** Lines of a label and a value, with the values below each other. Used by one thread. */
+/** Writes {@code Label: value} lines with aligned values. Not thread-safe. */
 public final class LabelledLines {
 
     private final StringBuilder out;
@@ -10,9 +10,9 @@ public final class LabelledLines {
     private final int width;
 
     /**
-     * Writes behind a text.
+     * Creates a writer that appends to {@code out}.
      *
-     * @param width of a label with its colon and the blanks behind it
+     * @param width the width of a label, including its colon and padding
      */
     public LabelledLines(StringBuilder out, String indentation, int width) {
         this.out = out;
@@ -30,12 +30,12 @@ public final class LabelledLines {
         return this;
     }
 
-    /** A line, unless its value is empty. */
+    /** Writes a line unless the value is empty. */
     public LabelledLines lineIfAny(String label, String value) {
         return value.isEmpty() ? this : line(label, value);
     }
 
-    /** A line with several values. */
+    /** Writes a line of comma-separated values. */
     public LabelledLines line(String label, List<String> values) {
         return line(label, String.join(", ", values));
     }

@@ -5,7 +5,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Messages that Consul's commands print on the error stream in the form of a log (cli.md sections 1.2 and 1.5). */
+/** Formats the log-style messages that Consul's commands print to standard error (cli.md sections 1.2 and 1.5). */
 public final class LogLine {
 
     private static final DateTimeFormatter TIME =
@@ -14,7 +14,7 @@ public final class LogLine {
     private LogLine() {}
 
     /**
-     * A line of this moment, without its end.
+     * Formats a line with the current time and no trailing newline.
      *
      * @param level {@code WARN} or {@code ERROR}
      */

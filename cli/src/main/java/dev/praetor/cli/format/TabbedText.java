@@ -7,9 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Replaces tabs by spaces so that columns line up, as Consul does for the details of a key, including tabs inside its
- * value. A column consists of the texts before a tab in neighbouring lines; it is six spaces wider than the widest of
- * them.
+ * Expands tabs into aligned columns, as Consul does for a key's details, including tabs inside the value. A column is
+ * made of the tab-terminated cells in adjacent lines, and is six spaces wider than its widest cell.
  */
 public final class TabbedText {
 
@@ -17,7 +16,7 @@ public final class TabbedText {
 
     private TabbedText() {}
 
-    /** The text without tabs. A form feed ends a line and all columns. */
+    /** Returns the text with tabs expanded. A form feed ends the line and all columns. */
     public static byte[] show(byte[] text) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(text.length);
         List<List<byte[]>> block = new ArrayList<>();
@@ -64,7 +63,7 @@ public final class TabbedText {
         }
     }
 
-    /** The width of a column, over the neighbouring lines that have this column too. */
+    /** Returns the width of a column within the block of adjacent lines that have it. */
     private static int width(List<List<byte[]>> block, int row, int column) {
         int first = row;
         while (first > 0 && block.get(first - 1).size() - 1 > column) {
@@ -77,7 +76,7 @@ public final class TabbedText {
         return width;
     }
 
-    /** The number of characters, in which a byte that is not UTF-8 counts as one. */
+    /** Counts characters, with each invalid UTF-8 byte counting as one. */
     private static int width(byte[] text) {
         String decoded = new String(text, StandardCharsets.UTF_8);
         return decoded.codePointCount(0, decoded.length());

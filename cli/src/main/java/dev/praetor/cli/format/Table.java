@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Rows of columns, left-aligned, two blanks between them, the last column not padded. Used by one thread. */
+/** A table of left-aligned columns separated by two spaces. The last column is not padded. Not thread-safe. */
 public final class Table {
 
     private final List<List<String>> rows = new ArrayList<>();
@@ -14,14 +14,14 @@ public final class Table {
         return this;
     }
 
-    /** A copy with each cell changed. */
+    /** Returns a copy with {@code change} applied to every cell. */
     public Table withCells(UnaryOperator<String> change) {
         Table changed = new Table();
         rows.forEach(row -> changed.rows.add(row.stream().map(change).toList()));
         return changed;
     }
 
-    /** All rows, each with its newline. */
+    /** Renders the table, ending each row with a newline. */
     @Override
     public String toString() {
         List<Integer> widths = new ArrayList<>();

@@ -1,4 +1,4 @@
-/** Output forms: tables, help texts. */
+/** Output formatting: tables, JSON and help texts. */
 @NullMarked
 package dev.praetor.cli.format;
 

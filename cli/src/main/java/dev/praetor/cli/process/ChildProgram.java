@@ -9,7 +9,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 
-/** A program that a command has started, which writes to the command's own streams. One thread waits for it; any may send signals. */
+/** A child process that writes to the command's output streams. One thread waits for it; any thread may signal it. */
 public final class ChildProgram {
 
     private final Program program;
@@ -18,25 +18,25 @@ public final class ChildProgram {
         this.program = program;
     }
 
-    /** What a child reads on its standard input. */
+    /** The child's standard input. */
     public sealed interface Input {
 
-        /** Nothing. */
+        /** Empty input. */
         record None() implements Input {}
 
-        /** What the command itself is given. */
+        /** The command's own standard input. */
         record Own() implements Input {}
 
-        /** These bytes. */
+        /** A fixed sequence of bytes. */
         record Given(byte[] bytes) implements Input {}
     }
 
     /**
-     * Starts a program.
+     * Starts a child process.
      *
-     * @param arguments the program and its arguments; with a shell, the words of a command line for it
-     * @param environment what is added to the command's own environment
-     * @throws IOException with Go's words when it cannot be started
+     * @param arguments the program and its arguments, or the words of a shell command line if {@code shell} is set
+     * @param environment variables to add to the command's environment
+     * @throws IOException with Go's message if the process cannot be started
      */
     public static ChildProgram start(
             Terminal terminal, List<String> arguments, boolean shell, Map<String, String> environment, Input input)
@@ -68,21 +68,21 @@ public final class ChildProgram {
         return program.id();
     }
 
-    /** Waits for the end and for all that it printed; the status as Java gives it. */
+    /** Waits for the process to exit and for all of its output, and returns the exit status as Java reports it. */
     public int await() throws InterruptedException {
         return program.await();
     }
 
     /**
-     * Sends a signal to the program and what it started.
+     * Sends a signal to the process and its descendants.
      *
-     * @param name without its prefix: {@code TERM}
+     * @param name the signal name without {@code SIG}, such as {@code TERM}
      */
     public void signal(String name) {
         program.signal(name);
     }
 
-    /** Kills the program and what it started. */
+    /** Kills the process and its descendants. */
     public void kill() {
         program.kill();
     }

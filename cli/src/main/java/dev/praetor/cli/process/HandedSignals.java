@@ -7,14 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signals that mean the program which a command runs, not the command: SIGHUP has many programs read their configuration anew, SIGUSR1 is theirs to define.
- * Used by the command's thread and those of signals; the program is guarded by this object's lock, so that a signal waits while one starts.
+ * Forwards SIGHUP (often used to reload configuration) and SIGUSR1 (application-defined) to a command's child process.
+ * Thread-safe. The child is started under this object's lock, so a signal that arrives meanwhile waits for it.
  */
 public final class HandedSignals {
 
     private @Nullable ChildProgram program;
 
-    /** Starts the program that gets the signals from then on. */
+    /** Starts the child process that will receive the signals. */
     public interface Start {
         ChildProgram start() throws IOException;
     }
@@ -22,9 +22,10 @@ public final class HandedSignals {
     private HandedSignals() {}
 
     /**
-     * Catches the signals from now on, until the command ends.
+     * Installs signal handlers for the rest of the command.
      *
-     * @param interruption completed by SIGHUP while no program runs: the command ends then, as it would by itself
+     * @param interruption completed by a SIGHUP that arrives while no child is running, so that the command exits as it
+     *     would by default
      */
     public static HandedSignals of(Terminal terminal, CompletableFuture<String> interruption) {
         HandedSignals signals = new HandedSignals();
@@ -39,7 +40,7 @@ public final class HandedSignals {
         return signals;
     }
 
-    /** Hands a signal on; whether there is a program that gets it. */
+    /** Forwards a signal and returns whether a child was running. */
     public synchronized boolean handOn(String signal) {
         if (program == null) {
             return false;
@@ -48,14 +49,14 @@ public final class HandedSignals {
         return true;
     }
 
-    /** Starts a program and hands signals to it until {@link #ended}. */
+    /** Starts a child and forwards signals to it until {@link #ended} is called. */
     public synchronized ChildProgram start(Start start) throws IOException {
         ChildProgram started = start.start();
         program = started;
         return started;
     }
 
-    /** Nobody gets signals from now on. */
+    /** Stops forwarding signals. */
     public synchronized void ended() {
         program = null;
     }

@@ -4,23 +4,24 @@ import dev.praetor.agent.start.ProcessSignal;
 import dev.praetor.cli.Terminal;
 import java.util.concurrent.CompletableFuture;
 
-/** Tells a command that it shall end: a user or a supervisor has sent SIGINT or SIGTERM. */
+/** Notifies a command of SIGINT and SIGTERM. */
 public final class Interruption {
 
     private Interruption() {}
 
     /**
-     * Catches the signals from now on, until the program ends.
+     * Installs signal handlers for the rest of the process's life.
      *
-     * @return completed with the signal's name ({@code INT}, {@code TERM}) at the first one. Never, when the command does not run in a process of its own.
+     * @return a future that completes with the name of the first signal ({@code INT} or {@code TERM}), or never if the
+     *     command is running inside another program
      */
     public static CompletableFuture<String> of(Terminal terminal) {
-        CompletableFuture<String> wish = new CompletableFuture<>();
+        CompletableFuture<String> signal = new CompletableFuture<>();
         if (terminal.isProcess()) {
             for (String name : new String[] {"INT", "TERM"}) {
-                ProcessSignal.handle(name, () -> wish.complete(name));
+                ProcessSignal.handle(name, () -> signal.complete(name));
             }
         }
-        return wish;
+        return signal;
     }
 }

@@ -1,4 +1,4 @@
-/** Programs that commands run, and the signals that end commands. */
+/** Child processes and signal handling. */
 @NullMarked
 package dev.praetor.cli.process;
 

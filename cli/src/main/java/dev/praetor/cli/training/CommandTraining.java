@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Runs the commands that people and scripts run most in one process, while the JVM notes what belongs into the ahead-of-time cache of commands. The agent to ask
- * is named in the environment, as for any command.
+ * Runs the most common commands in one process while the JVM records the ahead-of-time cache for CLI commands. The
+ * agent's address comes from the environment, as for any command.
  */
 public final class CommandTraining {
 
@@ -38,7 +38,7 @@ public final class CommandTraining {
 
     private CommandTraining() {}
 
-    /** Ends the process with the status of its last command, a read of the key {@code training/key}. */
+    /** Exits with the status of the last command, which reads the key {@code training/key}. */
     public static void main(String[] arguments) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         Terminal terminal = new Terminal(InputStream.nullInputStream(), nowhere, nowhere, System.getenv());

@@ -17,18 +17,18 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Uses a fresh agent as its clients will, while the JVM notes what belongs into the ahead-of-time cache: the classes that were loaded, and the methods that
- * were busy, which the next agent compiles at their first calls.
+ * Exercises a new agent with typical client traffic while its JVM records the ahead-of-time cache. The cache holds the
+ * loaded classes and the hot methods, which later agents compile on first use.
  */
 public final class Training {
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(2);
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration WRITING_TIME = Duration.ofSeconds(4);
     private static final Duration WATCHING_TIME = Duration.ofSeconds(3);
     private static final Duration FOLLOWING_TIME = Duration.ofSeconds(3);
 
-    /** Enough for the code of a handshake to count as busy. */
+    /** Enough handshakes to make the TLS code hot. */
     private static final int HANDSHAKES = 150;
 
     private static final List<String> PATHS = List.of(
@@ -45,7 +45,7 @@ public final class Training {
             "/v1/session/list",
             "/ui/");
 
-    /** A question for the addresses of the service {@code consul}, as DNS sends it. */
+    /** A DNS query for the A records of the {@code consul} service, in wire format. */
     private static final byte[] DNS_QUERY =
             "\0\1\1\0\0\1\0\0\0\0\0\0\6consul\7service\6consul\0\0\1\0\1".getBytes(StandardCharsets.ISO_8859_1);
 
@@ -60,11 +60,13 @@ public final class Training {
     }
 
     /**
-     * Ends with status 1 when the agent's process ends before it answers, or does not answer within two minutes. What fails later, as on a busy machine,
-     * is printed and left out: the cache is made of the rest.
+     * Exits with status 1 if the agent's process exits before it responds, or if it does not respond within two
+     * minutes. Later failures, such as timeouts on a busy machine, are printed and skipped, and the cache is built from
+     * the remaining steps.
      *
-     * @param arguments the agent's kind ({@code client}, {@code dev}, or {@code agent} for one of two servers), its process ID, its address, and its port
-     *     of HTTP, which those of HTTPS and DNS follow; for a server also the file of the authority that issued its certificate
+     * @param arguments the agent's kind ({@code client}, {@code dev}, or {@code agent} for one of two servers), its
+     *     process ID, its address and its HTTP port (HTTPS and DNS use the next two ports); for a server, also the
+     *     certificate file of its CA
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         String kind = arguments[0];
@@ -78,9 +80,9 @@ public final class Training {
             return;
         }
         try {
-            training.use();
+            training.exerciseApi();
             if (kind.equals("agent")) {
-                training.greet(arguments[4]);
+                training.exerciseTls(arguments[4]);
             }
         } catch (ClientException | IOException failure) {
             System.err.println("training: " + failure.getMessage());
@@ -106,10 +108,13 @@ public final class Training {
         TrainingLoad.watch(address, WATCHING_TIME);
     }
 
-    /** Makes the server the leader or the follower of its cluster of two. When that fails, it is trained in the role that it has. */
+    /**
+     * Makes the server the leader or the follower of its two-server cluster. If that fails, it is trained in its
+     * current role.
+     */
     private void takeRole(boolean leader) {
         try {
-            // Answered once there is a leader.
+            // Blocks until there is a leader.
             writeKey();
             if (client.get(new Target("/v1/status/leader")).text().contains(host + ":") != leader) {
                 client.send("POST", new Target("/v1/operator/raft/transfer-leader"), new byte[0])
@@ -130,7 +135,7 @@ public final class Training {
     }
 
     private void awaitLeader(long agent) throws ClientException, InterruptedException {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (true) {
             try {
                 writeKey();
@@ -144,7 +149,7 @@ public final class Training {
         }
     }
 
-    private void use() throws ClientException, IOException {
+    private void exerciseApi() throws ClientException, IOException {
         client.put(new Target("/v1/agent/service/register"), text("""
             {"Name": "training", "Checks": [{"TTL": "10s"}, {"HTTP": "http://%s:%d/v1/status/leader", "Interval": "1s"}]}\
             """.formatted(host, port)))
@@ -156,18 +161,18 @@ public final class Training {
         }
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(GoHosts.lookup(host, port + 2));
-            socket.setSoTimeout((int) ANSWER_LIMIT.toMillis());
+            socket.setSoTimeout((int) RESPONSE_TIMEOUT.toMillis());
             socket.send(new DatagramPacket(DNS_QUERY, DNS_QUERY.length));
             socket.receive(new DatagramPacket(new byte[512], 512));
         }
     }
 
-    private void greet(String authority) throws ClientException {
+    private void exerciseTls(String caFile) throws ClientException {
         ConsulClient secured = client(Map.of(
                 "CONSUL_HTTP_ADDR",
                 "https://" + host + ":" + (port + 1),
                 "CONSUL_CACERT",
-                authority,
+                caFile,
                 "CONSUL_TLS_SERVER_NAME",
                 "server.dc1.consul"));
         for (int handshake = 0; handshake < HANDSHAKES; handshake++) {

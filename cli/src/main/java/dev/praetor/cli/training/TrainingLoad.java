@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Many clients at once, each of which keeps its connection and sends the next request when the last one is answered. Owned by the thread
- * that starts them.
+ * Generates load from concurrent clients. Each client keeps its connection open and sends a request as soon as the
+ * previous one completes. Confined to the thread that starts the clients.
  */
 final class TrainingLoad {
 
@@ -26,13 +26,13 @@ final class TrainingLoad {
     private static final List<String> READS =
             List.of("kv/training/load/1", "kv/training/load/2?consistent", "health/service/consul?passing");
 
-    /** One in so many requests reads. */
+    /** Every nth request is a read. */
     private static final int READ_EVERY = 8;
 
-    /** One in so many registrations has a failing check. */
+    /** Every nth registration has a failing check. */
     private static final int FAIL_EVERY = 7;
 
-    /** Enough for an answer that is sent apart from its head. */
+    /** Enough instances for the response body to be written separately from the headers. */
     private static final int INSTANCES = 50;
 
     private final InetSocketAddress agent;
@@ -44,7 +44,7 @@ final class TrainingLoad {
         this.deadline = System.nanoTime() + time.toNanos();
     }
 
-    /** Has the clients write, and now and then read; returns when the last answer is there. */
+    /** Runs a write-heavy workload with occasional reads, and returns after the last response. */
     static void write(InetSocketAddress agent, Duration time) throws InterruptedException {
         TrainingLoad writers = new TrainingLoad(agent, time);
         for (int client = 0; client < CLIENTS; client++) {
@@ -54,7 +54,7 @@ final class TrainingLoad {
         writers.await();
     }
 
-    /** Has the clients watch a service whose health changes all the time; returns when the last answer is there. */
+    /** Runs blocking queries on a service whose health keeps changing, and returns after the last response. */
     static void watch(InetSocketAddress agent, Duration time) throws InterruptedException {
         TrainingLoad watchers = new TrainingLoad(agent, time);
         for (int client = 0; client < CLIENTS; client++) {
@@ -71,12 +71,16 @@ final class TrainingLoad {
         }
     }
 
-    /** @param next gives the next request for the last answer, which is empty at first */
+    /**
+     * Starts a client.
+     *
+     * @param next builds a request from the previous response, which is empty for the first request
+     */
     private void start(Function<HttpAnswer, String> next) {
-        clients.add(Thread.ofVirtual().start(() -> ask(next)));
+        clients.add(Thread.ofVirtual().start(() -> runClient(next)));
     }
 
-    private void ask(Function<HttpAnswer, String> next) {
+    private void runClient(Function<HttpAnswer, String> next) {
         try (Socket socket = new Socket()) {
             socket.connect(agent);
             socket.setTcpNoDelay(true);
@@ -88,7 +92,7 @@ final class TrainingLoad {
                 last = AnswerReader.read(in, null);
             }
         } catch (IOException gone) {
-            // An agent that hangs up has one client less; the cache is made of what it did until then.
+            // If the agent closes a connection, training continues with one client fewer.
             System.err.println("training: " + gone.getMessage());
         }
     }
@@ -106,7 +110,10 @@ final class TrainingLoad {
                 + last.headers().getOrDefault("x-consul-index", "0"));
     }
 
-    /** Changes in turn the agent's own instance, whose first check takes what it is told, and one on another node. */
+    /**
+     * Alternates between updating the TTL check of the agent's own instance and registering an instance on another
+     * node.
+     */
     private static String change(int number) {
         int turn = number / 2;
         if (number % 2 == 0) {

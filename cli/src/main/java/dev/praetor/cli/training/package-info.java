@@ -1,4 +1,4 @@
-/** What the launcher runs beside an agent while it makes the ahead-of-time caches. */
+/** The workloads that the launcher runs to build the ahead-of-time caches. */
 @NullMarked
 package dev.praetor.cli.training;
 

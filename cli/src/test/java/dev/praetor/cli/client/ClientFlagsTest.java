@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClientFlagsTest {
 
     @Test
-    void valuesOfVariablesMayHaveSpacesAndLineEndsAround() {
+    void trimsWhitespaceFromEnvironmentVariables() {
         try (FakeAgent agent = new FakeAgent().answer("PUT /v1/agent/leave", "")) {
             agent.variable("CONSUL_HTTP_ADDR", " " + agent.address() + "\r")
                     .variable("CONSUL_HTTP_TOKEN", "abc\r\n")
@@ -26,17 +26,17 @@ class ClientFlagsTest {
     }
 
     @Test
-    void refusesATokenOfSeveralLines() {
+    void rejectsAMultilineToken() {
         try (FakeAgent agent = new FakeAgent().variable("CONSUL_HTTP_TOKEN", "abc\r\nX-Other: 1")) {
             assertThat(agent.run("leave").error())
-                    .contains("the ACL token has a line end or another control character in it");
+                    .contains("the ACL token contains a newline or another control character");
             assertThat(agent.requests()).isEmpty();
         }
     }
 
     @Test
-    void warnsAboutAnEmptyTokenFileAndUsesTheNextSource(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("token"), "\n");
+    void warnsAboutAnEmptyTokenFileAndUsesTheNextSource(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("token"), "\n");
         try (FakeAgent agent = new FakeAgent().answer("PUT /v1/agent/leave", "")) {
             assertThat(agent.run("leave", "-token-file=" + file, "-token=abc").error())
                     .isEqualTo("Warning: the token file \"" + file + "\" is empty and is ignored\n");
@@ -45,8 +45,8 @@ class ClientFlagsTest {
     }
 
     @Test
-    void readsTokenFilesOfOtherSystems(@TempDir Path folder) throws IOException {
-        Path file = Files.write(folder.resolve("token"), "\ufeffabc\r\n".getBytes(StandardCharsets.UTF_16LE));
+    void readsUtf16TokenFiles(@TempDir Path directory) throws IOException {
+        Path file = Files.write(directory.resolve("token"), "\ufeffabc\r\n".getBytes(StandardCharsets.UTF_16LE));
         try (FakeAgent agent = new FakeAgent().answer("PUT /v1/agent/leave", "")) {
             agent.run("leave", "-token-file=" + file);
             assertThat(agent.lastHeader("X-Consul-Token")).isEqualTo("abc");

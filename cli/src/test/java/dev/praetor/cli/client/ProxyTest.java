@@ -6,7 +6,7 @@ import dev.praetor.cli.FakeAgent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Commands go through the proxy of the environment, as Consul's do. Here the agent itself plays the proxy. */
+/** Commands honor the proxy environment variables, as in Consul. The fake agent acts as the proxy. */
 class ProxyTest {
 
     private final FakeAgent proxy = new FakeAgent();
@@ -17,7 +17,7 @@ class ProxyTest {
     }
 
     @Test
-    void asksTheProxyForAnAgentElsewhere() {
+    void usesTheProxyForARemoteAgent() {
         proxy.answer("PUT http://consul.test:8500/v1/agent/leave", "")
                 .variable("http_proxy", "http://name:word@" + proxy.address())
                 .variable("CONSUL_HTTP_ADDR", "consul.test:8500");
@@ -27,7 +27,7 @@ class ProxyTest {
     }
 
     @Test
-    void asksAgentsOfThisMachineItself() {
+    void bypassesTheProxyForALocalAgent() {
         proxy.answer("PUT /v1/agent/leave", "").variable("HTTP_PROXY", "127.0.0.1:1");
         assertThat(proxy.run("leave").error()).isEmpty();
         proxy.variable("CONSUL_HTTP_ADDR", "consul.test:8500");

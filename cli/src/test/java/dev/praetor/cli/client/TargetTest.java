@@ -20,7 +20,7 @@ class TargetTest {
         "a?b#c%20, a%3Fb%23c%2520",
         "büro, b%C3%BCro",
     })
-    void aNameStaysOnePartOfThePath(String name, String escaped) {
+    void escapesANameAsOnePathSegment(String name, String escaped) {
         assertThat(new Target("/v1/agent/service/deregister/", name))
                 .hasToString("/v1/agent/service/deregister/" + escaped);
     }

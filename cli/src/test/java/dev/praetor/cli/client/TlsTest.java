@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * cli.md sections 1.1 and 1.2 against an agent with HTTPS and a Unix socket; texts as a Consul 1.21.4 gave them for
- * the same files.
+ * Tests cli.md sections 1.1 and 1.2 against an agent with HTTPS and a Unix socket. The expected messages are those of
+ * Consul 1.21.4 for the same files.
  */
 class TlsTest {
 
@@ -76,8 +76,8 @@ class TlsTest {
         return Files.writeString(file, content).toString();
     }
 
-    /** What {@code catalog datacenters} prints, on either stream, with its exit code before an error. */
-    private static String ask(Map<String, String> environment, String... flags) {
+    /** Runs {@code catalog datacenters} and returns its output, or its exit code and error. */
+    private static String run(Map<String, String> environment, String... flags) {
         List<String> arguments = new ArrayList<>(List.of("catalog", "datacenters"));
         arguments.addAll(List.of(flags));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -97,23 +97,23 @@ class TlsTest {
                                         "GET ");
     }
 
-    private static String ask(String... flags) {
-        return ask(Map.of("CONSUL_HTTP_ADDR", address), flags);
+    private static String run(String... flags) {
+        return run(Map.of("CONSUL_HTTP_ADDR", address), flags);
     }
 
-    private static String identified(String... flags) {
+    private static String runWithClientCert(String... flags) {
         List<String> all = new ArrayList<>(List.of("-client-cert=" + certificate, "-client-key=" + key));
         all.addAll(List.of(flags));
-        return ask(all.toArray(String[]::new));
+        return run(all.toArray(String[]::new));
     }
 
     @Test
-    void speaksTlsWithTheAgentThroughAProxy() throws IOException {
+    void connectsWithTlsThroughAProxy() throws IOException {
         int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
         try (TunnelingProxy proxy = new TunnelingProxy(port)) {
             Map<String, String> environment =
                     Map.of("CONSUL_HTTP_ADDR", "https://n1.node.consul:8501", "HTTPS_PROXY", proxy.address());
-            assertThat(ask(
+            assertThat(run(
                             environment,
                             "-ca-file=" + trusted,
                             "-client-cert=" + certificate,
@@ -125,7 +125,7 @@ class TlsTest {
     }
 
     @Test
-    void showsCertificatesWithKeysOfAllKindsAndForms() throws IOException {
+    void supportsAllClientKeyTypesAndEncodings() throws IOException {
         KeyPair rsa = TestAuthority.keys("RSA");
         KeyPair edwards = TestAuthority.keys("Ed25519");
         String rsaCertificate = authority.issue("rsa.pem", rsa);
@@ -139,14 +139,14 @@ class TlsTest {
             {both, both},
         };
         for (String[] pair : pairs) {
-            assertThat(ask("-ca-file=" + trusted, "-client-cert=" + pair[0], "-client-key=" + pair[1]))
+            assertThat(run("-ca-file=" + trusted, "-client-cert=" + pair[0], "-client-key=" + pair[1]))
                     .as(pair[1])
                     .isEqualTo("dc1\n");
         }
     }
 
     @Test
-    void takesAllOfItFromTheEnvironmentAndTheFlagsFirst() throws IOException {
+    void readsSettingsFromTheEnvironmentAndPrefersFlags() throws IOException {
         file("authorities/ca.pem", Files.readString(Path.of(trusted)));
         Map<String, String> environment = new HashMap<>(Map.of(
                 "CONSUL_HTTP_ADDR", address,
@@ -154,55 +154,55 @@ class TlsTest {
                 "CONSUL_CLIENT_CERT", certificate,
                 "CONSUL_CLIENT_KEY", key,
                 "CONSUL_TLS_SERVER_NAME", "server.dc1.consul"));
-        assertThat(ask(environment)).isEqualTo("dc1\n");
-        assertThat(ask(environment, "-tls-server-name=other"))
+        assertThat(run(environment)).isEqualTo("dc1\n");
+        assertThat(run(environment, "-tls-server-name=other"))
                 .isEqualTo("1 GET tls: failed to verify certificate: x509: certificate is valid for server.dc1.consul,"
                         + " localhost, not other\n");
         environment.remove("CONSUL_CACERT");
         environment.put("CONSUL_CAPATH", path("authorities"));
-        assertThat(ask(environment)).isEqualTo("dc1\n");
+        assertThat(run(environment)).isEqualTo("dc1\n");
         environment.put("CONSUL_HTTP_ADDR", address.substring("https://".length()));
         environment.put("CONSUL_HTTP_SSL", "true");
-        assertThat(ask(environment)).isEqualTo("dc1\n");
+        assertThat(run(environment)).isEqualTo("dc1\n");
         environment.remove("CONSUL_CAPATH");
         environment.put("CONSUL_HTTP_SSL_VERIFY", "false");
         environment.put("CONSUL_TLS_SERVER_NAME", "other");
-        assertThat(ask(environment)).isEqualTo("dc1\n");
+        assertThat(run(environment)).isEqualTo("dc1\n");
     }
 
     @Test
-    void believesOnlyWhomItShould() throws IOException {
+    void rejectsUntrustedCertificates() throws IOException {
         TestAuthority other = new TestAuthority(directory, "other");
         Files.createDirectories(directory.resolve("nobody"));
         String unknown = "1 GET tls: failed to verify certificate: x509: certificate signed by unknown authority\n";
-        assertThat(identified()).isEqualTo(unknown);
-        assertThat(identified("-ca-file=" + path("other.pem"))).isEqualTo(unknown);
-        assertThat(identified("-ca-path=" + path("nobody"))).isEqualTo(unknown);
-        assertThat(identified("-ca-file=" + trusted, "-ca-path=" + path("nobody")))
+        assertThat(runWithClientCert()).isEqualTo(unknown);
+        assertThat(runWithClientCert("-ca-file=" + path("other.pem"))).isEqualTo(unknown);
+        assertThat(runWithClientCert("-ca-path=" + path("nobody"))).isEqualTo(unknown);
+        assertThat(runWithClientCert("-ca-file=" + trusted, "-ca-path=" + path("nobody")))
                 .isEqualTo("dc1\n");
-        assertThat(identified("-ca-file=" + trusted, "-tls-server-name=127.0.0.2"))
+        assertThat(runWithClientCert("-ca-file=" + trusted, "-tls-server-name=127.0.0.2"))
                 .isEqualTo("1 GET tls: failed to verify certificate: x509: certificate is valid for 127.0.0.1, not"
                         + " 127.0.0.2\n");
-        assertThat(ask("-ca-file=" + trusted)).startsWith("1 GET ").doesNotContain("dc1");
+        assertThat(run("-ca-file=" + trusted)).startsWith("1 GET ").doesNotContain("dc1");
         String foreign = other.issue("foreign.pem", EC);
-        assertThat(ask("-ca-file=" + trusted, "-client-cert=" + foreign, "-client-key=" + key))
+        assertThat(run("-ca-file=" + trusted, "-client-cert=" + foreign, "-client-key=" + key))
                 .startsWith("1 GET ")
                 .doesNotContain("dc1");
     }
 
     @Test
-    void namesFilesThatCannotBeUsedBeforeAnythingIsSent() throws IOException {
+    void reportsUnusableFilesBeforeConnecting() throws IOException {
         String junk = file("junk/junk.pem", "junk\n");
         String start = "1 Error connecting to Consul agent: ";
         String none = path("none");
-        String folder = directory.toString();
+        String directoryPath = directory.toString();
         String both = start + "both client cert and client key must be provided\n";
-        assertThat(ask("-client-cert=" + certificate)).isEqualTo(both);
-        assertThat(ask("-client-key=" + key)).isEqualTo(both);
-        String[][] faults = {
+        assertThat(run("-client-cert=" + certificate)).isEqualTo(both);
+        assertThat(run("-client-key=" + key)).isEqualTo(both);
+        String[][] cases = {
             {none, key, "open " + none + ": no such file or directory"},
             {certificate, none, "open " + none + ": no such file or directory"},
-            {folder, key, "read " + folder + ": is a directory"},
+            {directoryPath, key, "read " + directoryPath + ": is a directory"},
             {junk, key, "tls: failed to find any PEM data in certificate input"},
             {certificate, junk, "tls: failed to find any PEM data in key input"},
             {
@@ -223,34 +223,34 @@ class TlsTest {
                 "tls: private key type does not match public key type"
             },
         };
-        for (String[] fault : faults) {
-            assertThat(ask("-client-cert=" + fault[0], "-client-key=" + fault[1]))
-                    .isEqualTo(start + fault[2] + "\n");
+        for (String[] testCase : cases) {
+            assertThat(run("-client-cert=" + testCase[0], "-client-key=" + testCase[1]))
+                    .isEqualTo(start + testCase[2] + "\n");
         }
-        assertThat(ask("-ca-file=" + none))
+        assertThat(run("-ca-file=" + none))
                 .isEqualTo(start + "Error loading CA File: open " + none + ": no such file or directory\n");
-        assertThat(ask("-ca-file=" + folder))
-                .isEqualTo(start + "Error loading CA File: read " + folder + ": is a directory\n");
-        assertThat(ask("-ca-file=" + junk))
+        assertThat(run("-ca-file=" + directoryPath))
+                .isEqualTo(start + "Error loading CA File: read " + directoryPath + ": is a directory\n");
+        assertThat(run("-ca-file=" + junk))
                 .isEqualTo(start + "Error loading CA File: Couldn't parse PEM in: " + junk + "\n");
-        assertThat(ask("-ca-path=" + none)).isEqualTo(start + "lstat " + none + ": no such file or directory\n");
-        assertThat(ask("-ca-path=" + path("junk")))
+        assertThat(run("-ca-path=" + none)).isEqualTo(start + "lstat " + none + ": no such file or directory\n");
+        assertThat(run("-ca-path=" + path("junk")))
                 .isEqualTo(start + "Error loading CA Path: Couldn't parse PEM in: " + junk + "\n");
     }
 
     @Test
-    void tellsWhichSideSpeaksPlainHttp() {
-        assertThat(ask(Map.of(), "-http-addr=https://" + agent.address(), "-ca-file=" + trusted))
+    void reportsAPlaintextServer() {
+        assertThat(run(Map.of(), "-http-addr=https://" + agent.address(), "-ca-file=" + trusted))
                 .endsWith(": http: server gave HTTP response to HTTPS client\n");
     }
 
     @Test
-    void speaksOverUnixSockets() {
-        assertThat(ask(Map.of("CONSUL_HTTP_ADDR", "unix://" + socket))).isEqualTo("dc1\n");
-        assertThat(ask(Map.of(), "-http-addr=unix://" + path("none.sock")))
+    void connectsOverUnixSockets() {
+        assertThat(run(Map.of("CONSUL_HTTP_ADDR", "unix://" + socket))).isEqualTo("dc1\n");
+        assertThat(run(Map.of(), "-http-addr=unix://" + path("none.sock")))
                 .isEqualTo("1 Error listing datacenters: Get \"http://localhost/v1/catalog/datacenters\": dial unix "
                         + path("none.sock") + ": connect: no such file or directory\n");
-        assertThat(ask(Map.of(), "-http-addr=unix://none.sock"))
+        assertThat(run(Map.of(), "-http-addr=unix://none.sock"))
                 .isEqualTo("1 Error listing datacenters: Get \"http://none.sock/v1/catalog/datacenters\": dial unix"
                         + " none.sock: connect: no such file or directory\n");
     }

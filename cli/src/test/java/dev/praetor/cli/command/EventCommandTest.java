@@ -7,7 +7,7 @@ import dev.praetor.cli.FakeAgent.Ended;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** cli.md section 2.2, row of {@code event}; requests and texts of a Consul 1.21.4. */
+/** cli.md section 2.2, row {@code event}. The expected requests and messages are those of Consul 1.21.4. */
 class EventCommandTest {
 
     private final FakeAgent agent = new FakeAgent().answer("GET /v1/agent/self", "{}");
@@ -18,7 +18,7 @@ class EventCommandTest {
     }
 
     @Test
-    void asksForTheAgentAndFires() {
+    void checksTheAgentThenFires() {
         agent.answer("PUT /v1/event/fire/a%2Fb%25c", "{\"ID\":\"x1\"}");
         assertThat(agent.run("event", "-name=a/b%c", "-node=.*", "-service=s", "-tag=t", "pay load"))
                 .isEqualTo(new Ended(0, "Event ID: x1\n", ""));
@@ -28,14 +28,14 @@ class EventCommandTest {
     }
 
     @Test
-    void sendsNothingWithoutAPayload() {
+    void sendsAnEmptyBodyWithoutAPayload() {
         agent.answer("PUT /v1/event/fire/x", "{\"ID\":\"x1\"}");
         assertThat(agent.run("event", "-name=x").code()).isZero();
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/event/fire/x");
     }
 
     @Test
-    void tellsARefusedEventFromAMissingAgent() {
+    void distinguishesARejectedEventFromAnAgentError() {
         assertThat(agent.answer("PUT /v1/event/fire/x", 500, "too large\n").run("event", "-name=x"))
                 .isEqualTo(new Ended(1, "", "Error firing event: Unexpected response code: 500 (too large)\n"));
         assertThat(agent.answer("GET /v1/agent/self", 403, "no").run("event", "-name=x"))
@@ -43,8 +43,8 @@ class EventCommandTest {
     }
 
     @Test
-    void refusesFiltersThatAreNoExpressions() {
-        String[][] faults = {
+    void rejectsInvalidFilterRegexps() {
+        String[][] cases = {
             {"[", "missing closing ]: `[`"},
             {"(", "missing closing ): `(`"},
             {")", "unexpected ): `)`"},
@@ -55,13 +55,13 @@ class EventCommandTest {
             {"(?!a)", "invalid or unsupported Perl syntax: `(?!`"},
             {"\\", "trailing backslash at end of expression: ``"},
         };
-        for (String[] fault : faults) {
+        for (String[] testCase : cases) {
             for (String kind : new String[] {"node", "service", "tag"}) {
-                assertThat(agent.run("event", "-name=x", "-" + kind + "=" + fault[0]))
+                assertThat(agent.run("event", "-name=x", "-" + kind + "=" + testCase[0]))
                         .isEqualTo(new Ended(
                                 1,
                                 "",
-                                "Failed to compile " + kind + " filter regexp: error parsing regexp: " + fault[1]
+                                "Failed to compile " + kind + " filter regexp: error parsing regexp: " + testCase[1]
                                         + "\n"));
             }
         }
@@ -69,7 +69,7 @@ class EventCommandTest {
     }
 
     @Test
-    void tellsWrongUsage() {
+    void reportsUsageErrors() {
         assertThat(agent.run("event", "payload").error())
                 .startsWith("Event name must be specified\n\nUsage: praetor event [options] [payload]\n");
         assertThat(agent.run("event", "-name=x", "a", "b").error())

@@ -7,11 +7,11 @@ import dev.praetor.cli.FakeAgent.Ended;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
 
-/** cli.md section 2.1, row of {@code keygen}. */
+/** cli.md section 2.1, row {@code keygen}. */
 class KeygenCommandTest {
 
     @Test
-    void printsAnotherKeyEachTime() {
+    void printsANewKeyEachTime() {
         try (FakeAgent agent = new FakeAgent()) {
             Ended first = agent.run("keygen");
             Ended second = agent.run("keygen", "arguments", "-are", "ignored");

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 /** cli.md section 2.1, rows maint, monitor and reload. */
 class MaintenanceCommandsTest {
 
-    private static final String NOBODY = "127.0.0.1:1";
+    private static final String UNREACHABLE = "127.0.0.1:1";
     private static final String REFUSED = "dial tcp 127.0.0.1:1: connect: connection refused\n";
 
-    @SuppressWarnings("NullAway.Init") // by the method that JUnit runs first
+    @SuppressWarnings("NullAway.Init") // initialized in @BeforeEach
     private DevAgent agent;
 
     @BeforeEach
@@ -40,7 +40,7 @@ class MaintenanceCommandsTest {
     }
 
     @Test
-    void takesTheNodeOutOfUseAndBack() {
+    void togglesNodeMaintenance() {
         assertThat(run("maint").out()).isEmpty();
         assertThat(run("maint", "-enable").out()).isEqualTo("Node maintenance is now enabled\n");
         assertThat(run("maint", "-enable", "-reason=later").code()).isZero();
@@ -56,7 +56,7 @@ class MaintenanceCommandsTest {
     }
 
     @Test
-    void takesAServiceOutOfUse() {
+    void togglesServiceMaintenance() {
         agent.put("/v1/agent/service/register", "{\"ID\":\"web 1\",\"Name\":\"web\"}");
         assertThat(run("maint", "-enable", "-service=web 1", "-reason=disk <full>")
                         .out())
@@ -70,33 +70,33 @@ class MaintenanceCommandsTest {
     }
 
     @Test
-    void refusesMaintenanceThatMakesNoSense() {
+    void reportsMaintenanceErrors() {
         assertThat(run("maint", "-enable", "-disable").error())
                 .isEqualTo("Only one of -enable or -disable may be provided\n");
         assertThat(run("maint", "-disable", "-reason=r").error())
                 .isEqualTo("Reason may only be provided with -enable\n");
         assertThat(run("maint", "-service=x").error()).isEqualTo("Service requires either -enable or -disable\n");
-        Run unreachable = Run.of(NOBODY, "maint", "-enable");
+        Run unreachable = Run.of(UNREACHABLE, "maint", "-enable");
         assertThat(unreachable.error())
                 .isEqualTo("Error enabling node maintenance: Put"
                         + " \"http://127.0.0.1:1/v1/agent/maintenance?enable=true&reason=\": " + REFUSED);
         assertThat(unreachable.code()).isEqualTo(1);
-        assertThat(Run.of(NOBODY, "maint").error())
+        assertThat(Run.of(UNREACHABLE, "maint").error())
                 .isEqualTo("Error querying Consul agent: Get \"http://127.0.0.1:1/v1/agent/self\": " + REFUSED);
     }
 
     @Test
-    void hasTheConfigurationReadAgain() {
+    void reloadsTheConfiguration() {
         Run run = run("reload");
         assertThat(run.out()).isEqualTo("Configuration reload triggered\n");
         assertThat(run.code()).isZero();
         assertThat(agent.reloads()).isEqualTo(1);
-        assertThat(Run.of(NOBODY, "reload").error())
+        assertThat(Run.of(UNREACHABLE, "reload").error())
                 .isEqualTo("Error reloading: Put \"http://127.0.0.1:1/v1/agent/reload\": " + REFUSED);
     }
 
     @Test
-    void refusesALevelThatThereIsNot() {
+    void rejectsAnUnknownLogLevel() {
         Run run = run("monitor", "-log-level=nope");
         assertThat(run.error())
                 .isEqualTo("Error starting monitor: Unexpected response code: 400 (Unknown log level: nope)\n");
@@ -105,9 +105,9 @@ class MaintenanceCommandsTest {
     }
 
     @Test
-    void printsTheLogWhileItIsWritten() {
+    void streamsTheLog() {
         Run run = Run.begin(agent.address(), "monitor", "-log-level=debug");
-        // Lines from before the stream was open are not shown: so more are caused until one shows.
+        // The stream omits earlier lines, so keep generating log lines until one appears.
         await().until(() -> {
             agent.put("/v1/agent/check/register", "{\"Name\":\"beat\",\"TTL\":\"10s\"}");
             return run.out().contains("[DEBUG] ");
@@ -116,11 +116,11 @@ class MaintenanceCommandsTest {
     }
 
     @Test
-    void saysThatTheAgentEndedTheLog() throws IOException, InterruptedException {
+    void reportsThatTheAgentClosedTheStream() throws IOException, InterruptedException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            Thread answering = Thread.ofVirtual().start(() -> answerWithOneLine(server));
+            Thread responder = Thread.ofVirtual().start(() -> respondWithOneLine(server));
             Run run = Run.of("127.0.0.1:" + server.getLocalPort(), "monitor");
-            answering.join();
+            responder.join();
             assertThat(run.out())
                     .isEqualTo("a line\n\nRemote side ended the monitor! This usually means that the\n"
                             + "remote side has exited or crashed.\n");
@@ -128,7 +128,7 @@ class MaintenanceCommandsTest {
         }
     }
 
-    private static void answerWithOneLine(ServerSocket server) {
+    private static void respondWithOneLine(ServerSocket server) {
         try (Socket client = server.accept()) {
             InputStream in = client.getInputStream();
             for (int ends = 0; ends < 2; ) {

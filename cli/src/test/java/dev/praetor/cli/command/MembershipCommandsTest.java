@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** cli.md section 2.1, rows of {@code join}, {@code force-leave}, {@code keyring} and {@code rtt}; texts as a Consul 1.21.4 gives them. */
+/**
+ * cli.md section 2.1, rows {@code join}, {@code force-leave}, {@code keyring} and {@code rtt}. The expected messages
+ * are those of Consul 1.21.4.
+ */
 class MembershipCommandsTest {
 
     private static final String KEY = "MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDE=";
@@ -22,7 +25,7 @@ class MembershipCommandsTest {
     }
 
     @Test
-    void joinsThroughEachAddressAndCountsThoseThatAnswered() {
+    void joinsEachAddressAndCountsSuccesses() {
         agent.answer("PUT /v1/agent/join/10.0.0.1", "").answer("PUT /v1/agent/join/10.0.0.2", 500, "no\n");
         assertThat(agent.run("join", "10.0.0.1", "10.0.0.2", "10.0.0.1"))
                 .isEqualTo(new Ended(
@@ -39,7 +42,7 @@ class MembershipCommandsTest {
     }
 
     @Test
-    void forcesOneMemberOut() {
+    void forceLeavesOneMember() {
         agent.answer("PUT /v1/agent/force-leave/n", "");
         assertThat(agent.run("force-leave", "-prune", "-wan", "n")).isEqualTo(new Ended(0, "", ""));
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/agent/force-leave/n?prune=1&wan=1");
@@ -104,7 +107,7 @@ class MembershipCommandsTest {
     }
 
     @Test
-    void takesOneActionWithFittingFlags() {
+    void keyringRequiresOneActionAndValidFlags() {
         assertThat(agent.run("keyring", "-list", "-install=x").error()).isEqualTo("Only a single action is allowed\n");
         for (String factor : new String[] {"6", "-1"}) {
             assertThat(agent.run("keyring", "-list", "-relay-factor=" + factor))
@@ -125,7 +128,7 @@ class MembershipCommandsTest {
     }
 
     @Test
-    void estimatesTheTimeBetweenNodes() {
+    void estimatesRttBetweenNodes() {
         agent.answer(
                 "GET /v1/coordinate/nodes",
                 "[{\"Node\":\"a\",\"Segment\":\"\",\"Coord\":" + coordinate(0.001, 0.0001)
@@ -139,7 +142,7 @@ class MembershipCommandsTest {
     }
 
     @Test
-    void estimatesTheTimeBetweenDatacenters() {
+    void estimatesRttBetweenDatacenters() {
         agent.answer(
                 "GET /v1/coordinate/datacenters",
                 "[{\"Datacenter\":\"dc1\",\"AreaID\":\"wan\",\"Coordinates\":[{\"Node\":\"a\",\"Coord\":"
@@ -159,7 +162,7 @@ class MembershipCommandsTest {
     }
 
     @Test
-    void tellsWhatIsMissingForAnEstimate() {
+    void reportsRttErrors() {
         assertThat(agent.run("rtt").error())
                 .startsWith("One or two node names must be specified\n\nUsage: praetor rtt [options] node1 [node2]\n");
         agent.answer("GET /v1/coordinate/nodes", 401, "Coordinate support disabled");

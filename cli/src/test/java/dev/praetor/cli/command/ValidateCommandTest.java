@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** cli.md section 2.1, row of {@code validate}; texts of a Consul 1.21.4 for the same files. */
+/** cli.md section 2.1, row {@code validate}. The expected messages are those of Consul 1.21.4 for the same files. */
 class ValidateCommandTest {
 
     private static final Ended VALID = new Ended(0, "Configuration is valid!\n", "");
@@ -24,7 +24,7 @@ class ValidateCommandTest {
     private Path directory;
 
     @AfterEach
-    void asksNoAgent() {
+    void assertNoRequests() {
         assertThat(agent.requests()).isEmpty();
         agent.close();
     }
@@ -40,7 +40,7 @@ class ValidateCommandTest {
     }
 
     @Test
-    void tellsThatAConfigurationIsValid() throws IOException {
+    void acceptsAValidConfiguration() throws IOException {
         String json = file("a.json", "{\"data_dir\":\"/tmp/x\"}");
         String hcl = file("b.hcl", "service { name = \"web\" }\n");
         assertThat(agent.run("validate", json)).isEqualTo(VALID);
@@ -51,7 +51,7 @@ class ValidateCommandTest {
     }
 
     @Test
-    void warnsOnTheErrorStreamUnlessQuiet() throws IOException {
+    void warnsOnStandardErrorUnlessQuiet() throws IOException {
         file("d/ok.hcl", "data_dir = \"/tmp/x\"\nserver = true\nbootstrap_expect = 1\n");
         file("d/sub/bad.json", "{");
         String other = file("d/other.txt", "x");
@@ -67,7 +67,7 @@ class ValidateCommandTest {
     }
 
     @Test
-    void namesTheFileThatCannotBeRead() throws IOException {
+    void reportsUnreadableFiles() throws IOException {
         String none = directory.resolve("none.json").toString();
         String file = file("a.json", "{}");
         String odd = file("odd", "x");
@@ -89,7 +89,7 @@ class ValidateCommandTest {
     }
 
     @Test
-    void namesWhatIsWrongAndWhere() throws IOException {
+    void reportsErrorsWithTheirLocation() throws IOException {
         String unknown = file("a.json", "{\"data_dir\":\"/tmp/x\",\"no_such_key\":1}");
         String hcl = file("b.hcl", "service {\n name = \"x\n}");
         String cut = file("c.json", "{\"data_dir\":");
@@ -119,13 +119,13 @@ class ValidateCommandTest {
                 "watches = [{ type = ~nodes~ }]|Must define a watch handler",
                 "protocol = 9|Failed to start Consul client: Protocol version '9' too high. Must be in range: [2, 3]",
             })
-    void refusesWhatTheAgentWouldEndItsStartWith(String setting, String refusal) throws IOException {
+    void rejectsSettingsThatWouldFailAtStartup(String setting, String message) throws IOException {
         String path = file("a.hcl", "data_dir = \"/tmp/x\"\nbind_addr = \"127.0.0.1\"\n" + setting.replace('~', '"'));
-        assertThat(agent.run("validate", path)).isEqualTo(invalid(refusal));
+        assertThat(agent.run("validate", path)).isEqualTo(invalid(message));
     }
 
     @Test
-    void refusesACertificateThatIsNotThere() throws IOException {
+    void rejectsAMissingCertificate() throws IOException {
         String path = file(
                 "a.hcl",
                 "data_dir = \"/tmp/x\"\nbind_addr = \"127.0.0.1\"\n"
@@ -136,14 +136,14 @@ class ValidateCommandTest {
     }
 
     @Test
-    void saysWhatToWrite() throws IOException {
+    void suggestsAReplacementForARemovedKey() throws IOException {
         String path = file("a.hcl", "check { script = \"x\" }");
         assertThat(agent.run("validate", path).error())
                 .endsWith("invalid config key check.script\n\n\ncheck.script: use args\n");
     }
 
     @Test
-    void tellsWrongUsage() {
+    void reportsUsageErrors() {
         String undefined = "flag provided but not defined: -x\n";
         Ended refused = agent.run("validate", "-x");
         assertThat(refused.code()).isOne();

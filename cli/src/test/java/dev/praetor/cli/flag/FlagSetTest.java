@@ -21,7 +21,7 @@ class FlagSetTest {
     private final Setting<List<String>> join = flags.list("join", "Members.");
 
     @Test
-    void takesEveryForm() throws FlagException {
+    void acceptsEverySyntax() throws FlagException {
         List<String> rest = flags.parse(List.of(
                 "-detailed", "--flags=0x10", "-separator", "=", "-join=a", "-join", "b", "key", "-detailed=false"));
         assertThat(detailed.get()).isTrue();
@@ -32,14 +32,14 @@ class FlagSetTest {
     }
 
     @Test
-    void endsAtTwoDashesAndAtASingleOne() throws FlagException {
+    void stopsAtADoubleOrSingleDash() throws FlagException {
         assertThat(flags.parse(List.of("--", "-detailed"))).containsExactly("-detailed");
         assertThat(flags.parse(List.of("-", "-detailed"))).containsExactly("-", "-detailed");
         assertThat(detailed.isGiven()).isFalse();
     }
 
     @Test
-    void keepsDefaultsApartFromWhatIsGiven() throws FlagException {
+    void distinguishesDefaultsFromGivenValues() throws FlagException {
         flags.parse(List.of("-separator=/"));
         assertThat(separator.isGiven()).isTrue();
         assertThat(number.isGiven()).isFalse();
@@ -63,7 +63,7 @@ class FlagSetTest {
                 "-=x; bad flag syntax: -=x",
                 "---x; bad flag syntax: ---x",
             })
-    void refusesInGosWords(String argument, String message) {
+    void rejectsInvalidFlagsWithGosMessages(String argument, String message) {
         assertThatThrownBy(() -> flags.parse(List.of(argument)))
                 .isInstanceOf(FlagException.class)
                 .hasMessage(message);
@@ -77,7 +77,7 @@ class FlagSetTest {
     }
 
     @Test
-    void saysWhatIsWrongAgainBelowTheListOnAScreen() {
+    void repeatsTheErrorAfterTheListOnATerminal() {
         FlagSet flags = new FlagSet();
         flags.string("a", "", "Text.");
         for (boolean again : new boolean[] {false, true}) {
@@ -91,7 +91,7 @@ class FlagSetTest {
     }
 
     @Test
-    void listsItselfInTheFormOfTheFlagPackage() {
+    void formatsUsageLikeGosFlagPackage() {
         assertThat(flags.usage())
                 .startsWith("Usage:\n  -detailed\n    \tMore.\n  -flags uint\n    \tA number.\n")
                 .contains("  -separator string\n    \tBetween keys. (default \"/\")\n");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Names of keys as Go's {@code path.Join} makes them: measured by {@code lock -verbose}. */
+/** Compares with Go's {@code path.Join}, as observed through Consul's {@code lock -verbose}. */
 class GoPathTest {
 
     @Test

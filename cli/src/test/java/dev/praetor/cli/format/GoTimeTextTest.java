@@ -6,7 +6,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
-/** Times as Go's {@code Time.String} writes them. */
+/** Compares with Go's {@code Time.String}. */
 class GoTimeTextTest {
 
     @Test
@@ -19,7 +19,7 @@ class GoTimeTextTest {
     }
 
     @Test
-    void namesTheZoneOfThisMachine() {
+    void usesTheLocalZoneAbbreviation() {
         ZoneId berlin = ZoneId.of("Europe/Berlin");
         assertThat(GoTimeText.of("2026-12-23T16:20:28+01:00", berlin)).isEqualTo("2026-12-23 16:20:28 +0100 CET");
         assertThat(GoTimeText.of("2026-07-23T16:20:28+01:00", berlin)).isEqualTo("2026-07-23 16:20:28 +0100 +0100");
@@ -28,7 +28,7 @@ class GoTimeTextTest {
     }
 
     @Test
-    void leavesOtherTextsAlone() {
+    void returnsOtherStringsUnchanged() {
         assertThat(GoTimeText.of("", ZoneOffset.UTC)).isEmpty();
         assertThat(GoTimeText.of("soon", ZoneOffset.UTC)).isEqualTo("soon");
     }

@@ -20,20 +20,20 @@ class JsonFormTest {
     }
 
     @Test
-    void ordersFieldsAndLeavesOthersOut() {
+    void ordersFieldsAndDropsOthers() {
         assertThat(formed("{\"Index\":18446744073709551615,\"Other\":1,\"Tags\":[\"a\"],\"ID\":\"x\"}"))
                 .isEqualTo("{\"ID\":\"x\",\"Tags\":[\"a\"],\"Rows\":null,\"Index\":18446744073709551615}");
     }
 
     @Test
-    void leavesOptionalFieldsOutWhenTheyAreEmpty() {
+    void omitsEmptyOptionalFields() {
         for (String empty : new String[] {"null", "\"\"", "[]", "0", "false"}) {
             assertThat(formed("{\"Tags\":" + empty + "}")).isEqualTo("{\"ID\":\"\",\"Rows\":null,\"Index\":0}");
         }
     }
 
     @Test
-    void formsWhatIsBelowWhateverTheCapitals() {
+    void matchesNestedFieldsCaseInsensitively() {
         assertThat(formed("{\"parts\":{\"name\":\"n\",\"x\":1},\"Rows\":[{\"NAME\":\"r\"},{}]}"))
                 .isEqualTo(
                         "{\"ID\":\"\",\"Parts\":{\"Name\":\"n\"},\"Rows\":[{\"Name\":\"r\"},{\"Name\":\"\"}],\"Index\":0}");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** What a Consul 1.21.4 prints for {@code kv get -detailed}. */
+/** Compares with the output of {@code kv get -detailed} in Consul 1.21.4. */
 class TabbedTextTest {
 
     private static String show(String text) {
@@ -18,13 +18,13 @@ class TabbedTextTest {
     }
 
     @Test
-    void makesColumnsOfNeighbouringLines() {
+    void alignsColumnsOfAdjacentLines() {
         assertThat(show("Session\t-\nValue\ta\tb\n1234567890\tc"))
                 .isEqualTo("Session         -\nValue           a      b\n1234567890      c");
     }
 
     @Test
-    void startsAnewAfterALineWithoutTabsAndAfterAFormFeed() {
+    void resetsColumnsAfterALineWithoutTabsOrAFormFeed() {
         assertThat(show("Value\tx\nno\ny\u00fc\tz\n\tw")).isEqualTo("Value      x\nno\ny\u00fc      z\n        w");
         assertThat(show("Value\tx\f\tw")).isEqualTo("Value      x\n      w");
     }

@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent as a command of access control asks it. Each request comes with what is said in front of the reason when it fails. Objects are JSON trees, as
- * {@link Fields} reads them. Used by one thread.
+ * The agent's API as used by the ACL commands. Each method takes a {@code failure} prefix for its error message.
+ * Objects are JSON trees, read with {@link Fields}. Not thread-safe.
  */
 public final class AclAgent {
 
@@ -30,62 +30,59 @@ public final class AclAgent {
         this.terminal = terminal;
     }
 
-    /** What the command talks to otherwise. */
     public Terminal terminal() {
         return terminal;
     }
 
-    /** An object that has to exist. */
+    /** Reads an object that must exist. */
     public Map<String, @Nullable Object> read(Target target, String failure) throws AclFailure {
-        return Fields.object(ask("GET", target, null, failure));
+        return Fields.object(request("GET", target, null, failure));
     }
 
-    /** An object, {@code null} when there is none. */
+    /** Reads an object, or returns null if it does not exist. */
     public @Nullable Map<String, @Nullable Object> find(Target target, String failure) throws AclFailure {
         try {
-            HttpAnswer answer = client.get(requests.place(target, terminal));
-            return answer.status() == NOT_FOUND ? null : Fields.object(answer.json());
-        } catch (ClientException refused) {
-            throw failed(failure, refused);
+            HttpAnswer response = client.get(requests.place(target, terminal));
+            return response.status() == NOT_FOUND ? null : Fields.object(response.json());
+        } catch (ClientException e) {
+            throw failed(failure, e);
         }
     }
 
-    /** All objects of a kind. */
     public List<Map<String, @Nullable Object>> list(Target target, String failure) throws AclFailure {
-        return Fields.objects(ask("GET", target, null, failure));
+        return Fields.objects(request("GET", target, null, failure));
     }
 
-    /** Creates or changes an object and returns what it is then. */
+    /** Creates or updates an object and returns the stored version. */
     public Map<String, @Nullable Object> write(Target target, Map<String, ?> body, String failure) throws AclFailure {
-        return Fields.object(ask("PUT", target, body, failure));
+        return Fields.object(request("PUT", target, body, failure));
     }
 
-    /** Asks for the result of something by {@code POST}. */
+    /** Sends a {@code POST} request and returns the response object. */
     public Map<String, @Nullable Object> post(Target target, @Nullable Map<String, ?> body, String failure)
             throws AclFailure {
-        return Fields.object(ask("POST", target, body, failure));
+        return Fields.object(request("POST", target, body, failure));
     }
 
-    private @Nullable Object ask(String method, Target target, @Nullable Object body, String failure)
+    private @Nullable Object request(String method, Target target, @Nullable Object body, String failure)
             throws AclFailure {
         try {
             byte[] bytes = method.equals("GET") ? new byte[0] : IndentedJson.inOneLine(body);
             return client.send(method, requests.place(target, terminal), bytes).json();
-        } catch (ClientException refused) {
-            throw failed(failure, refused);
+        } catch (ClientException e) {
+            throw failed(failure, e);
         }
     }
 
-    /** Sends a request whose answer has nothing to say but that it worked. */
+    /** Sends a request and ignores the response body. */
     public void command(String method, Target target, byte[] body, String failure) throws AclFailure {
         try {
             client.send(method, requests.place(target, terminal), body).requireSuccess();
-        } catch (ClientException refused) {
-            throw failed(failure, refused);
+        } catch (ClientException e) {
+            throw failed(failure, e);
         }
     }
 
-    /** Deletes an object. */
     public void delete(Target target, String failure) throws AclFailure {
         command("DELETE", target, new byte[0], failure);
     }

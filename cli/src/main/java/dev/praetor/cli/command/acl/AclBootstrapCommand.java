@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** {@code acl bootstrap}: the first token, which may do everything. */
+/** {@code acl bootstrap}: creates the initial management token. */
 public final class AclBootstrapCommand implements Command {
 
     private final FlagSet own = new FlagSet();
@@ -53,9 +53,9 @@ public final class AclBootstrapCommand implements Command {
         return steps.help("""
             Usage: praetor acl bootstrap [options]
 
-              Creates the first token of a cluster, which may do everything, and shows its
-              secret. That works once. The secret may be one of your own, a UUID in a file
-              or on the input stream:
+              Creates the cluster's initial management token, which has all permissions, and
+              prints its secret. A cluster can be bootstrapped only once. To choose the
+              secret yourself, pass a UUID in a file or on standard input:
 
                   $ praetor acl bootstrap
                   $ praetor acl bootstrap secret.txt

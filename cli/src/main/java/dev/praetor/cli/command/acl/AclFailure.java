@@ -1,6 +1,6 @@
 package dev.praetor.cli.command.acl;
 
-/** Why a command of access control ends without success. The message is what the user is told. */
+/** The failure of an ACL command. The message is shown to the user. */
 public final class AclFailure extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -16,12 +16,12 @@ public final class AclFailure extends Exception {
         this.showsHelp = showsHelp;
     }
 
-    /** A wrong usage, told with the command's help behind it. */
+    /** Creates a usage error, which is followed by the command's help. */
     public static AclFailure withHelp(String message) {
         return new AclFailure(message, true);
     }
 
-    /** Refuses an empty value of a flag that has to be given, with the command's help. */
+    /** Throws a usage error if a required flag is empty. */
     public static void requireFlag(String name, String value) throws AclFailure {
         if (value.isEmpty()) {
             throw withHelp("Missing required '-" + name + "' flag");

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Objects that a command may name by the beginning of their ID. */
+/** The kinds of ACL object that commands can select by ID prefix. */
 public enum AclKind {
     POLICY("policy", "/v1/acl/policies", "ID"),
     ROLE("role", "/v1/acl/roles", "ID"),
@@ -25,7 +25,7 @@ public enum AclKind {
         this.idField = idField;
     }
 
-    /** What errors call one. */
+    /** The name of this kind in error messages. */
     public String noun() {
         return noun;
     }
@@ -36,10 +36,10 @@ public enum AclKind {
     }
 
     /**
-     * The ID that begins as given.
+     * Expands an ID prefix to the full ID.
      *
-     * @param start taken as it is when it has the length of an ID
-     * @param failure what is said in front of the reason when there is none or more than one
+     * @param start the prefix; returned unchanged if it has the length of a full ID
+     * @param failure the error message prefix, used if there is not exactly one match
      */
     public String complete(AclAgent agent, String start, String failure) throws AclFailure {
         if (start.length() == ID_LENGTH) {

@@ -7,15 +7,21 @@ import dev.praetor.cli.flag.FlagSet;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code acl policy list} and those of other objects that are listed without a choice. */
+/** The list commands that take no filter, such as {@code acl policy list}. */
 public final class AclListCommand implements Command {
 
-    /** What is listed, and what the list of flags says of {@code -meta}. */
+    /** The kinds of object to list, each with its description of {@code -meta}. */
     public enum Listed {
-        POLICY("policies", "policy metadata such as the content hash and raft indices should be shown for each entry"),
-        ROLE("roles", "policy metadata such as the content hash and raft indices should be shown for each entry"),
-        TOKEN("tokens", "token metadata such as the content hash and Raft indices should be shown for each entry"),
-        AUTH_METHOD("auth-methods", "auth method metadata such as the raft indices should be shown for each entry.");
+        POLICY(
+                "policies",
+                "Indicates that policy "
+                        + "metadata such as the content hash and raft indices should be shown for each entry"),
+        ROLE(
+                "roles",
+                "Indicates that policy "
+                        + "metadata such as the content hash and raft indices should be shown for each entry"),
+        TOKEN("tokens", "Also shows each token's hash and Raft indexes."),
+        AUTH_METHOD("auth-methods", "Also shows each auth method's Raft indexes.");
 
         private final String path;
         private final String metadata;
@@ -39,7 +45,7 @@ public final class AclListCommand implements Command {
     public AclListCommand(Listed listed, AclView view) {
         this.listed = listed;
         this.view = view;
-        output = new AclOutput(own, "Indicates that " + listed.metadata);
+        output = new AclOutput(own, listed.metadata);
         steps = new AclSteps(own);
     }
 
@@ -55,7 +61,7 @@ public final class AclListCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("Usage: praetor acl " + listed.noun().replace(' ', '-') + " list [options]\n\n  Lists the "
+        return steps.help("Usage: praetor acl " + listed.noun().replace(' ', '-') + " list [options]\n\n  Lists all "
                 + listed.path.replace('-', ' ') + ".");
     }
 }

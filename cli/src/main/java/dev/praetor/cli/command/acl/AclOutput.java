@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The flag {@code -format}, for most commands also {@code -meta}, and the printing that they choose. */
+/** The {@code -format} and optional {@code -meta} flags, and the output that they select. */
 public final class AclOutput {
 
     private final Setting<String> format;
@@ -30,8 +30,8 @@ public final class AclOutput {
     }
 
     /**
-     * Refuses a format that does not exist. Commands that change something ask before they do: the secret of a token that is made and then not shown would be
-     * lost.
+     * Rejects an unknown format. Commands that write call this first; otherwise a token could be created and its secret
+     * never shown.
      */
     public void requireKnownFormat() throws AclFailure {
         if (!format.get().equals("pretty") && !isJson()) {
@@ -51,7 +51,7 @@ public final class AclOutput {
         agent.terminal().out().println(isJson() ? json(view.form().of(object)) : text.toString());
     }
 
-    /** Prints a list; as lines, an empty one is nothing. */
+    /** Prints a list. In the pretty format, an empty list prints nothing. */
     public void print(AclAgent agent, List<Map<String, @Nullable Object>> objects, AclView view) throws AclFailure {
         requireKnownFormat();
         StringBuilder text = new StringBuilder();

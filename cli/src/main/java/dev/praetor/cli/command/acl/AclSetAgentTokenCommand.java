@@ -10,7 +10,7 @@ import dev.praetor.cli.format.IndentedJson;
 import java.util.List;
 import java.util.Map;
 
-/** {@code acl set-agent-token}: gives the agent a token for its own requests. */
+/** {@code acl set-agent-token}: sets one of the agent's own tokens. */
 public final class AclSetAgentTokenCommand implements Command {
 
     private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
@@ -63,17 +63,17 @@ public final class AclSetAgentTokenCommand implements Command {
         return requests.help("""
             Usage: praetor acl set-agent-token [options] TYPE TOKEN
 
-              Gives the agent a token that it uses itself, without a restart. TYPE is one of
+              Sets one of the agent's own ACL tokens without a restart. TYPE is one of:
 
-                  default                           requests that bring no token
-                  agent                             the agent's own work
-                  recovery                          reaching the agent while no server answers
-                  replication                       copying from the primary datacenter
-                  config_file_service_registration  services of configuration files
-                  dns                               answers over DNS
+                  default                           for requests that have no token
+                  agent                             for the agent's internal operations
+                  recovery                          for agent access while servers are down
+                  replication                       for replicating from the primary datacenter
+                  config_file_service_registration  for services in configuration files
+                  dns                               for DNS queries
 
-              An empty TOKEN takes it away. The agent forgets it when it ends, unless
-              acl.enable_token_persistence is on.
+              An empty TOKEN clears the token. The token is lost on restart unless
+              acl.enable_token_persistence is enabled.
 
                   $ praetor acl set-agent-token agent c4d0f8df-3aba-4ab6-a7a0-35b760dc29a1\
             """);

@@ -8,18 +8,18 @@ import dev.praetor.cli.flag.FlagSet;
 import java.util.List;
 
 /**
- * The steps of a command of access control: parse the flags, check what they say, connect to the agent, do the work. The first that fails tells why and ends
- * the command with code 1. Used by one thread.
+ * Runs the steps of an ACL command: parse the flags, validate them, connect and do the work. The first failure is
+ * printed and the command exits with code 1. Not thread-safe.
  */
 public final class AclSteps {
 
-    /** Looks at the flags and at the arguments behind them, which most commands ignore. */
+    /** Validates the flags and the positional arguments, which most commands ignore. */
     @FunctionalInterface
     public interface Check {
         void check(List<String> arguments) throws AclFailure;
     }
 
-    /** Does what the command is for. */
+    /** The body of the command. */
     @FunctionalInterface
     public interface Work {
         void run(AclAgent agent) throws AclFailure;
@@ -27,7 +27,7 @@ public final class AclSteps {
 
     private final ScopedRequests requests;
 
-    /** Steps of a command with flags for a namespace and a partition. */
+    /** For commands that accept {@code -namespace} and {@code -partition}. */
     public AclSteps(FlagSet own) {
         this(own, 2);
     }
@@ -36,7 +36,7 @@ public final class AclSteps {
         requests = new ScopedRequests(own, tenants);
     }
 
-    /** Runs them and returns the exit code. */
+    /** Runs the steps and returns the exit code. */
     public int run(List<String> arguments, Terminal terminal, Check check, Work work) {
         List<String> rest = requests.parse(arguments, terminal);
         if (rest == null) {
@@ -56,12 +56,12 @@ public final class AclSteps {
         }
     }
 
-    /** The same for commands whose flags need no check. */
+    /** Runs the steps without validation. */
     public int run(List<String> arguments, Terminal terminal, Work work) {
         return run(arguments, terminal, rest -> {}, work);
     }
 
-    /** The help of the command. */
+    /** Builds the command's help text. */
     public String help(String prose) {
         return requests.help(prose);
     }

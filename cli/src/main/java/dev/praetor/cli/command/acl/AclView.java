@@ -4,20 +4,20 @@ import dev.praetor.cli.format.JsonForm;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How the objects of one kind are shown, alone and in a list. Implementations are stateless. */
+/** Formats one kind of ACL object, on its own or in a list. Implementations are stateless. */
 public interface AclView {
 
-    /** The fields of an object with {@code -format=json}. */
+    /** The fields to print with {@code -format=json}. */
     JsonForm form();
 
-    /** The same in a list. */
+    /** The JSON fields of a list element. */
     default JsonForm formInList() {
         return form();
     }
 
-    /** Appends the lines of an object; {@code meta} adds its hash and indexes. */
+    /** Appends the object in the pretty format. {@code meta} adds its hash and indexes. */
     void text(StringBuilder out, Map<String, @Nullable Object> object, boolean meta);
 
-    /** The same in a list. */
+    /** Appends a list element in the pretty format. */
     void textInList(StringBuilder out, Map<String, @Nullable Object> object, boolean meta);
 }

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what a token has with all rules, indented by tabs. Used once, by one thread. */
+/**
+ * Formats a token's policies, roles and identities with their rules, indented with tabs. Single-use and not
+ * thread-safe.
+ */
 final class ExpandedGrants {
 
     private final StringBuilder out;
@@ -92,7 +95,10 @@ final class ExpandedGrants {
         generated(Fields.text(policy, "TemplateName"), Grants.templateVariable(policy), indentation);
     }
 
-    /** The policy that the agent generated from a template for a name. Its rules begin with a line end in most templates. */
+    /**
+     * Appends the policy that the agent generated from a template for {@code name}. The rules of most templates start
+     * with a newline.
+     */
     private void generated(String template, String name, String indentation) {
         for (Map<String, @Nullable Object> policy : policies) {
             if (Fields.text(policy, "Description").endsWith(" generated from templated policy: " + template)
@@ -105,7 +111,7 @@ final class ExpandedGrants {
         out.append("\n\n");
     }
 
-    /** The first rule that such a policy has for a single service or node is for the one that it was generated for. */
+    /** Whether generated rules belong to {@code name}, judging by the first exact-match service or node rule. */
     private static boolean isFor(String name, String template, String rules) {
         String start = (template.equals("builtin/node") ? "node" : "service") + " \"";
         int first = rules.indexOf(start);

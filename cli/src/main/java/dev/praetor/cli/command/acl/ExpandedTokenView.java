@@ -6,7 +6,9 @@ import dev.praetor.cli.format.JsonForm;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a token with the rules of all that it has, as the agent sees them, and what counts where no rule speaks. */
+/**
+ * Formats a token with all rules that apply to it, as resolved by the agent, followed by the default and down policies.
+ */
 public final class ExpandedTokenView implements AclView {
 
     private static final JsonForm FORM = JsonForm.ofTexts()

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The flags that say what a new role or token gives. Roles give no roles. */
+/** The flags that grant permissions to a new token or role. Only tokens can have roles. */
 public final class GrantFlags {
 
     private final String subject;
@@ -29,59 +29,53 @@ public final class GrantFlags {
         this.variables = variables(flags, "-templated-policy flag");
     }
 
-    /** Adds the flags of a token. */
+    /** Declares the flags for a token. */
     public static GrantFlags ofToken(FlagSet flags) {
         return new GrantFlags(
                 flags,
                 "token",
                 true,
-                "The templated policy name.  Use -var flag to specify variables when required.",
-                "Path to a file containing templated policies and variables.");
+                "Templated policy to attach. Set its variables with -var.",
+                "HCL or JSON file of templated policies to attach, with their variables.");
     }
 
-    /** Adds the flags of a role. */
+    /** Declares the flags for a role. */
     public static GrantFlags ofRole(FlagSet flags) {
         return new GrantFlags(
                 flags,
                 "role",
                 false,
-                "The templated policy name. Use -var flag to specify variables when required.",
-                "Path to a file containing templated policy names and variables.");
+                "Templated policy to attach. Set its variables with -var.",
+                "HCL or JSON file of templated policies to attach, with their variables.");
     }
 
-    /** Adds the flags that name policies or roles for a token or role. */
+    /** Declares the flags that attach policies or roles to a token or role. */
     public static LinkFlags links(FlagSet flags, String subject, AclKind kind) {
-        String end = " of a " + kind.noun() + " to use for this " + subject + ". May be specified multiple times";
+        String end = " of a " + kind.noun() + " to attach to the " + subject + ". May be repeated.";
         return new LinkFlags(flags, kind, "", "ID" + end, "Name" + end);
     }
 
     /** Adds {@code -service-identity}. */
     public static Setting<List<String>> services(FlagSet flags, String subject) {
         return flags.list(
-                "service-identity",
-                "Name of a service identity to use for this " + subject + ". " + Identities.SERVICE_USAGE);
+                "service-identity", "Service identity to attach to the " + subject + ". " + Identities.SERVICE_USAGE);
     }
 
     /** Adds {@code -node-identity}. */
     public static Setting<List<String>> nodes(FlagSet flags, String subject) {
-        return flags.list(
-                "node-identity", "Name of a node identity to use for this " + subject + ". " + Identities.NODE_USAGE);
+        return flags.list("node-identity", "Node identity to attach to the " + subject + ". " + Identities.NODE_USAGE);
     }
 
     /**
      * Adds {@code -var}.
      *
-     * @param usedWith the flags that it belongs to
+     * @param usedWith the flags that it applies to, for the help text
      */
     public static Setting<List<String>> variables(FlagSet flags, String usedWith) {
-        return flags.list(
-                "var",
-                "Templated policy variables. Must be used in combination with " + usedWith + " to specify required"
-                        + " variables. May be specified multiple times with different variables. Format is"
-                        + " VariableName:Value");
+        return flags.list("var", "Variable for the " + usedWith + ", as NAME:VALUE. May be repeated.");
     }
 
-    /** Whether the flags give anything. */
+    /** Whether any of the flags is set. */
     public boolean areGiven() {
         return policies.isGiven()
                 || (roles != null && roles.isGiven())
@@ -91,7 +85,7 @@ public final class GrantFlags {
                 || !templateFile.get().isEmpty();
     }
 
-    /** Adds what they give to the body of a request. */
+    /** Adds the grants to a request body. */
     public void addTo(Map<String, @Nullable Object> object, AclAgent agent) throws AclFailure {
         object.put("ServiceIdentities", Identities.services(services.get()));
         object.put("NodeIdentities", Identities.nodes(nodes.get()));

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What a token or a role gives: policies, roles, identities and templated policies, and how they are shown. Pure. */
+/** Formats the grants of a token or role: policies, roles, identities and templated policies. */
 public final class Grants {
 
     private static final JsonForm LINK = JsonForm.ofTexts("ID", "Name");
 
-    /** The fields of a role's JSON output that say what it gives. */
+    /** The grant fields in a role's JSON output. */
     public static final JsonForm OF_ROLE = JsonForm.ofTexts()
             .optional("Policies", LINK)
             .optional("ServiceIdentities", JsonForm.ofTexts("ServiceName").optional("Datacenters"))
@@ -23,7 +23,7 @@ public final class Grants {
                             .optional("TemplateVariables", JsonForm.ofTexts("Name"))
                             .optional("Datacenters"));
 
-    /** The same of a token. */
+    /** The grant fields in a token's JSON output. */
     public static final JsonForm OF_TOKEN = JsonForm.ofTexts()
             .optional("Policies", LINK)
             .optional("Roles", LINK)
@@ -31,7 +31,7 @@ public final class Grants {
 
     private Grants() {}
 
-    /** Appends a part of lines for each kind of them that the token or role has. */
+    /** Appends a section for each kind of grant that the token or role has. */
     public static void text(StringBuilder out, Map<String, @Nullable Object> object, String indentation) {
         part(out, indentation, "Policies", object.get("Policies"), Grants::link);
         part(out, indentation, "Roles", object.get("Roles"), Grants::link);
@@ -65,17 +65,17 @@ public final class Grants {
         return Fields.text(link, "ID") + " - " + Fields.text(link, "Name");
     }
 
-    /** A service identity in one line. */
+    /** Formats a service identity on one line. */
     public static String service(Map<String, @Nullable Object> identity) {
         return Fields.text(identity, "ServiceName") + " (Datacenters: " + datacenters(identity) + ")";
     }
 
-    /** A node identity in one line. */
+    /** Formats a node identity on one line. */
     public static String node(Map<String, @Nullable Object> identity) {
         return Fields.text(identity, "NodeName") + " (Datacenter: " + Fields.text(identity, "Datacenter") + ")";
     }
 
-    /** A templated policy with a line for its variable, if it has one, and one for its datacenters; without a final newline. */
+    /** Formats a templated policy, with lines for its variable (if any) and datacenters. No trailing newline. */
     public static String templated(Map<String, @Nullable Object> policy, String indentation) {
         String name = templateVariable(policy);
         return Fields.text(policy, "TemplateName")
@@ -83,7 +83,7 @@ public final class Grants {
                 + "\n" + indentation + "Datacenters: " + datacenters(policy);
     }
 
-    /** The variable of a templated policy, empty when it has none. */
+    /** Returns a templated policy's {@code Name} variable, or an empty string. */
     static String templateVariable(Map<String, @Nullable Object> policy) {
         Map<String, @Nullable Object> variables = Fields.object(policy.get("TemplateVariables"));
         return Fields.text(JsonForm.ofTexts("Name").of(variables), "Name");

@@ -6,19 +6,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Identities as flags give them: {@code SERVICE}, {@code SERVICE:DATACENTER,DATACENTER} and {@code NODE:DATACENTER}. Pure. */
+/** Parses identity flags: {@code SERVICE}, {@code SERVICE:DATACENTER,DATACENTER} and {@code NODE:DATACENTER}. */
 public final class Identities {
 
-    /** What the flags for service identities end with. */
-    public static final String SERVICE_USAGE =
-            "May be specified multiple times. Format is the SERVICENAME or SERVICENAME:DATACENTER1,DATACENTER2,...";
+    /** The end of each service identity flag's description. */
+    public static final String SERVICE_USAGE = "Written as SERVICE or SERVICE:DC1,DC2. May be repeated.";
 
-    /** What the flags for node identities end with. */
-    public static final String NODE_USAGE = "May be specified multiple times. Format is NODENAME:DATACENTER";
+    /** The end of each node identity flag's description. */
+    public static final String NODE_USAGE = "Written as NODE:DATACENTER. May be repeated.";
 
     private Identities() {}
 
-    /** Service identities as tokens and roles have them. */
+    /** Parses service identities into their API representation. */
     public static List<Map<String, @Nullable Object>> services(List<String> given) throws AclFailure {
         List<Map<String, @Nullable Object>> identities = new ArrayList<>();
         for (String each : given) {
@@ -33,7 +32,7 @@ public final class Identities {
         return identities;
     }
 
-    /** Node identities as tokens and roles have them. */
+    /** Parses node identities into their API representation. */
     public static List<Map<String, @Nullable Object>> nodes(List<String> given) throws AclFailure {
         List<Map<String, @Nullable Object>> identities = new ArrayList<>();
         for (String each : given) {

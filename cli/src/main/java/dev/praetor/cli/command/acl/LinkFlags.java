@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Two flags that name policies or roles, one by ID and one by name. Both may be given several times. */
+/** A pair of repeatable flags that select policies or roles, one by ID and one by name. */
 public final class LinkFlags {
 
     private final AclKind kind;
@@ -15,9 +15,9 @@ public final class LinkFlags {
     private final Setting<List<String>> names;
 
     /**
-     * Adds the flags to those of a command.
+     * Declares the flags in {@code flags}.
      *
-     * @param prefix of their names: {@code ""} or {@code append-}
+     * @param prefix the flag name prefix: {@code ""} or {@code append-}
      */
     public LinkFlags(FlagSet flags, AclKind kind, String prefix, String idUsage, String nameUsage) {
         this.kind = kind;
@@ -29,7 +29,7 @@ public final class LinkFlags {
         return ids.isGiven() || names.isGiven();
     }
 
-    /** What they name, as a token or role refers to it. IDs are completed. */
+    /** Returns the selected objects as links for a token or role, with ID prefixes expanded. */
     public List<Map<String, @Nullable Object>> links(AclAgent agent) throws AclFailure {
         List<Map<String, @Nullable Object>> links = new ArrayList<>();
         for (String name : names.get()) {

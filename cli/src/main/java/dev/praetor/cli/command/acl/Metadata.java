@@ -7,12 +7,12 @@ import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The lines that {@code -meta} adds to an object. Pure. */
+/** The lines that {@code -meta} adds to an object. */
 public final class Metadata {
 
     private Metadata() {}
 
-    /** The indexes, and in front of them the hash that some objects have. */
+    /** Appends the hash, followed by the indexes. */
     public static void withHash(LabelledLines lines, Map<String, @Nullable Object> object) {
         byte[] hash = GoBase64.decode(Fields.text(object, "Hash")).bytes();
         lines.line("Hash", HexFormat.of().formatHex(hash));

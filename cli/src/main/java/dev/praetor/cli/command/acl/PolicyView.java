@@ -6,7 +6,7 @@ import dev.praetor.cli.format.LabelledLines;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Shows policies. Lists leave their rules out. */
+/** Formats policies. Lists omit the rules. */
 public final class PolicyView implements AclView {
 
     private static final JsonForm START = JsonForm.ofTexts("ID", "Name", "Description");

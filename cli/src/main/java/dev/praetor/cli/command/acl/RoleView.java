@@ -6,7 +6,7 @@ import dev.praetor.cli.format.LabelledLines;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Shows roles. */
+/** Formats roles. */
 public final class RoleView implements AclView {
 
     @Override

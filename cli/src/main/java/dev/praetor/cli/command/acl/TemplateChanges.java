@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The flags that add templated policies to those of a role or token, or put others in their place. */
+/** The flags that append to or replace the templated policies of a token or role. */
 public final class TemplateChanges {
 
     private final Source added;
@@ -15,7 +15,7 @@ public final class TemplateChanges {
     private final Setting<List<String>> variables;
     private final String conflict;
 
-    /** One templated policy by its name, and a file of more. */
+    /** A templated policy name and a file of templated policies. */
     private record Source(Setting<String> template, Setting<String> file) {
 
         boolean isGiven() {
@@ -24,9 +24,9 @@ public final class TemplateChanges {
     }
 
     /**
-     * What the list of flags says about them.
+     * The flag descriptions.
      *
-     * @param conflict how the error begins that refuses both kinds of flags at once
+     * @param conflict part of the error message for combining append and replace flags
      */
     public record Usages(
             String append,
@@ -47,7 +47,7 @@ public final class TemplateChanges {
         conflict = usages.conflict();
     }
 
-    /** Refuses flags of both kinds at once. */
+    /** Rejects a combination of append and replace flags. */
     public void check() throws AclFailure {
         if (added.isGiven() && replacing.isGiven()) {
             throw new AclFailure("Cannot combine the use of " + conflict + "append-templated-policy flags with"
@@ -57,7 +57,7 @@ public final class TemplateChanges {
         }
     }
 
-    /** The templated policies that there shall be in place of the present ones. */
+    /** Applies the flags to the current templated policies and returns the new list. */
     public List<Map<String, @Nullable Object>> apply(List<Map<String, @Nullable Object>> present, AclAgent agent)
             throws AclFailure {
         List<Map<String, @Nullable Object>> changed = new ArrayList<>(replacing.isGiven() ? List.of() : present);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Templated policies as flags and files give them. Stateless. */
+/** Parses templated policies from flags and files. */
 public final class TemplatedPolicies {
 
     private static final JsonForm VARIABLES = JsonForm.ofTexts("Name");
@@ -22,9 +22,9 @@ public final class TemplatedPolicies {
     private TemplatedPolicies() {}
 
     /**
-     * One with the variables of {@code -var}, of which only {@code name} is known; the last one counts.
+     * Builds a templated policy from {@code -var} flags. Only {@code name} is recognized, and its last value wins.
      *
-     * @param variables each {@code NAME:VALUE}
+     * @param variables each in the form {@code NAME:VALUE}
      */
     public static Map<String, @Nullable Object> of(String template, List<String> variables) throws AclFailure {
         String name = "";
@@ -45,7 +45,7 @@ public final class TemplatedPolicies {
         return Map.of("TemplateName", template, "TemplateVariables", Map.of("Name", name));
     }
 
-    /** Those of a file in HCL or JSON, which has a block {@code TemplatedPolicy "NAME"} with the variables of each. */
+    /** Reads an HCL or JSON file with a {@code TemplatedPolicy "NAME"} block of variables for each policy. */
     public static List<Map<String, @Nullable Object>> ofFile(String file, Terminal terminal) throws AclFailure {
         Map<String, Object> content;
         try {
@@ -63,7 +63,7 @@ public final class TemplatedPolicies {
             }
         }
         if (policies.isEmpty()) {
-            throw new AclFailure(file + " has no block TemplatedPolicy \"NAME\" { … }");
+            throw new AclFailure(file + " contains no TemplatedPolicy \"NAME\" { … } block");
         }
         return policies;
     }
@@ -72,7 +72,7 @@ public final class TemplatedPolicies {
         return switch (variables.get("Name")) {
             case String text -> text;
             case Long number -> number.toString();
-            case null, default -> throw new AclFailure("TemplatedPolicy \"" + template + "\": Name is not a text");
+            case null, default -> throw new AclFailure("TemplatedPolicy \"" + template + "\": Name must be a string");
         };
     }
 }

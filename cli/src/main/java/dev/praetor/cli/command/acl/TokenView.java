@@ -8,7 +8,7 @@ import java.time.ZoneId;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Shows tokens, with their secrets. */
+/** Formats tokens, including their secrets. */
 public final class TokenView implements AclView {
 
     private static final String NO_TIME = "0001-01-01T00:00:00Z";
@@ -39,7 +39,7 @@ public final class TokenView implements AclView {
         text(out, token, meta);
     }
 
-    /** The lines about the token itself. */
+    /** Appends the token's own fields, without its grants. */
     static void head(StringBuilder out, Map<String, @Nullable Object> token, boolean meta) {
         LabelledLines lines = new LabelledLines(out, "", 18);
         lines.line("AccessorID", Fields.text(token, "AccessorID"));

@@ -1,4 +1,4 @@
-/** The commands of access control: what they share, and those that set it up. */
+/** Code shared by the ACL commands, and the commands for setting up ACLs. */
 @NullMarked
 package dev.praetor.cli.command.acl;
 

@@ -7,7 +7,7 @@ import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.flag.FlagSet;
 import java.util.List;
 
-/** {@code catalog datacenters}: the names of the datacenters, nearest first, as the agent knows them. */
+/** {@code catalog datacenters}: lists the known datacenters, nearest first. */
 public final class CatalogDatacentersCommand implements Command {
 
     private final CatalogRequests requests = new CatalogRequests(new FlagSet(), 0);
@@ -19,9 +19,9 @@ public final class CatalogDatacentersCommand implements Command {
             return 1;
         }
         try {
-            Object answer = agent.get(requests.target("/v1/catalog/datacenters", terminal))
+            Object response = agent.get(requests.target("/v1/catalog/datacenters", terminal))
                     .json();
-            if (answer instanceof List<?> names) {
+            if (response instanceof List<?> names) {
                 names.forEach(terminal.out()::println);
             }
             return 0;
@@ -36,7 +36,7 @@ public final class CatalogDatacentersCommand implements Command {
         return requests.help("""
             Usage: praetor catalog datacenters [options]
 
-              Prints the name of every datacenter that the agent knows, one a line.\
+              Lists the datacenters known to the agent, one per line.\
             """);
     }
 }

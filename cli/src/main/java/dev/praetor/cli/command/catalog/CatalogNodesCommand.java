@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** {@code catalog nodes}: the nodes of the catalog as a table, all of them or those that run a service. */
+/** {@code catalog nodes}: prints a table of all nodes, or of those that run a service. */
 public final class CatalogNodesCommand implements Command {
 
     private static final int SHORT_ID = 8;
@@ -118,15 +118,14 @@ public final class CatalogNodesCommand implements Command {
         return requests.help("""
             Usage: praetor catalog nodes [options]
 
-              Prints the nodes of a datacenter with the beginning of their ID, their address
-              and the datacenter.
+              Lists the nodes in a datacenter with their ID prefix, address and datacenter.
 
-              All of them, and those that run a service:
+              List all nodes, or only those that run a service:
 
                   $ praetor catalog nodes
                   $ praetor catalog nodes -service=redis
 
-              Those with some metadata, or that a filter chooses, with all that is known:
+              Filter by node metadata or with an expression:
 
                   $ praetor catalog nodes -detailed -node-meta=zone=b
                   $ praetor catalog nodes -filter='Meta.zone in ["b", "c"]'\

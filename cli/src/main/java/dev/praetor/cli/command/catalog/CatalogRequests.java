@@ -9,20 +9,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The flags and requests of the {@code catalog} commands. They take no arguments, and most can choose nodes by
- * metadata. Used by one thread.
- */
+/** Flags and request builders for the {@code catalog} commands, which take no positional arguments. Not thread-safe. */
 final class CatalogRequests {
 
     private final ScopedRequests requests;
 
-    /** Makes them; the parameters are those of {@link ScopedRequests}. */
+    /** Takes the same parameters as {@link ScopedRequests}. */
     CatalogRequests(FlagSet own, int tenants) {
         this.requests = new ScopedRequests(own, tenants);
     }
 
-    /** A client; {@code null} after telling what is wrong with the command line. */
+    /** Parses the command line and returns a client, or null after printing an error. */
     @Nullable
     ConsulClient prepare(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
@@ -36,12 +33,11 @@ final class CatalogRequests {
         return requests.connect(terminal);
     }
 
-    /** A request for a path. */
     Target target(String path, Terminal terminal) {
         return requests.target(path, terminal);
     }
 
-    /** Has a request concern only nodes with this metadata. */
+    /** Adds the scope and the node metadata filter to a request. */
     Target of(Target request, Map<String, String> nodeMeta, Terminal terminal) {
         Target target = requests.place(request, terminal);
         nodeMeta.forEach((key, value) -> target.add("node-meta", key + ":" + value));

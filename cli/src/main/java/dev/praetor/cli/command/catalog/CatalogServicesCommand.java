@@ -16,16 +16,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** {@code catalog services}: the names of all services of a datacenter or of a node, with their tags if wanted. */
+/** {@code catalog services}: lists the services of a datacenter or node, optionally with their tags. */
 public final class CatalogServicesCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> node = own.string("node", "", "Only services of this node, by `id or name`.");
+    private final Setting<String> node =
+            own.string("node", "", "Lists only the services on the node with this `id or name`.");
     private final Setting<Map<String, String>> nodeMeta = own.assignments(
             "node-meta",
-            "Metadata that the nodes of the services must have, `key=value`. Given several times, they must have all"
-                    + " of it.");
-    private final Setting<Boolean> tags = own.bool("tags", "Prints the tags of each service beside it.");
+            "Lists only services on nodes with this `key=value` metadata. If repeated, nodes must match "
+                    + "every pair.");
+    private final Setting<Boolean> tags = own.bool("tags", "Also prints each service's tags.");
     private final CatalogRequests requests = new CatalogRequests(own, 2);
 
     @Override
@@ -36,16 +37,16 @@ public final class CatalogServicesCommand implements Command {
         }
         boolean ofNode = !node.get().isEmpty();
         Target target = ofNode ? new Target("/v1/catalog/node/", node.get()) : new Target("/v1/catalog/services");
-        Object answer;
+        Object response;
         try {
-            answer = agent.get(requests.of(target, nodeMeta.get(), terminal)).json();
+            response = agent.get(requests.of(target, nodeMeta.get(), terminal)).json();
         } catch (ClientException e) {
             terminal.error().println("Error listing services" + (ofNode ? " for node: " : ": ") + e.getMessage());
             return 1;
         }
         Map<String, List<String>> services = ofNode
-                ? tagsByName(Fields.object(Fields.object(answer).get("Services")))
-                : tagsOfAll(Fields.object(answer));
+                ? tagsByName(Fields.object(Fields.object(response).get("Services")))
+                : tagsOfAll(Fields.object(response));
         if (services.isEmpty()) {
             terminal.error().println("No services match the given query - try expanding your search.");
             return 0;
@@ -70,7 +71,7 @@ public final class CatalogServicesCommand implements Command {
         return all;
     }
 
-    /** The instances of a node by the name of their service: tags of all instances together, as often as they occur. */
+    /** Groups the tags of a node's instances by service name. Duplicate tags are kept. */
     private static Map<String, List<String>> tagsByName(Map<String, @Nullable Object> instances) {
         Map<String, List<String>> all = new TreeMap<>();
         instances.values().forEach(value -> {
@@ -94,13 +95,13 @@ public final class CatalogServicesCommand implements Command {
         return requests.help("""
             Usage: praetor catalog services [options]
 
-              Prints the name of every service of a datacenter, sorted, one a line.
+              Lists the names of the services in a datacenter, sorted, one per line.
 
-              With their tags:
+              Include their tags:
 
                   $ praetor catalog services -tags
 
-              Those of one node, and those on nodes with some metadata:
+              Filter by node or by node metadata:
 
                   $ praetor catalog services -node=web-7
                   $ praetor catalog services -node-meta=zone=b\

@@ -1,4 +1,4 @@
-/** The commands that read the catalog. */
+/** The {@code catalog} commands. */
 @NullMarked
 package dev.praetor.cli.command.catalog;
 

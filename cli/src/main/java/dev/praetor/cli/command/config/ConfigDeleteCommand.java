@@ -12,17 +12,18 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import java.io.IOException;
 import java.util.List;
 
-/** {@code config delete}: deletes a configuration entry. */
+/** {@code config delete}: deletes a config entry. */
 public final class ConfigDeleteCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> kind = own.string("kind", "", "The kind of the entry.");
-    private final Setting<String> name = own.string("name", "", "The name of the entry.");
+    private final Setting<String> kind = own.string("kind", "", "Kind of the config entry.");
+    private final Setting<String> name = own.string("name", "", "Name of the config entry.");
     private final Setting<String> filename =
-            own.string("filename", "", "A file with the entry, in place of its kind and name.");
-    private final Setting<Boolean> cas = own.bool("cas", "Delete only if the entry is unchanged since -modify-index.");
+            own.string("filename", "", "Config entry file to take the kind and name from.");
+    private final Setting<Boolean> cas =
+            own.bool("cas", "Deletes the entry only if its ModifyIndex equals -modify-index (check-and-set).");
     private final Setting<Long> modifyIndex =
-            own.unsigned("modify-index", "The ModifyIndex of the entry as it was read, for -cas.");
+            own.unsigned("modify-index", "Expected ModifyIndex of the entry. Requires -cas.");
     private final ScopedRequests requests = new ScopedRequests(own, 2);
 
     @Override
@@ -30,9 +31,9 @@ public final class ConfigDeleteCommand implements Command {
         if (requests.parse(arguments, terminal) == null) {
             return 1;
         }
-        String fault = fault();
-        if (!fault.isEmpty()) {
-            terminal.error().println(fault);
+        String validate = validate();
+        if (!validate.isEmpty()) {
+            terminal.error().println(validate);
             return 1;
         }
         String path = kind.get() + "/" + name.get();
@@ -49,19 +50,19 @@ public final class ConfigDeleteCommand implements Command {
         return client == null ? 1 : delete(client, path, terminal);
     }
 
-    private String fault() {
+    private String validate() {
         if (!filename.get().isEmpty()) {
             return kind.get().isEmpty() && name.get().isEmpty()
-                    ? indexFault()
+                    ? validateIndex()
                     : "filename can't be used with kind or name";
         }
         if (kind.get().isEmpty()) {
             return "Must specify the -kind " + (name.get().isEmpty() ? "or -filename " : "") + "parameter";
         }
-        return name.get().isEmpty() ? "Must specify the -name parameter" : indexFault();
+        return name.get().isEmpty() ? "Must specify the -name parameter" : validateIndex();
     }
 
-    private String indexFault() {
+    private String validateIndex() {
         if (cas.get() && modifyIndex.get() == 0) {
             return "Must specify a -modify-index greater than 0 with -cas";
         }
@@ -74,13 +75,13 @@ public final class ConfigDeleteCommand implements Command {
             target.with("cas", Long.toUnsignedString(modifyIndex.get()));
         }
         try {
-            String answer = client.delete(target).requireSuccess().text();
-            if (cas.get() && !answer.contains("true")) {
+            String response = client.delete(target).requireSuccess().text();
+            if (cas.get() && !response.contains("true")) {
                 terminal.error().println("Config entry not deleted: " + path);
                 return 1;
             }
-        } catch (ClientException refused) {
-            terminal.error().println("Error deleting config entry " + path + ": " + refused.getMessage());
+        } catch (ClientException e) {
+            terminal.error().println("Error deleting config entry " + path + ": " + e.getMessage());
             return 1;
         }
         terminal.out().println("Config entry deleted: " + path);
@@ -92,7 +93,7 @@ public final class ConfigDeleteCommand implements Command {
         return requests.help("""
             Usage: praetor config delete [options] -kind KIND -name NAME
 
-              Deletes a configuration entry. Deleting one that does not exist is no error.
+              Deletes a config entry. The command succeeds even if the entry does not exist.
 
                   $ praetor config delete -kind service-defaults -name web
                   $ praetor config delete -filename web.hcl\

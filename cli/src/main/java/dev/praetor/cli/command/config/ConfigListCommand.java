@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code config list}: the names of the configuration entries of a kind. */
+/** {@code config list}: lists the config entries of a kind. */
 public final class ConfigListCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> kind = own.string("kind", "", "The kind of the entries.");
+    private final Setting<String> kind = own.string("kind", "", "Kind of config entries to list.");
     private final Setting<String> filter =
-            own.string("filter", "", "An expression that entries have to match; only for service-defaults.");
+            own.string("filter", "", "Filter expression for the entries. Supported for service-defaults only.");
     private final ScopedRequests requests = new ScopedRequests(own, 2);
 
     @Override
@@ -50,9 +50,8 @@ public final class ConfigListCommand implements Command {
                                         : terminal.listed(Fields.text(entry, "Name")));
             }
             return 0;
-        } catch (ClientException refused) {
-            terminal.error()
-                    .println("Error listing config entries for kind \"" + kind.get() + "\": " + refused.getMessage());
+        } catch (ClientException e) {
+            terminal.error().println("Error listing config entries for kind \"" + kind.get() + "\": " + e.getMessage());
             return 1;
         }
     }
@@ -62,7 +61,7 @@ public final class ConfigListCommand implements Command {
         return requests.help("""
             Usage: praetor config list [options] -kind KIND
 
-              Prints the names of the configuration entries of a kind, one a line.
+              Lists the names of the config entries of a kind, one per line.
 
                   $ praetor config list -kind service-defaults\
             """);

@@ -13,12 +13,12 @@ import dev.praetor.model.config.EntryKind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** {@code config read}: shows a configuration entry as JSON. */
+/** {@code config read}: prints a config entry as JSON. */
 public final class ConfigReadCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> kind = own.string("kind", "", "The kind of the entry.");
-    private final Setting<String> name = own.string("name", "", "The name of the entry.");
+    private final Setting<String> kind = own.string("kind", "", "Kind of the config entry.");
+    private final Setting<String> name = own.string("name", "", "Name of the config entry.");
     private final ScopedRequests requests = new ScopedRequests(own, 2);
 
     @Override
@@ -46,8 +46,8 @@ public final class ConfigReadCommand implements Command {
             byte[] text = IndentedJson.write(ShownEntry.of(Fields.object(entry)), "    ");
             terminal.out().println(new String(text, StandardCharsets.UTF_8));
             return 0;
-        } catch (ClientException refused) {
-            terminal.error().println("Error reading config entry " + path + ": " + refused.getMessage());
+        } catch (ClientException e) {
+            terminal.error().println("Error reading config entry " + path + ": " + e.getMessage());
             return 1;
         }
     }
@@ -57,7 +57,7 @@ public final class ConfigReadCommand implements Command {
         return requests.help("""
             Usage: praetor config read [options] -kind KIND -name NAME
 
-              Shows a configuration entry as JSON, in the form that "config write" takes.
+              Prints a config entry as JSON, in a format that "config write" accepts.
 
                   $ praetor config read -kind service-defaults -name web\
             """);

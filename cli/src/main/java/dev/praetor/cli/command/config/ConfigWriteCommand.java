@@ -15,14 +15,16 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code config write}: writes a configuration entry. */
+/** {@code config write}: creates or replaces a config entry. */
 public final class ConfigWriteCommand implements Command {
 
     private final FlagSet own = new FlagSet();
     private final Setting<Boolean> cas = own.bool(
-            "cas", "Write only if the entry is unchanged since -modify-index, with 0 only if there is none yet.");
+            "cas",
+            "Writes the entry only if its ModifyIndex equals -modify-index (check-and-set). With index 0,"
+                    + " the entry must not exist yet.");
     private final Setting<Long> modifyIndex =
-            own.unsigned("modify-index", "The ModifyIndex of the entry as it was read, for -cas.");
+            own.unsigned("modify-index", "Expected ModifyIndex of the entry, for -cas.");
     private final ScopedRequests requests = new ScopedRequests(own, 2);
 
     @Override
@@ -32,14 +34,13 @@ public final class ConfigWriteCommand implements Command {
             return 1;
         }
         if (rest.size() != 1) {
-            return refuse(
-                    terminal, "Must provide exactly one positional argument to specify the config entry to write");
+            return fail(terminal, "Must provide exactly one positional argument to specify the config entry to write");
         }
         ConfigEntry entry;
         try {
             entry = EntryFile.read(rest.getFirst(), terminal.in());
         } catch (IOException unreadable) {
-            return refuse(terminal, unreadable.getMessage());
+            return fail(terminal, unreadable.getMessage());
         }
         ConsulClient client = requests.connect(terminal);
         return client == null ? 1 : write(client, entry, terminal);
@@ -57,16 +58,16 @@ public final class ConfigWriteCommand implements Command {
                     .text()
                     .contains("true");
             if (!written) {
-                return refuse(terminal, "Config entry not updated: " + name);
+                return fail(terminal, "Config entry not updated: " + name);
             }
-        } catch (ClientException refused) {
-            return refuse(terminal, "Error writing config entry " + name + ": " + refused.getMessage());
+        } catch (ClientException e) {
+            return fail(terminal, "Error writing config entry " + name + ": " + e.getMessage());
         }
         terminal.out().println("Config entry written: " + name);
         return 0;
     }
 
-    private static int refuse(Terminal terminal, @Nullable String text) {
+    private static int fail(Terminal terminal, @Nullable String text) {
         terminal.error().println(text);
         return 1;
     }
@@ -76,8 +77,9 @@ public final class ConfigWriteCommand implements Command {
         return requests.help("""
             Usage: praetor config write [options] FILE
 
-              Writes a configuration entry, given in HCL or JSON; - stands for the input
-              stream. It replaces the entry of that kind and name as a whole.
+              Creates or replaces a config entry from an HCL or JSON file. Use - to read
+              from standard input. An existing entry with the same kind and name is
+              replaced, not merged.
 
                   $ praetor config write web.hcl\
             """);

@@ -15,16 +15,16 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An entry that a user wrote, in HCL or JSON. */
+/** Reads a config entry from an HCL or JSON file. */
 final class EntryFile {
 
     private EntryFile() {}
 
     /**
-     * Reads an entry.
+     * Reads a config entry.
      *
-     * @param name of the file; {@code -} for the input stream
-     * @throws IOException with a message for the user
+     * @param name the file name, or {@code -} for standard input
+     * @throws IOException with a user-facing message
      */
     static ConfigEntry read(String name, InputStream in) throws IOException {
         byte[] text;

@@ -14,7 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** An entry as Consul's {@code config read} prints it: without the hash, and with the fields arranged as {@code entry-layouts.txt} describes. Immutable. */
+/**
+ * Formats a config entry as Consul's {@code config read} does: without the hash, and with the fields ordered as in
+ * {@code entry-layouts.txt}. Immutable.
+ */
 final class ShownEntry {
 
     private static final Pattern FIELD = Pattern.compile("(\\w+)(\\?)?(?:=(\\w+))?(?::([\\w-]+))?");
@@ -22,8 +25,8 @@ final class ShownEntry {
     /**
      * A field of a layout.
      *
-     * @param absent the JSON value to print if the field is missing; {@code null} to omit it
-     * @param layout of the objects in it; {@code null} to keep them as they are
+     * @param absent the JSON value to print if the field is missing, or null to omit it
+     * @param layout the layout of nested objects, or null to leave them unchanged
      */
     private record Field(
             String name,

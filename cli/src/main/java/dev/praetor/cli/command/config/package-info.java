@@ -1,4 +1,4 @@
-/** The commands about configuration entries. */
+/** The {@code config} commands, which manage config entries. */
 @NullMarked
 package dev.praetor.cli.command.config;
 

@@ -22,21 +22,21 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects files from an agent into a folder: its configuration and members once, its log and metrics all the time,
- * and profiles of memory and threads at each interval. Each long request runs on a thread of its own, which ends with
- * the program. Used by the thread of the command.
+ * Captures debug data from an agent into a directory: configuration and members once, logs and metrics continuously,
+ * and heap and thread profiles at each interval. Each long-running request has its own daemon thread. Call only from
+ * the command's thread.
  */
 final class Capture {
 
-    private static final DateTimeFormatter SHOWN =
+    private static final DateTimeFormatter DISPLAY_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSSSSS xx zzz", Locale.ROOT);
     static final DateTimeFormatter FOLDER = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ssXX", Locale.ROOT);
 
-    /** The end of the capture, in which no profile begins and the log and the metrics may finish. */
+    /** The final part of the capture, in which no new profile starts and the log and metrics streams can finish. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
-    /** How long profiles, which are asked for the whole time, may come late. */
-    private static final Duration LATENESS = Duration.ofSeconds(10);
+    /** How long to wait for profiles that span the whole capture. */
+    private static final Duration PROFILE_TIMEOUT = Duration.ofSeconds(10);
 
     private final CapturePlan plan;
     private final ConsulClient agent;
@@ -55,7 +55,7 @@ final class Capture {
         this.pace = pace;
     }
 
-    /** Writes the files about things that do not change. A file holds {@code null} when the agent did not answer. */
+    /** Writes the data that is captured once. If a request fails, its file contains {@code null}. */
     void writeStatic() throws IOException {
         List<String> errors = new ArrayList<>();
         folder.write("index.json", plan.index());
@@ -83,17 +83,17 @@ final class Capture {
     }
 
     /**
-     * Writes the log, metrics and profiles until the time is over, a profile fails or the user ends it.
+     * Captures logs, metrics and profiles until the duration has passed, a profile fails or the user interrupts.
      *
-     * @param wish completed when the user wants the end
-     * @return what went wrong, empty when nothing did
+     * @param interruption completes when the user interrupts the command
+     * @return an error message, or an empty string on success
      */
-    String writeDynamic(CompletableFuture<String> wish) {
+    String writeDynamic(CompletableFuture<String> interruption) {
         PrintStream out = terminal.out();
         Instant begin = pace.now();
         out.println("==> Beginning capture interval " + shown(begin) + " (0)");
-        startLongOnes();
-        CompletableFuture<Object> end = CompletableFuture.anyOf(wish, failure);
+        startStreamsAndProfiles();
+        CompletableFuture<Object> end = CompletableFuture.anyOf(interruption, failure);
         Instant last = begin.plus(plan.whole()).minus(GRACE);
         boolean ended = false;
         for (int count = 0; !ended; count++) {
@@ -104,9 +104,9 @@ final class Capture {
         }
         if (!end.isDone()) {
             pace.await(GRACE, CompletableFuture.allOf(streams.toArray(CompletableFuture[]::new)));
-            pace.await(LATENESS, CompletableFuture.allOf(profiles.toArray(CompletableFuture[]::new)));
+            pace.await(PROFILE_TIMEOUT, CompletableFuture.allOf(profiles.toArray(CompletableFuture[]::new)));
         }
-        if (wish.isDone()) {
+        if (interruption.isDone()) {
             return "stopping collection due to shutdown signal";
         }
         if (failure.isDone()) {
@@ -120,7 +120,7 @@ final class Capture {
                 .orElse("");
     }
 
-    private void startLongOnes() {
+    private void startStreamsAndProfiles() {
         if (plan.has("metrics")) {
             stream("metrics", "/v1/agent/metrics/stream", "metrics.json");
         }
@@ -137,7 +137,7 @@ final class Capture {
         CompletableFuture<String> result = new CompletableFuture<>();
         streams.add(result);
         Thread.ofVirtual().name(name).start(() -> {
-            Appending sink = new Appending(folder, file);
+            AppendingStream sink = new AppendingStream(folder, file);
             try {
                 byte[] rest = agent.get(target(path), sink).requireSuccess().body();
                 sink.write(rest, 0, rest.length);
@@ -160,7 +160,7 @@ final class Capture {
         });
     }
 
-    /** One look at memory and threads; false when it failed. */
+    /** Captures one interval's heap and thread profiles. Returns false on failure. */
     private boolean interval(int count) {
         if (plan.has("pprof")) {
             String at = FOLDER.format(pace.now().atZone(ZoneId.systemDefault()));
@@ -179,15 +179,15 @@ final class Capture {
 
     private String fetch(String name, String path, String file) {
         try {
-            HttpAnswer answer = agent.get(target("/debug/pprof/" + path)).requireSuccess();
-            folder.write(file, answer.body());
+            HttpAnswer response = agent.get(target("/debug/pprof/" + path)).requireSuccess();
+            folder.write(file, response.body());
             return "";
         } catch (ClientException | IOException e) {
             return "failed to collect " + name + ": " + e.getMessage();
         }
     }
 
-    /** Writes the list of the servers as a table, and prints why when the agent does not give it. */
+    /** Writes the Raft peers as a table, or prints an error if the request fails. */
     void writePeers() throws IOException {
         try {
             Object configuration =
@@ -211,16 +211,16 @@ final class Capture {
     }
 
     private static String shown(Instant time) {
-        return SHOWN.format(ZonedDateTime.ofInstant(time, ZoneId.systemDefault()));
+        return DISPLAY_TIME.format(ZonedDateTime.ofInstant(time, ZoneId.systemDefault()));
     }
 
-    /** Adds what it takes to a file of the folder. */
-    private static final class Appending extends OutputStream {
+    /** Appends to a file in the capture directory. */
+    private static final class AppendingStream extends OutputStream {
 
         private final CaptureFolder folder;
         private final String file;
 
-        Appending(CaptureFolder folder, String file) {
+        AppendingStream(CaptureFolder folder, String file) {
             this.folder = folder;
             this.file = file;
         }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The directory into which a capture is written. Once it is closed, writes from requests that still run are ignored,
- * so that they cannot change the archive. Safe for use by several threads.
+ * The directory that a capture is written to. After it is closed, requests that are still running can no longer write
+ * to it, so they cannot change the archive. Thread-safe.
  */
 final class CaptureFolder {
 
@@ -23,7 +23,7 @@ final class CaptureFolder {
         this.directory = Files.createDirectories(directory);
     }
 
-    /** Writes a file, which may be in a folder of its own. */
+    /** Writes a file, creating parent directories as needed. */
     synchronized void write(String name, byte[] content) throws IOException {
         if (closed) {
             return;
@@ -36,10 +36,9 @@ final class CaptureFolder {
         Files.write(file, content);
     }
 
-    /** Adds to a file. */
     synchronized void append(String name, byte[] content, int offset, int length) throws IOException {
         if (closed) {
-            throw new IOException("the capture is over");
+            throw new IOException("the capture has finished");
         }
         try (OutputStream out =
                 Files.newOutputStream(directory.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
@@ -51,7 +50,7 @@ final class CaptureFolder {
         closed = true;
     }
 
-    /** Packs the directory into an archive that only its owner may read, and removes it. */
+    /** Packs the directory into an archive that only its owner can read, then deletes the directory. */
     void pack(Path archive) throws IOException {
         close();
         Files.deleteIfExists(archive);

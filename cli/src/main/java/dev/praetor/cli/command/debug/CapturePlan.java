@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is captured from an agent, and how long.
+ * The parameters of a debug capture.
  *
- * @param version the agent's
- * @param interval between two looks at what changes
- * @param duration of the whole, as asked for
- * @param targets what is captured, in the order that was given
+ * @param version the agent's version
+ * @param interval the time between samples
+ * @param duration the requested total duration
+ * @param targets the data to capture, in command-line order
  */
 record CapturePlan(String version, Duration interval, Duration duration, List<String> targets) {
 
-    /** All that can be captured. */
+    /** All valid capture targets. */
     static final List<String> TARGETS = List.of("metrics", "logs", "pprof", "host", "agent", "members");
 
     /** Consul adds this to the duration, so that the last interval is complete. */
@@ -27,10 +27,7 @@ record CapturePlan(String version, Duration interval, Duration duration, List<St
         return targets.contains(target);
     }
 
-    /**
-     * Whether log, metrics or profiles are captured, which takes the whole duration; everything else is there at
-     * once.
-     */
+    /** Whether any target (logs, metrics or profiles) needs the full duration. The others are captured immediately. */
     boolean takesTime() {
         return has("metrics") || has("logs") || has("pprof");
     }

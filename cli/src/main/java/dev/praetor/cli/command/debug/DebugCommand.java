@@ -25,24 +25,25 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** {@code debug}: records an agent for some time into an archive that whoever looks for a fault can read. */
+/** {@code debug}: captures troubleshooting data from an agent into an archive. */
 public final class DebugCommand implements Command {
 
-    private static final Duration SHORTEST = Duration.ofSeconds(10);
+    private static final Duration MIN_DURATION = Duration.ofSeconds(10);
 
     private final FlagSet own = new FlagSet();
     private final Setting<Boolean> archive = own.bool(
-            "archive", true, "Packs what was captured into a compressed archive; otherwise it stays a directory.");
+            "archive", true, "Compresses the capture into a .tar.gz archive. If false, leaves it as a directory.");
     private final Setting<List<String>> captures = own.list(
             "capture",
-            "What to capture: metrics, logs, pprof, host, agent or members. Can be given several times; without it, all"
-                    + " of them.");
-    private final Setting<Duration> duration = own.duration("duration", Duration.ofMinutes(5), "How long to capture.");
-    private final Setting<Duration> interval = own.duration(
-            "interval", Duration.ofSeconds(30), "The time between two looks at what changes, such as profiles.");
-    private final Setting<String> output = own.string("output", "", "The path of the archive, without its extension.");
+            "Data to capture: metrics, logs, pprof, host, agent or members. May be repeated. The default "
+                    + "is all of them.");
+    private final Setting<Duration> duration =
+            own.duration("duration", Duration.ofMinutes(5), "Total length of the capture.");
+    private final Setting<Duration> interval =
+            own.duration("interval", Duration.ofSeconds(30), "Time between samples of data such as heap profiles.");
+    private final Setting<String> output = own.string("output", "", "Path of the archive, without the extension.");
     private final Setting<String> since =
-            own.string("since", "", "Not supported: Consul runs the program hcdiag for it.");
+            own.string("since", "", "Not supported. Consul delegates this flag to hcdiag.");
     private final ClientFlags client = new ClientFlags();
     private final Pace pace;
 
@@ -95,11 +96,11 @@ public final class DebugCommand implements Command {
 
     private void collect(CapturePlan plan, ConsulClient agent, Path directory, Path result, Terminal terminal)
             throws IOException {
-        CompletableFuture<String> wish = Interruption.of(terminal);
+        CompletableFuture<String> interruption = Interruption.of(terminal);
         CaptureFolder folder = new CaptureFolder(directory);
         Capture capture = new Capture(plan, agent, folder, terminal, pace);
         capture.writeStatic();
-        String failure = plan.takesTime() ? capture.writeDynamic(wish) : "";
+        String failure = plan.takesTime() ? capture.writeDynamic(interruption) : "";
         if (!failure.isEmpty()) {
             terminal.error().println("==> Error encountered during collection: " + failure);
         }
@@ -119,12 +120,12 @@ public final class DebugCommand implements Command {
 
     private CapturePlan plan(ConsulClient agent, Path directory, Terminal terminal) throws ClientException {
         if (!since.get().isEmpty()) {
-            throw new ClientException("-since needs the program hcdiag, which is not part of Praetor");
+            throw new ClientException("-since is not supported: it requires hcdiag, which Praetor does not include");
         }
-        if (interval.get().compareTo(SHORTEST) < 0) {
+        if (interval.get().compareTo(MIN_DURATION) < 0) {
             throw new ClientException("interval must be longer than 10s");
         }
-        if (duration.get().compareTo(SHORTEST) < 0) {
+        if (duration.get().compareTo(MIN_DURATION) < 0) {
             throw new ClientException("duration must be longer than 10s");
         }
         if (duration.get().compareTo(interval.get()) < 0) {
@@ -177,19 +178,19 @@ public final class DebugCommand implements Command {
         return Help.of("""
             Usage: praetor debug [options]
 
-              Records an agent for some time: what it and its host are, its members, its log,
-              its metrics and, where enable_debug is on, profiles. All of it is packed into
-              an archive in the current directory.
+              Captures troubleshooting data from an agent: its configuration, host
+              information, cluster members, logs, metrics and, if enable_debug is set,
+              profiles. The result is saved as an archive in the current directory.
 
                   $ praetor debug
                   $ praetor debug -interval=20s -duration=1m -output=/tmp/agent-7
 
-              Only some of it:
+              Capture only some of the data:
 
                   $ praetor debug -capture=metrics -capture=logs
 
-              Tokens are left out by the agent. Look through the archive all the same before
-              you give it away: it tells a lot about the cluster.\
+              The agent redacts tokens, but the archive still reveals a lot about the
+              cluster. Review it before you share it.\
             """, client.flags(), own);
     }
 }

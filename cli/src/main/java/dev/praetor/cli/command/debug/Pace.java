@@ -7,10 +7,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The time that a capture goes by. */
+/** The clock of a capture, which tests replace. */
 interface Pace {
 
-    /** The time of the machine. */
+    /** The system clock. */
     Pace REAL = new Pace() {
         @Override
         public Instant now() {
@@ -40,9 +40,9 @@ interface Pace {
 
     Instant now();
 
-    /** Lets time go by, up to an end; returns whether that came. */
+    /** Sleeps for {@code length} or until {@code end} completes, and returns whether it completed. */
     boolean pause(Duration length, CompletableFuture<?> end);
 
-    /** Waits for an end that is expected at once, but no longer than some time. */
+    /** Waits up to {@code longest} for a future that is expected to complete soon. */
     void await(Duration longest, CompletableFuture<?> end);
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The servers of the Raft configuration as a table (cli.md section 2.5, {@code operator raft list-peers}). Pure. */
+/** Formats the Raft configuration as a table (cli.md section 2.5, {@code operator raft list-peers}). */
 final class Peers {
 
     private Peers() {}

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
-/** Packs a directory into a gzipped tar archive in the POSIX ustar form. */
+/** Packs a directory into a gzipped tar archive in POSIX ustar format. */
 final class Tar {
 
     private static final int BLOCK = 512;
@@ -19,9 +19,9 @@ final class Tar {
     private Tar() {}
 
     /**
-     * Writes a directory and all below it, named from the directory's own name on.
+     * Archives a directory recursively. Entry names start with the directory's own name.
      *
-     * @throws IOException also when a name is longer than the form allows, 100 bytes
+     * @throws IOException on I/O errors, or if a name exceeds the format's limit of 100 bytes
      */
     static void gzip(Path directory, OutputStream out) throws IOException {
         Path parent = directory.toAbsolutePath().normalize().getParent();
@@ -47,7 +47,7 @@ final class Tar {
         byte[] header = new byte[BLOCK];
         byte[] nameBytes = name.getBytes(StandardCharsets.UTF_8);
         if (nameBytes.length > NAME_BYTES) {
-            throw new IOException("name too long for an archive: " + name);
+            throw new IOException("file name is too long for a tar archive: " + name);
         }
         System.arraycopy(nameBytes, 0, header, 0, nameBytes.length);
         octal(header, 100, 8, directory ? 0755 : 0644);
@@ -70,7 +70,7 @@ final class Tar {
         out.write(new byte[(BLOCK - content.length % BLOCK) % BLOCK]);
     }
 
-    /** A number in octal digits, padded with zeros, its last byte a NUL. */
+    /** Writes a zero-padded, NUL-terminated octal number. */
     private static void octal(byte[] header, int at, int length, long number) {
         String digits = Long.toOctalString(number);
         text(header, at, "0".repeat(length - 1 - digits.length()) + digits + "\0");

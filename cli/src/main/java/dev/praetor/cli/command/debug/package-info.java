@@ -1,4 +1,4 @@
-/** The command that records what an agent is and does into an archive. */
+/** The {@code debug} command. */
 @NullMarked
 package dev.praetor.cli.command.debug;
 

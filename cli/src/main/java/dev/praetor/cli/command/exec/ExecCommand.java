@@ -30,19 +30,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** {@code exec}: has nodes run a command and prints what they answer, until none has given a sign of life for a while (cli.md section 2.2). */
+/**
+ * {@code exec}: runs a command on remote nodes and prints their output until no node has responded for the wait time
+ * (cli.md section 2.2).
+ */
 public final class ExecCommand implements Command {
 
     private final FlagSet own = new FlagSet();
     private final NodeFilter filter = new NodeFilter(own);
     private final Setting<String> prefix =
-            own.string("prefix", "_rexec", "Where in the key/value store the command and its answers stand.");
-    private final Setting<Boolean> shell = own.bool("shell", true, "Have nodes run the command through a shell.");
-    private final Setting<Duration> wait =
-            own.duration("wait", Duration.ofSeconds(2), "How long to wait for a further sign of life before ending.");
-    private final Setting<Duration> replication =
-            own.duration("wait-repl", Duration.ofMillis(200), "How long the command may take to reach all servers.");
-    private final Setting<Boolean> verbose = own.bool("verbose", "Tell each step.");
+            own.string("prefix", "_rexec", "KV prefix under which the job and its results are stored.");
+    private final Setting<Boolean> shell = own.bool("shell", true, "Runs the command through a shell on each node.");
+    private final Setting<Duration> wait = own.duration(
+            "wait", Duration.ofSeconds(2), "Stops after this much time passes without a response from any node.");
+    private final Setting<Duration> replication = own.duration(
+            "wait-repl",
+            Duration.ofMillis(200),
+            "Time to wait for the job to replicate to all servers before firing the event.");
+    private final Setting<Boolean> verbose = own.bool("verbose", "Prints progress messages.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 
@@ -79,7 +84,7 @@ public final class ExecCommand implements Command {
             return 1;
         }
         try {
-            return ask(agent, job, terminal);
+            return runJob(agent, job, terminal);
         } catch (ClientException e) {
             terminal.error().println(e.getMessage());
             return 1;
@@ -93,17 +98,17 @@ public final class ExecCommand implements Command {
         return new JobSpec(line, script || shell.get() ? List.of() : rest, text, wait.get());
     }
 
-    private int ask(ConsulClient agent, JobSpec job, Terminal terminal) throws ClientException {
+    private int runJob(ConsulClient agent, JobSpec job, Terminal terminal) throws ClientException {
         CompletableFuture<String> interruption = Interruption.of(terminal);
         UnaryOperator<Target> place = target -> scope.place(target, terminal);
         try (RenewedSession session = session(agent, place)) {
-            say(terminal, "Created remote execution session: " + session.id());
+            progress(terminal, "Created remote execution session: " + session.id());
             JobKeys keys = new JobKeys(agent, place, prefix.get(), session.id());
             try {
                 keys.create(job);
-                say(terminal, "Uploaded remote execution spec");
+                progress(terminal, "Uploaded remote execution spec");
                 TimeUnit.NANOSECONDS.sleep(replication.get().toNanos());
-                say(terminal, "Fired remote execution event: " + fire(agent, session.id()));
+                progress(terminal, "Fired remote execution event: " + fire(agent, session.id()));
                 return report(keys, interruption, terminal);
             } finally {
                 keys.remove();
@@ -125,7 +130,7 @@ public final class ExecCommand implements Command {
         }
     }
 
-    /** The node of a server in the datacenter that is asked. */
+    /** Returns the node name of a healthy server in the target datacenter. */
     private String serverNode(ConsulClient agent) throws ClientException {
         List<Map<String, @Nullable Object>> servers;
         try {
@@ -154,7 +159,7 @@ public final class ExecCommand implements Command {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the queue hears of the interruption
+    @SuppressWarnings("FutureReturnValueIgnored") // the interruption is delivered through the queue
     private int report(JobKeys keys, CompletableFuture<String> interruption, Terminal terminal)
             throws InterruptedException {
         long started = System.nanoTime();
@@ -176,11 +181,12 @@ public final class ExecCommand implements Command {
             reader.interrupt();
         }
         int code = report.end();
-        say(terminal, String.format(Locale.ROOT, "Completed in %.2f seconds", (System.nanoTime() - started) / 1e9));
+        progress(
+                terminal, String.format(Locale.ROOT, "Completed in %.2f seconds", (System.nanoTime() - started) / 1e9));
         return code;
     }
 
-    private void say(Terminal terminal, String step) {
+    private void progress(Terminal terminal, String step) {
         if (verbose.get()) {
             terminal.out().println(step);
             terminal.out().flush();
@@ -192,9 +198,10 @@ public final class ExecCommand implements Command {
         return Help.of("""
             Usage: praetor exec [options] [-|command...]
 
-              Has all nodes, or those that filters choose, run a command, and prints what they
-              print. With '-' the command is a script, read from standard input. Only agents
-              whose configuration says disable_remote_exec = false take part.
+              Runs a command on all nodes, or on those that match the filters, and prints
+              their output. Pass '-' to read a script from standard input. Only Consul
+              agents with disable_remote_exec = false run the command; Praetor agents do not
+              support remote execution yet.
 
                   $ praetor exec -service='^web$' uptime\
             """, client.flags().and(scope.servers()), own);

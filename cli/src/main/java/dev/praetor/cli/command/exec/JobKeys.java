@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The keys of one job: {@code <prefix>/<session>/job}, and for each node {@code <node>/ack}, {@code <node>/out/00000} and so on, {@code <node>/exit}. Each
- * call blocks.
+ * The KV keys of one job: {@code <prefix>/<session>/job}, and for each node {@code <node>/ack},
+ * {@code <node>/out/00000} and so on, and {@code <node>/exit}. All methods block.
  */
 final class JobKeys {
 
@@ -21,9 +21,9 @@ final class JobKeys {
     private final String session;
 
     /**
-     * Makes them.
+     * Creates an instance without sending any request.
      *
-     * @param place adds datacenter and tenant to a request
+     * @param place adds the datacenter and tenant to a request
      */
     JobKeys(ConsulClient agent, UnaryOperator<Target> place, String prefix, String session) {
         this.agent = agent;
@@ -32,57 +32,57 @@ final class JobKeys {
         this.session = session;
     }
 
-    /** Names of keys below the job's, at an index. */
+    /** Key names relative to the job's prefix, and the index at which they were read. */
     record Names(List<String> names, String index) {}
 
-    /** Lays the job down. */
+    /** Writes the job specification. */
     void create(JobSpec spec) throws ClientException {
         String key = directory + "job";
         if (key.startsWith("/")) {
             throw new ClientException("Failed to create job file: Invalid key. Key must not begin with a '/': " + key);
         }
-        HttpAnswer answer;
+        HttpAnswer response;
         try {
-            answer = agent.put(target(key).with("acquire", session), spec.encode())
+            response = agent.put(target(key).with("acquire", session), spec.encode())
                     .requireSuccess();
         } catch (ClientException e) {
             throw new ClientException("Failed to create job file: " + e.getMessage());
         }
-        if (!answer.text().contains("true")) {
+        if (!response.text().contains("true")) {
             throw new ClientException("Failed to create job file: lock not acquired");
         }
     }
 
-    /** The names once there are newer ones than at an index, or all when it is empty. */
+    /** Lists the job's keys with a blocking query. Returns immediately if {@code index} is empty. */
     Names list(String index, long waitMillis) throws ClientException {
         Target target = target(directory).with("keys", "").with("wait", waitMillis + "ms");
         if (!index.isEmpty()) {
             target.with("index", index);
         }
-        HttpAnswer answer = agent.get(target);
-        String next = answer.headers().getOrDefault("x-consul-index", "");
+        HttpAnswer response = agent.get(target);
+        String next = response.headers().getOrDefault("x-consul-index", "");
         List<String> names = new ArrayList<>();
-        if (answer.status() != 404 && answer.json() instanceof List<?> keys) {
+        if (response.status() != 404 && response.json() instanceof List<?> keys) {
             keys.forEach(key -> names.add(String.valueOf(key).substring(directory.length())));
         }
         return new Names(names, next);
     }
 
-    /** The full name of a key. */
+    /** Returns the full key for a relative name. */
     String path(String name) {
         return directory + name;
     }
 
-    /** The value of a key, as it stands there. */
+    /** Reads the raw value of a key. */
     String read(String name) throws ClientException {
-        HttpAnswer answer = agent.get(target(path(name)).with("raw", ""));
-        if (answer.status() == 404) {
+        HttpAnswer response = agent.get(target(path(name)).with("raw", ""));
+        if (response.status() == 404) {
             throw new ClientException("<nil>");
         }
-        return answer.requireSuccess().text();
+        return response.requireSuccess().text();
     }
 
-    /** Removes all keys of the job. */
+    /** Deletes all of the job's keys. */
     void remove() throws ClientException {
         agent.delete(target(directory).with("recurse", "")).requireSuccess();
     }

@@ -2,7 +2,7 @@ package dev.praetor.cli.command.exec;
 
 import dev.praetor.cli.Terminal;
 
-/** Prints the answers of nodes as they come, and counts them. Owned by the command's thread. */
+/** Prints and counts the responses of nodes as they arrive. Confined to the command's thread. */
 final class JobReport {
 
     private final Terminal terminal;
@@ -16,7 +16,7 @@ final class JobReport {
         this.verbose = verbose;
     }
 
-    /** Takes an answer; false when none can follow. */
+    /** Handles a response. Returns false if no more can follow. */
     boolean take(JobResponse response) {
         switch (response) {
             case JobResponse.Acknowledged ack -> {
@@ -53,7 +53,7 @@ final class JobReport {
         }
     }
 
-    /** Prints how many answered; the exit code. */
+    /** Prints the summary and returns the exit code. */
     int end() {
         terminal.out().println(finished + " / " + acknowledged + " node(s) completed / acknowledged");
         return failed ? 2 : 0;

@@ -1,23 +1,23 @@
 package dev.praetor.cli.command.exec;
 
-/** What the collector of answers hears: news from a node that runs the job, or that the collecting itself has ended. */
+/** An event in a running job: progress from a node, or the end of response collection. */
 sealed interface JobResponse {
 
-    /** The node has taken the job. */
+    /** The node accepted the job. */
     record Acknowledged(String node) implements JobResponse {}
 
-    /** The node's program printed; an empty text says only that it still runs. */
+    /** Output from the node's command. An empty string is a heartbeat. */
     record Printed(String node, String text) implements JobResponse {}
 
-    /** The node's program ended. */
+    /** The node's command exited. */
     record Finished(String node, int code) implements JobResponse {}
 
-    /** Something could not be read; the rest goes on. */
+    /** A response could not be read. Collection continues. */
     record Unreadable(String error) implements JobResponse {}
 
-    /** Nobody waits any more. */
+    /** The user interrupted the command. */
     record Interrupted() implements JobResponse {}
 
-    /** Nothing more can come. */
+    /** Collection failed and cannot continue. */
     record Broken(String error) implements JobResponse {}
 }

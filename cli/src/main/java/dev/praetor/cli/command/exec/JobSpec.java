@@ -7,12 +7,13 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * What nodes are asked to run, as they read it: one of the three ways is given.
+ * The job that nodes read from the KV store. Exactly one of {@code command}, {@code arguments} and {@code script} is
+ * set.
  *
- * @param command a line for the shell, empty for none
+ * @param command a shell command line, or empty
  * @param arguments a program and its arguments
- * @param script the text of a program
- * @param patience how long the asker waits for a sign of life
+ * @param script the contents of a script
+ * @param patience how long the caller waits between responses
  */
 record JobSpec(String command, List<String> arguments, byte[] script, Duration patience) {
 

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Follows the keys of a job and tells of each new one. Owned by the thread that runs it. */
+/** Watches a job's keys and reports each new key as a {@link JobResponse}. Confined to the thread that runs it. */
 final class ResponseReader {
 
     private static final String ACK = "/ack";
@@ -14,36 +14,36 @@ final class ResponseReader {
     private static final String OUT = "/out/";
 
     private final JobKeys keys;
-    private final Consumer<JobResponse> taker;
+    private final Consumer<JobResponse> listener;
     private final Set<String> seen = new HashSet<>();
 
-    ResponseReader(JobKeys keys, Consumer<JobResponse> taker) {
+    ResponseReader(JobKeys keys, Consumer<JobResponse> listener) {
         this.keys = keys;
-        this.taker = taker;
+        this.listener = listener;
     }
 
-    /** Returns when it is interrupted or the keys cannot be listed. */
+    /** Runs until the thread is interrupted or listing the keys fails. */
     void run(Duration wait) {
         String index = "";
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 JobKeys.Names names = keys.list(index, Math.max(1, wait.toMillis()));
                 index = names.index();
-                names.names().stream().filter(seen::add).forEach(this::tell);
+                names.names().stream().filter(seen::add).forEach(this::dispatch);
             } catch (ClientException e) {
-                taker.accept(new JobResponse.Broken("Failed to list responses: " + e.getMessage()));
+                listener.accept(new JobResponse.Broken("Failed to list responses: " + e.getMessage()));
                 return;
             }
         }
     }
 
-    private void tell(String name) {
+    private void dispatch(String name) {
         if (name.endsWith(ACK)) {
-            taker.accept(new JobResponse.Acknowledged(name.substring(0, name.length() - ACK.length())));
+            listener.accept(new JobResponse.Acknowledged(name.substring(0, name.length() - ACK.length())));
         } else if (name.endsWith(EXIT)) {
             finished(name);
         } else if (name.contains(OUT)) {
-            taker.accept(new JobResponse.Printed(name.substring(0, name.lastIndexOf(OUT)), read(name)));
+            listener.accept(new JobResponse.Printed(name.substring(0, name.lastIndexOf(OUT)), read(name)));
         }
     }
 
@@ -51,18 +51,19 @@ final class ResponseReader {
         String text = read(name);
         try {
             int code = Integer.parseInt(text);
-            taker.accept(new JobResponse.Finished(name.substring(0, name.length() - EXIT.length()), code));
+            listener.accept(new JobResponse.Finished(name.substring(0, name.length() - EXIT.length()), code));
         } catch (NumberFormatException e) {
-            taker.accept(new JobResponse.Unreadable("Failed to parse exit code '" + text + "'"));
+            listener.accept(new JobResponse.Unreadable("Failed to parse exit code '" + text + "'"));
         }
     }
 
-    /** The value of a key; empty after telling that it cannot be read. */
+    /** Reads a key. On failure, reports the error and returns an empty string. */
     private String read(String name) {
         try {
             return keys.read(name);
         } catch (ClientException e) {
-            taker.accept(new JobResponse.Unreadable("Failed to read key '" + keys.path(name) + "': " + e.getMessage()));
+            listener.accept(
+                    new JobResponse.Unreadable("Failed to read key '" + keys.path(name) + "': " + e.getMessage()));
             return "";
         }
     }

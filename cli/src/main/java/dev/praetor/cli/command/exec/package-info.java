@@ -1,6 +1,7 @@
 /**
- * The command {@code exec}: a job laid down in the key/value store, an event that points at it, and the answers of the nodes beside it. Agents that run such
- * jobs ({@code disable_remote_exec = false}) come later; the layout is that of Consul's.
+ * The {@code exec} command. It writes a job to the KV store, fires an event that points to it, and reads the nodes'
+ * responses from adjacent keys, using Consul's key layout. Praetor agents do not run such jobs yet
+ * ({@code disable_remote_exec = false}).
  */
 @NullMarked
 package dev.praetor.cli.command.exec;

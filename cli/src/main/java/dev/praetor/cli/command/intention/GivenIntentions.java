@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Intentions as a user gives them: by the names of two services, or in files. */
+/** Builds intentions from command-line arguments or JSON files. */
 final class GivenIntentions {
 
     private static final Pattern ANOTHER_OBJECT = Pattern.compile("invalid character '[{,]' after top-level value");
@@ -28,9 +28,9 @@ final class GivenIntentions {
     private GivenIntentions() {}
 
     /**
-     * The one between two services.
+     * Builds the intention between two services.
      *
-     * @throws IOException with a message for the user
+     * @throws IOException with a user-facing message
      */
     static Intention between(List<String> services, String action, Map<String, String> meta) throws IOException {
         if (services.size() != 2) {
@@ -51,7 +51,7 @@ final class GivenIntentions {
                 .build();
     }
 
-    /** Partition, namespace and name; the first two are empty when they are not given. */
+    /** Splits a service reference into partition, namespace and name. Omitted parts are empty. */
     private static String[] parts(String end, String text) throws IOException {
         String[] given = text.split("/", -1);
         if (given.length > 3) {
@@ -63,9 +63,9 @@ final class GivenIntentions {
     }
 
     /**
-     * Those of files, one each, in JSON; {@code -} stands for the input stream.
+     * Reads one intention from each JSON file. {@code -} means standard input.
      *
-     * @throws IOException with a message for the user
+     * @throws IOException with a user-facing message
      */
     static List<Intention> inFiles(List<String> names, InputStream in) throws IOException {
         List<Intention> intentions = new ArrayList<>();

@@ -11,7 +11,9 @@ import dev.praetor.cli.format.Fields;
 import dev.praetor.model.intention.Intention;
 import java.util.List;
 
-/** {@code intention check}: whether a service may connect to another. Its exit code tells it too: 0, or 1 when it may not. */
+/**
+ * {@code intention check}: checks whether a service may connect to another. Exits with 0 if allowed and 1 if denied.
+ */
 public final class IntentionCheckCommand implements Command {
 
     private static final int FAILED = 2;
@@ -41,8 +43,8 @@ public final class IntentionCheckCommand implements Command {
                     Boolean.TRUE.equals(Fields.object(client.get(target).json()).get("Allowed"));
             terminal.out().println(allowed ? "Allowed" : "Denied");
             return allowed ? 0 : 1;
-        } catch (ClientException refused) {
-            terminal.error().println("Error checking the connection: " + refused.getMessage());
+        } catch (ClientException e) {
+            terminal.error().println("Error checking the connection: " + e.getMessage());
             return FAILED;
         }
     }
@@ -52,13 +54,13 @@ public final class IntentionCheckCommand implements Command {
         return requests.help("""
             Usage: praetor intention check [options] SRC DST
 
-              Tells whether the service SRC may connect to the service DST. Where an
-              intention decides about each request, it says "Denied": nobody can promise
-              the connection.
+              Checks whether intentions allow the service SRC to connect to the service DST.
+              An intention with L7 permissions is reported as "Denied", because the outcome
+              depends on each request.
 
                   $ praetor intention check web db
 
-              The exit code is 0 when it may, 1 when it may not, and 2 after an error.\
+              Exits with 0 if the connection is allowed, 1 if it is denied, and 2 on error.\
             """);
     }
 }

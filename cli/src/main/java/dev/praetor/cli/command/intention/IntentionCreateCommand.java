@@ -15,19 +15,21 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** {@code intention create}: says whether a service may connect to another. */
+/** {@code intention create}: allows or denies connections between two services. */
 public final class IntentionCreateCommand implements Command {
 
-    /** In the error for a destination whose intentions were written by name or as a config entry. */
+    /** Part of the server's error for a destination whose intentions were written by name or as a config entry. */
     private static final String NO_IDS = "cannot use legacy intention API";
 
     private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> allow = own.bool("allow", "Allow the connection; so it is without -deny too.");
-    private final Setting<Boolean> deny = own.bool("deny", "Deny the connection.");
-    private final Setting<Boolean> file = own.bool("file", "The arguments are files with an intention each, in JSON.");
-    private final Setting<Boolean> replace = own.bool("replace", "Replace the intention between the same services.");
+    private final Setting<Boolean> allow = own.bool("allow", "Allows the connection. This is the default.");
+    private final Setting<Boolean> deny = own.bool("deny", "Denies the connection.");
+    private final Setting<Boolean> file =
+            own.bool("file", "Treats the arguments as JSON files, each containing one intention.");
+    private final Setting<Boolean> replace =
+            own.bool("replace", "Replaces an existing intention with the same source and destination.");
     private final Setting<Map<String, String>> meta =
-            own.assignments("meta", "A `key=value` pair to keep with the intention. May be given several times.");
+            own.assignments("meta", "Metadata for the intention as `key=value`. May be repeated.");
     private final ScopedRequests requests = new ScopedRequests(own, 2);
 
     @Override
@@ -63,16 +65,15 @@ public final class IntentionCreateCommand implements Command {
 
     private boolean create(ConsulClient client, Intention intention, Terminal terminal) {
         try {
-            HttpAnswer answer = client.send("POST", requests.target(NamedIntention.ALL, terminal), body(intention));
-            if (answer.status() != 200 && answer.text().contains(NO_IDS)) {
+            HttpAnswer response = client.send("POST", requests.target(NamedIntention.ALL, terminal), body(intention));
+            if (response.status() != 200 && response.text().contains(NO_IDS)) {
                 createByName(client, intention, terminal);
             } else {
-                answer.requireSuccess();
+                response.requireSuccess();
             }
-        } catch (ClientException refused) {
+        } catch (ClientException e) {
             terminal.error()
-                    .println("Error creating intention \"" + IntentionText.of(intention) + "\": "
-                            + refused.getMessage());
+                    .println("Error creating intention \"" + IntentionText.of(intention) + "\": " + e.getMessage());
             return false;
         }
         terminal.out().println("Created: " + IntentionText.of(intention));
@@ -82,9 +83,9 @@ public final class IntentionCreateCommand implements Command {
     /** Adds a source to a destination whose intentions have no IDs. That endpoint would replace an existing intention, so this checks first. */
     private void createByName(ConsulClient client, Intention intention, Terminal terminal) throws ClientException {
         NamedIntention named = named(intention);
-        HttpAnswer present = client.get(named.target(requests, terminal));
-        if (present.status() != 404) {
-            present.requireSuccess();
+        HttpAnswer existing = client.get(named.target(requests, terminal));
+        if (existing.status() != 404) {
+            existing.requireSuccess();
             throw new ClientException("an intention with " + named + " already exists; use -replace to replace it");
         }
         client.put(named.target(requests, terminal), body(intention)).requireSuccess();
@@ -96,25 +97,25 @@ public final class IntentionCreateCommand implements Command {
 
     private boolean replace(ConsulClient client, Intention intention, Terminal terminal) {
         NamedIntention named = named(intention);
-        Intention present;
+        Intention existing;
         try {
-            HttpAnswer answer = client.get(named.target(requests, terminal));
-            if (answer.status() == 404) {
+            HttpAnswer response = client.get(named.target(requests, terminal));
+            if (response.status() == 404) {
                 return create(client, intention, terminal);
             }
-            present = IntentionText.one(answer);
-        } catch (ClientException refused) {
+            existing = IntentionText.one(response);
+        } catch (ClientException e) {
             terminal.error()
-                    .println("Error looking up intention for replacement with " + named + ": " + refused.getMessage());
+                    .println("Error looking up intention for replacement with " + named + ": " + e.getMessage());
             return false;
         }
-        // Only those that were created one by one have an ID.
-        NamedIntention place = present.id().isEmpty() ? named : new NamedIntention(List.of(present.id()));
+        // Only intentions created through the legacy API have an ID.
+        NamedIntention place = existing.id().isEmpty() ? named : new NamedIntention(List.of(existing.id()));
         try {
             client.put(place.target(requests, terminal), body(intention)).requireSuccess();
             return true;
-        } catch (ClientException refused) {
-            terminal.error().println("Error replacing intention with " + named + ": " + refused.getMessage());
+        } catch (ClientException e) {
+            terminal.error().println("Error replacing intention with " + named + ": " + e.getMessage());
             return false;
         }
     }
@@ -128,9 +129,10 @@ public final class IntentionCreateCommand implements Command {
         return requests.help("""
             Usage: praetor intention create [options] SRC DST
 
-              Says whether the service SRC may connect to the service DST; * stands for all
-              services. It fails when there is an intention between the two, unless
-              -replace is given. Nothing of the old one remains then.
+              Creates an intention that allows or denies connections from the service SRC to
+              the service DST. The wildcard * matches all services. If such an intention
+              already exists, the command fails unless you pass -replace, which overwrites
+              it completely.
 
                   $ praetor intention create web db
                   $ praetor intention create -deny '*' db

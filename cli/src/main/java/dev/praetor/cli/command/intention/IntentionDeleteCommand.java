@@ -25,8 +25,8 @@ public final class IntentionDeleteCommand implements Command {
         }
         try {
             client.delete(named.target(requests, terminal)).requireSuccess();
-        } catch (ClientException refused) {
-            terminal.error().println("Error deleting the intention: " + refused.getMessage());
+        } catch (ClientException e) {
+            terminal.error().println("Error deleting the intention: " + e.getMessage());
             return 1;
         }
         terminal.out().println("Intention deleted.");
@@ -38,8 +38,8 @@ public final class IntentionDeleteCommand implements Command {
         return requests.help("""
             Usage: praetor intention delete [options] SRC DST
 
-              Deletes the intention between the services SRC and DST, or the one with an ID.
-              Deleting by names what does not exist is no error.
+              Deletes the intention from SRC to DST, or the intention with the given ID.
+              Deleting by name succeeds even if the intention does not exist.
 
                   $ praetor intention delete web db\
             """);

@@ -39,19 +39,19 @@ public final class IntentionGetCommand implements Command {
 
     private int get(ConsulClient client, NamedIntention named, Terminal terminal) {
         try {
-            HttpAnswer answer = client.get(named.target(requests, terminal));
-            if (answer.status() == 404) {
+            HttpAnswer response = client.get(named.target(requests, terminal));
+            if (response.status() == 404) {
                 terminal.error().println("Intention not found with " + named);
                 return 1;
             }
-            if (answer.status() != 200) {
-                throw new ClientException("Unexpected response " + answer.status() + ": "
-                        + answer.text().stripTrailing());
+            if (response.status() != 200) {
+                throw new ClientException("Unexpected response " + response.status() + ": "
+                        + response.text().stripTrailing());
             }
-            show(IntentionText.one(answer), terminal);
+            show(IntentionText.one(response), terminal);
             return 0;
-        } catch (ClientException refused) {
-            terminal.error().println("Error reading the intention: " + refused.getMessage());
+        } catch (ClientException e) {
+            terminal.error().println("Error reading the intention: " + e.getMessage());
             return 1;
         }
     }
@@ -85,7 +85,7 @@ public final class IntentionGetCommand implements Command {
         try {
             return new String(IndentedJson.write(JsonTree.parse(json), "  "), StandardCharsets.UTF_8);
         } catch (JsonSyntaxException impossible) {
-            throw new IllegalStateException("our own JSON", impossible);
+            throw new IllegalStateException("failed to parse the encoded permissions", impossible);
         }
     }
 
@@ -94,7 +94,7 @@ public final class IntentionGetCommand implements Command {
         return requests.help("""
             Usage: praetor intention get [options] SRC DST
 
-              Shows the intention between the services SRC and DST, or the one with an ID.
+              Shows the intention from SRC to DST, or the intention with the given ID.
 
                   $ praetor intention get web db
                   $ praetor intention get 8f246b77-f3e1-ff88-5b48-8ec93abf3e05\

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intention list}: all intentions as a table. */
+/** {@code intention list}: prints all intentions as a table. */
 public final class IntentionListCommand implements Command {
 
     private static final int NONE = 2;
@@ -32,8 +32,8 @@ public final class IntentionListCommand implements Command {
         try {
             intentions = Fields.objects(
                     client.get(requests.target(NamedIntention.ALL, terminal)).json());
-        } catch (ClientException refused) {
-            terminal.error().println("Failed to retrieve the intentions list: " + refused.getMessage());
+        } catch (ClientException e) {
+            terminal.error().println("Failed to retrieve the intentions list: " + e.getMessage());
             return 1;
         }
         if (intentions.isEmpty()) {
@@ -58,8 +58,8 @@ public final class IntentionListCommand implements Command {
         return requests.help("""
             Usage: praetor intention list
 
-              Prints all intentions in the order in which they decide. One with permissions
-              has no action. The exit code is 2 when there are none.
+              Lists all intentions in precedence order. The action is empty for intentions
+              with L7 permissions. Exits with 2 if there are no intentions.
 
                   $ praetor intention list\
             """);

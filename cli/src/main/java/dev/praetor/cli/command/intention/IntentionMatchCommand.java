@@ -15,15 +15,16 @@ import dev.praetor.model.wire.Codecs;
 import java.util.List;
 import java.util.Map;
 
-/** {@code intention match}: the intentions that are about a service. */
+/** {@code intention match}: lists the intentions that apply to a service. */
 public final class IntentionMatchCommand implements Command {
 
     private static final int WRONG_FLAG = 2;
 
     private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> source = own.bool("source", "About connections that the service begins.");
-    private final Setting<Boolean> destination =
-            own.bool("destination", "About connections to the service; so it is without -source too.");
+    private final Setting<Boolean> source =
+            own.bool("source", "Matches intentions that have the service as their source.");
+    private final Setting<Boolean> destination = own.bool(
+            "destination", "Matches intentions that have the service as their destination. This is the default.");
     private final ScopedRequests requests = new ScopedRequests(own, 2);
 
     @Override
@@ -51,8 +52,8 @@ public final class IntentionMatchCommand implements Command {
         Map<String, List<Intention>> matches;
         try {
             matches = IntentionText.read(client.get(target), Codecs.map(Codecs.list(IntentionCodec.INSTANCE)));
-        } catch (ClientException refused) {
-            terminal.error().println("Error matching the connection: " + refused.getMessage());
+        } catch (ClientException e) {
+            terminal.error().println("Error matching the connection: " + e.getMessage());
             return 1;
         }
         List<Intention> found = matches == null ? null : matches.get(service);
@@ -67,8 +68,8 @@ public final class IntentionMatchCommand implements Command {
         return requests.help("""
             Usage: praetor intention match [options] SRC|DST
 
-              Prints the intentions that are about a service, in the order in which they
-              decide: the first that fits a connection counts.
+              Lists the intentions that apply to a service, in precedence order. The first
+              one that matches a connection determines the outcome.
 
                   $ praetor intention match db
                   $ praetor intention match -source web\

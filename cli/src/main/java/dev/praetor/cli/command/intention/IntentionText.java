@@ -9,26 +9,26 @@ import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 
-/** Intentions of answers, and how the commands name them. */
+/** Decodes intentions from responses and formats them for output. */
 final class IntentionText {
 
     private IntentionText() {}
 
-    /** The one of an answer. */
-    static Intention one(HttpAnswer answer) throws ClientException {
-        return read(answer, IntentionCodec.INSTANCE);
+    /** Decodes a response that contains one intention. */
+    static Intention one(HttpAnswer response) throws ClientException {
+        return read(response, IntentionCodec.INSTANCE);
     }
 
-    /** What an answer holds in a form. Fields that this program does not know are passed over. */
-    static <T> T read(HttpAnswer answer, Codec<T> form) throws ClientException {
+    /** Decodes a response with the given codec, ignoring unknown fields. */
+    static <T> T read(HttpAnswer response, Codec<T> codec) throws ClientException {
         try {
-            return JsonReader.decode(answer.requireSuccess().body(), form, JsonMode.LENIENT, form.zero());
+            return JsonReader.decode(response.requireSuccess().body(), codec, JsonMode.LENIENT, codec.zero());
         } catch (JsonException malformed) {
             throw new ClientException(String.valueOf(malformed.getMessage()));
         }
     }
 
-    /** {@code web => db (allow)}. */
+    /** Formats an intention as {@code web => db (allow)}. */
     static String of(Intention intention) {
         int permissions =
                 intention.permissions() == null ? 0 : intention.permissions().size();

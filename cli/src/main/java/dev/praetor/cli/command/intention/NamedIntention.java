@@ -7,16 +7,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one intention that a command is about.
+ * Identifies the intention that a command operates on.
  *
- * @param names its ID alone, or the services that it is between: source, then destination
+ * @param names either its ID, or its source and destination
  */
 record NamedIntention(List<String> names) {
 
-    /** The endpoint of all intentions. */
+    /** The base path of the intention endpoints. */
     static final String ALL = "/v1/connect/intentions";
 
-    /** Reads the arguments of a command; prints what is wrong with them, and then gives {@code null}. */
+    /** Parses a command's arguments. Returns null after printing an error. */
     static @Nullable NamedIntention read(ScopedRequests requests, List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
         if (rest == null) {
@@ -29,7 +29,7 @@ record NamedIntention(List<String> names) {
         return new NamedIntention(rest);
     }
 
-    /** Where it is read, written and deleted. */
+    /** Builds the request target for reading, writing or deleting this intention. */
     Target target(ScopedRequests requests, Terminal terminal) {
         return names.size() == 1
                 ? requests.place(new Target(ALL + "/", names.getFirst()), terminal)
@@ -38,7 +38,7 @@ record NamedIntention(List<String> names) {
                         .with("destination", names.getLast());
     }
 
-    /** How messages name it: {@code ID "…"}, or {@code source "web" and destination "db"}. */
+    /** Describes the intention for messages: {@code ID "…"}, or {@code source "web" and destination "db"}. */
     @Override
     public String toString() {
         return names.size() == 1

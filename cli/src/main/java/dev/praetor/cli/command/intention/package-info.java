@@ -1,4 +1,4 @@
-/** The commands about intentions: who may connect to whom. */
+/** The {@code intention} commands. */
 @NullMarked
 package dev.praetor.cli.command.intention;
 

@@ -3,12 +3,15 @@ package dev.praetor.cli.command.kv;
 import dev.praetor.base.text.SavedText;
 import java.nio.charset.StandardCharsets;
 
-/** Base 64 as people give it: in a file with a byte-order mark, in lines, and without the {@code =} at the end that some programs leave out. Pure. */
+/** Normalizes user-supplied base64, which may have a byte-order mark, line breaks or missing {@code =} padding. */
 final class Base64Argument {
 
     private Base64Argument() {}
 
-    /** The text with the {@code =} that it lacks. What is no base 64 stays what it is, so that errors name its places. */
+    /**
+     * Returns the text with any missing padding added. Invalid characters are left in place so that errors report the
+     * right offset.
+     */
     static String text(byte[] data) {
         String text = new String(SavedText.withoutMark(data), StandardCharsets.UTF_8).stripTrailing();
         if (text.endsWith("=")) {

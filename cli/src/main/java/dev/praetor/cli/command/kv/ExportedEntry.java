@@ -10,17 +10,17 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A key in an export. Its fields are matched without regard to case.
+ * One key in a KV export. Field names are matched case-insensitively.
  *
- * @param flags an unsigned number of 64 bits
- * @param value base 64
+ * @param flags an unsigned 64-bit integer
+ * @param value base64-encoded
  */
 record ExportedEntry(String key, String flags, String value) {
 
     /**
-     * Reads an export.
+     * Parses an export.
      *
-     * @throws JsonSyntaxException with Go's message when it is none
+     * @throws JsonSyntaxException with Go's message if the input is malformed
      */
     static List<ExportedEntry> parse(byte[] data) {
         Object tree = JsonTree.parse(data);

@@ -9,7 +9,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import java.util.List;
 
-/** {@code kv delete}: removes a key, or all keys under a prefix. */
+/** {@code kv delete}: deletes a key, or all keys under a prefix. */
 public final class KvDeleteCommand implements Command {
 
     private final FlagSet own = new FlagSet();
@@ -21,8 +21,7 @@ public final class KvDeleteCommand implements Command {
             "modify-index",
             "Unsigned integer representing the ModifyIndex of the key. This is used in combination with the -cas"
                     + " flag.");
-    private final Setting<Boolean> recurse =
-            own.bool("recurse", "Recursively delete all keys with the path. The default value is false.");
+    private final Setting<Boolean> recurse = own.bool("recurse", "Deletes all keys that start with the given prefix.");
     private final KvRequests requests = new KvRequests(own);
 
     @Override
@@ -32,21 +31,21 @@ public final class KvDeleteCommand implements Command {
             return 1;
         }
         if (rest.size() > 1) {
-            return refuse(terminal, "Too many arguments (expected 1, got " + rest.size() + ")");
+            return fail(terminal, "Too many arguments (expected 1, got " + rest.size() + ")");
         }
         String key = rest.isEmpty() ? "" : KvRequests.withoutSlash(rest.getFirst());
         if (key.isEmpty() && !recurse.get()) {
-            return refuse(terminal, "Error! Missing KEY argument");
+            return fail(terminal, "Error! Missing KEY argument");
         }
         if (cas.get() && modifyIndex.get() == 0) {
-            return refuse(
+            return fail(
                     terminal, "Cannot delete a key that does not exist. Provide a -modify-index greater than than 0.");
         }
         if (modifyIndex.get() != 0 && !cas.get()) {
-            return refuse(terminal, "Cannot specify -modify-index without -cas!");
+            return fail(terminal, "Cannot specify -modify-index without -cas!");
         }
         if (cas.get() && recurse.get()) {
-            return refuse(terminal, "Cannot specify both -cas and -recurse!");
+            return fail(terminal, "Cannot specify both -cas and -recurse!");
         }
         ConsulClient client = requests.connect(terminal);
         return client == null ? 1 : delete(client, key, terminal);
@@ -62,17 +61,17 @@ public final class KvDeleteCommand implements Command {
         try {
             boolean deleted = client.delete(target).requireSuccess().text().contains("true");
             if (!deleted && cas.get()) {
-                return refuse(terminal, "Error! Did not delete key " + key + ": CAS failed");
+                return fail(terminal, "Error! Did not delete key " + key + ": CAS failed");
             }
         } catch (ClientException e) {
-            return refuse(terminal, failure(key) + ": " + e.getMessage());
+            return fail(terminal, failure(key) + ": " + e.getMessage());
         }
         terminal.out()
                 .println(recurse.get() ? "Success! Deleted keys with prefix: " + key : "Success! Deleted key: " + key);
         return 0;
     }
 
-    /** The start of the text when the request fails, which differs by kind of deletion as in Consul. */
+    /** The error message prefix, which depends on the kind of deletion, as in Consul. */
     private String failure(String key) {
         if (recurse.get()) {
             return "Error! Did not delete prefix " + key;
@@ -80,7 +79,7 @@ public final class KvDeleteCommand implements Command {
         return (cas.get() ? "Error! Did not delete key " : "Error deleting key ") + key;
     }
 
-    private static int refuse(Terminal terminal, String text) {
+    private static int fail(Terminal terminal, String text) {
         terminal.error().println(text);
         return 1;
     }
@@ -90,12 +89,12 @@ public final class KvDeleteCommand implements Command {
         return requests.help("""
             Usage: praetor kv delete [options] KEY_OR_PREFIX
 
-              Removes a key. Removing one that does not exist is no error.
+              Deletes a key. The command succeeds even if the key does not exist.
 
                   $ praetor kv delete config/port
 
-              With -recurse all keys that begin with the prefix are removed: "foo" also
-              removes "food" and "foo/bar".\
+              With -recurse, it deletes every key that starts with the prefix. For example,
+              "foo" matches both "food" and "foo/bar".\
             """);
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code kv export}: prints all keys under a prefix in the form that {@code kv import} reads. */
+/** {@code kv export}: prints all keys under a prefix in the format that {@code kv import} reads. */
 public final class KvExportCommand implements Command {
 
     private final KvRequests requests = new KvRequests(new FlagSet());
@@ -65,8 +65,8 @@ public final class KvExportCommand implements Command {
         return requests.help("""
             Usage: praetor kv export [KEY_OR_PREFIX]
 
-              Prints all keys that begin with the prefix, with their values and flags, as
-              JSON that the import command reads.
+              Exports all keys that start with the prefix as JSON, including their values
+              and flags. Use "kv import" to load the result.
 
                   $ praetor kv export config > config.json\
             """);

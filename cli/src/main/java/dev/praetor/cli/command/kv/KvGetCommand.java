@@ -79,11 +79,11 @@ public final class KvGetCommand implements Command {
         if (!separator.get().isEmpty() && !recurse.get()) {
             target.with("separator", separator.get());
         }
-        HttpAnswer answer = client.get(target);
-        if (answer.status() == 404) {
+        HttpAnswer response = client.get(target);
+        if (response.status() == 404) {
             return 0;
         }
-        if (answer.json() instanceof List<?> names) {
+        if (response.json() instanceof List<?> names) {
             for (Object name : names) {
                 terminal.out().println(terminal.listed(String.valueOf(name)));
             }
@@ -161,14 +161,14 @@ public final class KvGetCommand implements Command {
         return requests.help("""
             Usage: praetor kv get [options] [KEY_OR_PREFIX]
 
-              Prints the value of a key, followed by a newline. It is an error when there
-              is no such key.
+              Prints the value of a key, followed by a newline. The command fails if the key
+              does not exist.
 
                   $ praetor kv get config/port
 
-              With -detailed the key's indexes, flags and session are printed too. With -recurse
-              all keys that begin with the prefix are printed, with -keys only their names, up
-              to the next separator; with both the names of all levels.\
+              -detailed also prints the key's indexes, flags and session. -recurse prints
+              all keys that start with the prefix. -keys prints only key names, up to the
+              next separator; combine it with -recurse to list the names at all levels.\
             """);
     }
 }

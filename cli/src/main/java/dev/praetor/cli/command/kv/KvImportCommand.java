@@ -18,13 +18,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** {@code kv import}: writes all keys of an export, one after the other. */
+/** {@code kv import}: writes the keys of an export one at a time. */
 public final class KvImportCommand implements Command {
 
     private record Value(String key, String flags, byte[] bytes) {}
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> prefix = own.string("prefix", "", "Key prefix for imported data.");
+    private final Setting<String> prefix = own.string("prefix", "", "Prefix to add to every imported key.");
     private final KvRequests requests = new KvRequests(own);
 
     @Override
@@ -34,19 +34,19 @@ public final class KvImportCommand implements Command {
             return 1;
         }
         if (rest.size() > 1) {
-            return refuse(terminal, "Error! Too many arguments (expected 1, got " + rest.size() + ")");
+            return fail(terminal, "Error! Too many arguments (expected 1, got " + rest.size() + ")");
         }
         if (rest.isEmpty()) {
-            return refuse(terminal, "Error! Missing DATA argument");
+            return fail(terminal, "Error! Missing DATA argument");
         }
         if (rest.getFirst().isEmpty()) {
-            return refuse(terminal, "Error! Empty DATA argument");
+            return fail(terminal, "Error! Empty DATA argument");
         }
         byte[] data;
         try {
             data = DataArgument.read(rest.getFirst(), terminal.in());
         } catch (IOException e) {
-            return refuse(terminal, "Error! " + e.getMessage());
+            return fail(terminal, "Error! " + e.getMessage());
         }
         ConsulClient client = requests.connect(terminal);
         if (client == null) {
@@ -56,23 +56,23 @@ public final class KvImportCommand implements Command {
         try {
             values = values(ExportedEntry.parse(SavedText.utf8(data)));
         } catch (TextException e) {
-            return refuse(terminal, "Cannot unmarshal data: " + e.text());
+            return fail(terminal, "Cannot unmarshal data: " + e.text());
         } catch (JsonSyntaxException e) {
-            return refuse(terminal, "Cannot unmarshal data: " + e.located());
+            return fail(terminal, "Cannot unmarshal data: " + e.located());
         } catch (ClientException e) {
-            return refuse(terminal, String.valueOf(e.getMessage()));
+            return fail(terminal, String.valueOf(e.getMessage()));
         }
         for (Value value : values) {
             try {
                 write(client, value, terminal);
             } catch (ClientException e) {
-                return refuse(terminal, failure(value.key()) + e.getMessage());
+                return fail(terminal, failure(value.key()) + e.getMessage());
             }
         }
         return 0;
     }
 
-    /** All values, checked before the first one is written: half an import is worse than none. */
+    /** Decodes and validates all entries before the first write, so that bad input cannot cause a partial import. */
     private List<Value> values(List<ExportedEntry> entries) throws ClientException {
         List<Value> values = new ArrayList<>();
         for (ExportedEntry entry : entries) {
@@ -102,7 +102,7 @@ public final class KvImportCommand implements Command {
         terminal.out().println("Imported: " + value.key());
     }
 
-    /** The key below the prefix, cleaned as a path; a slash at its end stays. */
+    /** Joins the prefix and key and normalizes the path, keeping a trailing slash. */
     private static String under(String prefix, String key) {
         String joined = prefix.isEmpty() ? key : prefix + "/" + key;
         if (joined.isEmpty()) {
@@ -125,7 +125,7 @@ public final class KvImportCommand implements Command {
         return key.endsWith("/") && !cleaned.endsWith("/") ? cleaned + "/" : cleaned;
     }
 
-    private static int refuse(Terminal terminal, String text) {
+    private static int fail(Terminal terminal, String text) {
         terminal.error().println(text);
         return 1;
     }
@@ -135,12 +135,12 @@ public final class KvImportCommand implements Command {
         return requests.help("""
             Usage: praetor kv import [DATA]
 
-              Writes the keys of an export. DATA is the JSON itself, @file for the content
-              of a file, or - for the input stream.
+              Imports keys from the JSON that "kv export" produces. Pass DATA inline, as
+              @FILE, or as - to read it from standard input.
 
                   $ praetor kv import @config.json
 
-              With -prefix the keys are written below it.\
+              Use -prefix to import the keys under another path.\
             """);
     }
 }

@@ -12,7 +12,7 @@ import dev.praetor.cli.flag.Setting;
 import java.io.IOException;
 import java.util.List;
 
-/** {@code kv put}: writes a key, plainly, if unchanged since an index, or with a lock taken or given back. */
+/** {@code kv put}: writes a key, optionally with check-and-set or by acquiring or releasing a lock. */
 public final class KvPutCommand implements Command {
 
     private final FlagSet own = new FlagSet();
@@ -54,34 +54,34 @@ public final class KvPutCommand implements Command {
             return 1;
         }
         if (rest.isEmpty()) {
-            return refuse(terminal, "Missing KEY argument");
+            return fail(terminal, "Missing KEY argument");
         }
         if (rest.size() > 2) {
-            return refuse(terminal, "Too many arguments (expected 1 or 2, got " + rest.size() + ")");
+            return fail(terminal, "Too many arguments (expected 1 or 2, got " + rest.size() + ")");
         }
         String key = rest.getFirst();
         byte[] data;
         try {
             data = rest.size() == 1 ? new byte[0] : DataArgument.read(rest.get(1), terminal.in());
         } catch (IOException e) {
-            return refuse(terminal, String.valueOf(e.getMessage()));
+            return fail(terminal, String.valueOf(e.getMessage()));
         }
         if (base64.get()) {
             GoBase64.Decoded decoded = GoBase64.decode(Base64Argument.text(data));
             if (!decoded.error().isEmpty()) {
-                return refuse(terminal, "Cannot base 64 decode data: " + decoded.error());
+                return fail(terminal, "Cannot base 64 decode data: " + decoded.error());
             }
             data = decoded.bytes();
         }
         if (session.get().isEmpty() && (acquire.get() || release.get())) {
-            return refuse(terminal, "Missing -session (required with -acquire and -release)");
+            return fail(terminal, "Missing -session (required with -acquire and -release)");
         }
         ConsulClient client = requests.connect(terminal);
         if (client == null) {
             return 1;
         }
         if (key.startsWith("/")) {
-            return refuse(terminal, "Failed writing data: Invalid key. Key must not begin with a '/': " + key);
+            return fail(terminal, "Failed writing data: Invalid key. Key must not begin with a '/': " + key);
         }
         return write(client, key, data, terminal);
     }
@@ -108,17 +108,17 @@ public final class KvPutCommand implements Command {
         try {
             boolean written = KvRequests.write(client, target, data, terminal);
             if (!written && (cas.get() || acquire.get() || release.get())) {
-                return refuse(terminal, failure);
+                return fail(terminal, failure);
             }
         } catch (ClientException e) {
-            return refuse(
+            return fail(
                     terminal, (cas.get() ? "Did not write to " + key : "Failed writing data") + ": " + e.getMessage());
         }
         terminal.out().println("Success! " + success + key);
         return 0;
     }
 
-    private static int refuse(Terminal terminal, String text) {
+    private static int fail(Terminal terminal, String text) {
         terminal.error().println("Error! " + text);
         return 1;
     }
@@ -128,14 +128,14 @@ public final class KvPutCommand implements Command {
         return requests.help("""
             Usage: praetor kv put [options] KEY [DATA]
 
-              Writes a key. DATA is the value itself, @file for the content of a file, or
-              - for the input stream; without it the value is empty.
+              Writes a key. Pass DATA inline, as @FILE, or as - to read it from standard
+              input. Without DATA, the value is empty.
 
                   $ praetor kv put config/port 8080
                   $ praetor kv put config/license @license.txt
 
-              With -cas the key is only written if it is unchanged since -modify-index,
-              with 0 only if there is none yet.\
+              With -cas (check-and-set), the write succeeds only if the key's ModifyIndex
+              equals -modify-index. With index 0, the key must not exist yet.\
             """);
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The flags and requests that the key/value commands share. Used by one thread. */
+/** Flags and request helpers shared by the {@code kv} commands. Not thread-safe. */
 final class KvRequests {
 
     private static final int TOO_LARGE = 413;
@@ -41,27 +41,28 @@ final class KvRequests {
         return requests.read("/v1/kv/" + key, terminal);
     }
 
-    /** The entries that the agent answers with; none when it knows no such key. */
+    /** Reads entries. Returns an empty list if the key does not exist. */
     static List<Map<String, @Nullable Object>> entries(ConsulClient client, Target target) throws ClientException {
-        HttpAnswer answer = client.get(target);
-        return answer.status() == 404 ? List.of() : Fields.objects(answer.json());
+        HttpAnswer response = client.get(target);
+        return response.status() == 404 ? List.of() : Fields.objects(response.json());
     }
 
     /**
      * Writes a value.
      *
-     * @return what the agent answers: whether it was written
-     * @throws ClientException when it is refused; for people with the setting that limits values, when this one is too large
+     * @return whether the write was applied
+     * @throws ClientException if the request fails; on a terminal, the error for an oversized value names the setting
+     *     that limits it
      */
     static boolean write(ConsulClient client, Target target, byte[] value, Terminal terminal) throws ClientException {
-        HttpAnswer answer = client.put(target, value);
+        HttpAnswer response = client.put(target, value);
         try {
-            return answer.requireSuccess().text().contains("true");
-        } catch (ClientException refused) {
-            throw answer.status() == TOO_LARGE && terminal.showsErrors()
-                    ? new ClientException(refused.getMessage()
-                            + "\nThe agent's setting limits.kv_max_value_size says how large a value may be.")
-                    : refused;
+            return response.requireSuccess().text().contains("true");
+        } catch (ClientException e) {
+            throw response.status() == TOO_LARGE && terminal.showsErrors()
+                    ? new ClientException(e.getMessage()
+                            + "\nTo allow larger values, raise limits.kv_max_value_size in the agent's configuration.")
+                    : e;
         }
     }
 

@@ -1,4 +1,4 @@
-/** The commands on the key/value store. */
+/** The {@code kv} commands. */
 @NullMarked
 package dev.praetor.cli.command.kv;
 

@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A program that runs while a lock is held: it is asked to end when the lock is lost or the command interrupted, and killed when it does not end in time
- * (cli.md section 2.2, row lock). Run once, by the command's thread.
+ * Runs a child process while a lock is held. If the lock is lost or the command is interrupted, the child is
+ * terminated, then killed after a grace period (cli.md section 2.2, row lock). Single-use; confined to the command's
+ * thread.
  */
 final class GuardedProgram {
 
@@ -28,10 +29,10 @@ final class GuardedProgram {
     private final Terminal terminal;
 
     /**
-     * Makes one.
+     * Creates an instance without starting the child.
      *
-     * @param interruption completed with the name of the signal that interrupts the command
-     * @param signals handed on to the program while it runs
+     * @param interruption completes with the name of the signal that interrupted the command
+     * @param signals the signals to forward to the running child
      */
     GuardedProgram(HeldLock lock, CompletableFuture<String> interruption, HandedSignals signals, LockSteps steps) {
         this.lock = lock;
@@ -41,7 +42,7 @@ final class GuardedProgram {
         this.terminal = steps.terminal();
     }
 
-    /** Returns when the program has ended: 0, or 2 when it failed by itself or could not be started. */
+    /** Runs the child and waits for it. Returns 2 if it failed on its own or could not be started, and 0 otherwise. */
     int run(List<String> arguments, boolean shell, ChildProgram.Input input) {
         CompletableFuture<Void> loss = awaitLoss();
         steps.say("Starting handler");
@@ -53,16 +54,16 @@ final class GuardedProgram {
             terminal.error().println("Error starting handler: " + e.getMessage());
             return FAILED;
         }
-        CompletableFuture<Integer> ending = awaitEnd(child);
-        CompletableFuture.anyOf(ending, interruption, loss).join();
-        if (ending.isDone()) {
-            report(ending.join());
+        CompletableFuture<Integer> exit = awaitExit(child);
+        CompletableFuture.anyOf(exit, interruption, loss).join();
+        if (exit.isDone()) {
+            report(exit.join());
             steps.say("Child terminated, releasing lock");
-            return ending.join() == 0 ? 0 : FAILED;
+            return exit.join() == 0 ? 0 : FAILED;
         }
         String signal = interruption.getNow("");
         steps.say(signal.isEmpty() ? "Lock lost, killing child" : "Shutdown triggered, killing child");
-        end(child, signal, ending);
+        terminate(child, signal, exit);
         return 0;
     }
 
@@ -72,51 +73,51 @@ final class GuardedProgram {
             try {
                 lock.awaitLoss();
                 loss.complete(null);
-            } catch (InterruptedException never) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
         return loss;
     }
 
-    private static CompletableFuture<Integer> awaitEnd(ChildProgram child) {
-        CompletableFuture<Integer> ending = new CompletableFuture<>();
+    private static CompletableFuture<Integer> awaitExit(ChildProgram child) {
+        CompletableFuture<Integer> exit = new CompletableFuture<>();
         Thread.ofVirtual().name("child").start(() -> {
             try {
-                ending.complete(child.await());
-            } catch (InterruptedException never) {
+                exit.complete(child.await());
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
-        return ending;
+        return exit;
     }
 
-    /** Passes the signal on first: a program may tell an interruption from a termination. */
-    private void end(ChildProgram child, String signal, CompletableFuture<Integer> ending) {
+    /** Forwards the original signal before SIGTERM, because the child may handle SIGINT differently. */
+    private void terminate(ChildProgram child, String signal, CompletableFuture<Integer> exit) {
         if (!signal.isEmpty() && !signal.equals("TERM")) {
             child.signal(signal);
         }
         steps.say("Terminating child pid " + child.id());
         child.signal("TERM");
-        boolean ended = endsInTime(ending);
+        boolean ended = exitsInTime(exit);
         if (!ended) {
             steps.say("Child did not exit after grace period of " + GRACE_SECONDS + "s");
             steps.say("Killing child pid " + child.id());
             child.kill();
         }
-        report(ending.join());
+        report(exit.join());
         if (ended) {
             steps.say("Child terminated");
         }
     }
 
-    private static boolean endsInTime(CompletableFuture<Integer> ending) {
+    private static boolean exitsInTime(CompletableFuture<Integer> exit) {
         try {
-            ending.get(GRACE_SECONDS, TimeUnit.SECONDS);
+            exit.get(GRACE_SECONDS, TimeUnit.SECONDS);
             return true;
         } catch (TimeoutException | ExecutionException late) {
             return false;
-        } catch (InterruptedException hurry) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }

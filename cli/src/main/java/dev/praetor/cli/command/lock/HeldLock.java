@@ -1,29 +1,31 @@
 package dev.praetor.cli.command.lock;
 
-/** One attempt at a lock: acquired, watched, released and cleaned up, in this order. Calls block; {@link #awaitLoss} may run beside the others. */
+/**
+ * One use of a lock: acquire, monitor, release and destroy, in that order. All methods block. {@link #awaitLoss} may
+ * run concurrently with the others.
+ */
 interface HeldLock {
 
     /**
-     * Waits until it is held.
+     * Blocks until the lock is acquired.
      *
-     * @return false when that took too long
-     * @throws LockException when waiting makes no sense
+     * @return false on timeout
+     * @throws LockException if the lock cannot be acquired by waiting
      */
     boolean acquire() throws LockException, InterruptedException;
 
-    /** Returns when it is not held any more, or when nobody can tell. */
+    /** Blocks until the lock is lost or its state can no longer be determined. */
     void awaitLoss() throws InterruptedException;
 
-    /** Gives it back. */
     void release() throws LockException;
 
     /**
-     * Removes its traces, unless somebody holds it.
+     * Deletes the lock's key unless another session holds it.
      *
-     * @return false when somebody does
+     * @return false if the lock is in use
      */
     boolean destroy() throws LockException;
 
-    /** Ends the attempt, wherever it stands. */
+    /** Abandons the attempt, in any state. */
     void abandon();
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code lock}: runs a program while a lock is held, and ends the program when the lock is lost. */
+/** {@code lock}: runs a child process while holding a lock, and stops it if the lock is lost. */
 public final class LockCommand implements Command {
 
     private final FlagSet own = new FlagSet();
@@ -121,7 +121,7 @@ public final class LockCommand implements Command {
         return monitorRetry.get() < 0 ? "Number for 'monitor-retry' must be >= 0" : "";
     }
 
-    /** The lock to seek; {@code null} after telling why there is none. */
+    /** Creates the mutex or semaphore. Returns null after printing an error. */
     private @Nullable HeldLock lock(LockStore store, String path, List<String> child, LockSteps steps) {
         String prefix = path.startsWith("/") ? path.substring(1) : path;
         String session = name.get().isEmpty()
@@ -144,7 +144,7 @@ public final class LockCommand implements Command {
 
     private static boolean acquire(HeldLock lock, CompletableFuture<String> interruption, Terminal terminal) {
         CompletableFuture<Boolean> acquiring = new CompletableFuture<>();
-        Thread seeker = Thread.ofVirtual().name("lock-acquisition").start(() -> {
+        Thread acquirer = Thread.ofVirtual().name("lock-acquisition").start(() -> {
             try {
                 acquiring.complete(lock.acquire());
             } catch (LockException | InterruptedException | RuntimeException e) {
@@ -164,17 +164,17 @@ public final class LockCommand implements Command {
             Throwable cause = e.getCause();
             terminal.error().println("Lock acquisition failed: " + (cause == null ? e : cause).getMessage());
         }
-        end(seeker);
+        stop(acquirer);
         lock.abandon();
         return false;
     }
 
-    /** The seeker makes the session: only after its end is it sure which session to give up. */
-    private static void end(Thread seeker) {
-        seeker.interrupt();
+    /** Stops the acquiring thread. It creates the session, so it must finish before the session can be destroyed. */
+    private static void stop(Thread acquirer) {
+        acquirer.interrupt();
         try {
-            seeker.join(Duration.ofSeconds(1));
-        } catch (InterruptedException hurry) {
+            acquirer.join(Duration.ofSeconds(1));
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -200,14 +200,14 @@ public final class LockCommand implements Command {
         return Help.of("""
             Usage: praetor lock [options] prefix child...
 
-              Waits for a lock in the key/value store, runs a program while it is held, and
-              gives the lock back when the program has ended. Of all that ask for the same
-              prefix one runs at a time, or as many as -n says.
+              Acquires a lock in the KV store, runs a command while holding it, and releases
+              it when the command exits. Only one process at a time can hold the lock for a
+              prefix. Use -n to allow more holders (a semaphore).
 
-              When the lock is lost, or this command interrupted, the program is asked to
-              end (SIGTERM) and killed after five seconds, with all that it started. SIGHUP
-              and SIGUSR1 are handed on to it. The program finds CONSUL_LOCK_HELD=true among
-              its variables.
+              If the lock is lost or praetor is interrupted, the child receives SIGTERM.
+              After five seconds, it is killed along with its descendants. SIGHUP and
+              SIGUSR1 are forwarded to the child, and CONSUL_LOCK_HELD=true is set in its
+              environment.
 
                   $ praetor lock backups/nightly ./backup --all\
             """, client.flags().and(scope.servers()), own);

@@ -6,11 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key as the store has it.
+ * A KV entry that belongs to a lock.
  *
- * @param flags as written, unsigned
- * @param session empty when nobody holds it
- * @param modifyIndex as written, unsigned
+ * @param flags an unsigned decimal number
+ * @param session the holder, or empty if the key is not locked
+ * @param modifyIndex an unsigned decimal number
  */
 record LockEntry(String key, String flags, String session, byte[] value, String modifyIndex) {
 

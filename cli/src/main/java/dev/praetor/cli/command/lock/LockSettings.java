@@ -3,22 +3,22 @@ package dev.praetor.cli.command.lock;
 import java.time.Duration;
 
 /**
- * How a lock is sought and watched.
+ * Settings for acquiring and monitoring a lock.
  *
- * @param sessionName what lists of sessions show
- * @param timeout how long to try; zero for ever
- * @param monitorRetries how often in a row watching may fail before the lock counts as lost
+ * @param sessionName the name of the lock's session
+ * @param timeout how long to try to acquire the lock; zero for no limit
+ * @param monitorRetries how many consecutive monitoring errors to tolerate before the lock is considered lost
  */
 record LockSettings(String sessionName, Duration timeout, long monitorRetries) {
 
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(15);
 
-    /** How long one blocking read may take. */
+    /** Returns the wait time for the next blocking query, which is negative once the timeout has passed. */
     Duration remaining(long startedAt) {
         return timeout.isZero() ? LONGEST_WAIT : timeout.minusNanos(System.nanoTime() - startedAt);
     }
 
-    /** In the form of the parameter {@code wait}. */
+    /** Formats a duration for the {@code wait} query parameter. */
     static String parameter(Duration wait) {
         return Math.max(1, wait.toMillis()) + "ms";
     }

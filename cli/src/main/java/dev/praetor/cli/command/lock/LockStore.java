@@ -10,23 +10,23 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The requests of locks: keys and sessions. Used by any thread; each call blocks. */
+/** The KV and session requests that locks need. Thread-safe. All methods block. */
 final class LockStore {
 
     private final ConsulClient agent;
     private final UnaryOperator<Target> place;
 
     /**
-     * Makes it.
+     * Creates a store.
      *
-     * @param place adds datacenter and tenant to a request
+     * @param place adds the datacenter and tenant to a request
      */
     LockStore(ConsulClient agent, UnaryOperator<Target> place) {
         this.agent = agent;
         this.place = place;
     }
 
-    /** Entries as they are at an index. */
+    /** Entries and the index at which they were read. */
     record Reading(List<LockEntry> entries, String index) {
 
         @Nullable
@@ -36,11 +36,11 @@ final class LockStore {
     }
 
     /**
-     * How a reading waits.
+     * Blocking query options.
      *
-     * @param index the index whose successor is waited for; empty for none
-     * @param longest how long, in Go's form; empty for as long as the agent likes
-     * @param consistent whether the leader makes sure that it still is one
+     * @param index wait for a change after this index; empty to return immediately
+     * @param longest the maximum wait as a Go duration; empty for the agent's default
+     * @param consistent whether to use the consistent read mode
      */
     record Waiting(String index, String longest, boolean consistent) {
 
@@ -65,16 +65,16 @@ final class LockStore {
         if (waiting.consistent()) {
             target.with("consistent", "");
         }
-        HttpAnswer answer = agent.get(place.apply(target));
-        String index = answer.headers().getOrDefault("x-consul-index", "");
-        if (answer.status() == 404) {
+        HttpAnswer response = agent.get(place.apply(target));
+        String index = response.headers().getOrDefault("x-consul-index", "");
+        if (response.status() == 404) {
             return new Reading(List.of(), index);
         }
         return new Reading(
-                Fields.objects(answer.json()).stream().map(LockEntry::of).toList(), index);
+                Fields.objects(response.json()).stream().map(LockEntry::of).toList(), index);
     }
 
-    /** Takes a key for a session; answers whether that succeeded. */
+    /** Tries to lock a key for a session and returns whether it succeeded. */
     boolean acquire(String key, String session, String flags) throws ClientException {
         return put(new Target("/v1/kv/" + key).with("flags", flags).with("acquire", session), new byte[0]);
     }
@@ -83,7 +83,7 @@ final class LockStore {
         put(new Target("/v1/kv/" + key).with("flags", flags).with("release", session), new byte[0]);
     }
 
-    /** Writes a key unless it changed since; index 0 stands for a key that is not there. */
+    /** Writes a key with check-and-set. Index 0 means that the key must not exist. */
     boolean write(String key, byte[] value, String flags, String unchangedSince) throws ClientException {
         return put(new Target("/v1/kv/" + key).with("flags", flags).with("cas", unchangedSince), value);
     }
@@ -101,11 +101,11 @@ final class LockStore {
         agent.delete(place.apply(new Target("/v1/kv/" + key))).requireSuccess();
     }
 
-    private static boolean isTrue(HttpAnswer answer) throws ClientException {
-        return answer.requireSuccess().text().contains("true");
+    private static boolean isTrue(HttpAnswer response) throws ClientException {
+        return response.requireSuccess().text().contains("true");
     }
 
-    /** Makes the session that is to hold the lock. */
+    /** Creates the session that will hold the lock. */
     RenewedSession createSession(String name, String behavior) throws LockException {
         try {
             return RenewedSession.create(agent, place, name, behavior);

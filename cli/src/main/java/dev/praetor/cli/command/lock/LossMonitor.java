@@ -3,19 +3,19 @@ package dev.praetor.cli.command.lock;
 import dev.praetor.cli.client.ClientException;
 import java.time.Duration;
 
-/** Watches a lock that is held: asks consistently and again at each change, and rides out short failures of the agent. Used by one thread. */
+/** Monitors a held lock with consistent blocking queries, tolerating brief agent failures. Not thread-safe. */
 final class LossMonitor {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** One look at the lock. */
-    interface Look {
+    /** Reads the lock's state. */
+    interface Query {
 
         LockStore.Reading read(LockStore.Waiting waiting) throws ClientException;
     }
 
-    /** Whether what was read still names the holder. */
-    interface Holding {
+    /** Decides whether a query result shows that the lock is still held. */
+    interface HeldCheck {
 
         boolean isHeld(LockStore.Reading reading) throws LockException;
     }
@@ -26,13 +26,13 @@ final class LossMonitor {
         this.retries = retries;
     }
 
-    void awaitLoss(Look look, Holding holding) throws InterruptedException {
+    void awaitLoss(Query query, HeldCheck check) throws InterruptedException {
         String index = "";
         long left = retries;
         while (true) {
             try {
-                LockStore.Reading reading = look.read(new LockStore.Waiting(index, "", true));
-                if (!holding.isHeld(reading)) {
+                LockStore.Reading reading = query.read(new LockStore.Waiting(index, "", true));
+                if (!check.isHeld(reading)) {
                     return;
                 }
                 index = reading.index();
@@ -40,7 +40,7 @@ final class LossMonitor {
             } catch (LockException unreadable) {
                 return;
             } catch (ClientException failure) {
-                if (left == 0 || !mayPass(failure)) {
+                if (left == 0 || !isRetryable(failure)) {
                     return;
                 }
                 left--;
@@ -50,8 +50,8 @@ final class LossMonitor {
         }
     }
 
-    /** No answer at all, or one that blames the server. */
-    private static boolean mayPass(ClientException failure) {
+    /** Whether the error may be transient: a connection failure or a 5xx response. */
+    private static boolean isRetryable(ClientException failure) {
         String message = String.valueOf(failure.getMessage());
         return !message.startsWith("Unexpected response code: ") || message.startsWith("Unexpected response code: 5");
     }

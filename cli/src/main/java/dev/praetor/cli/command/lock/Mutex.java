@@ -5,12 +5,15 @@ import dev.praetor.cli.command.RenewedSession;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A lock of one holder: a key that a session has acquired. The flags of the key are the same for every client of Consul. */
+/**
+ * A lock with a single holder: a key acquired by a session. The key's flags are the magic value that all Consul clients
+ * use.
+ */
 final class Mutex implements HeldLock {
 
     static final String FLAGS = "3304740253564472344";
 
-    /** How long to wait while a lock delay keeps the key from being taken. */
+    /** How long to wait before retrying while a lock delay is in effect. */
     private static final Duration DELAY_PAUSE = Duration.ofSeconds(5);
 
     private final LockStore store;

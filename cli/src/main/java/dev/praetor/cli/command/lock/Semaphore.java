@@ -7,8 +7,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock of several holders: each contender acquires a key named by its session, and a coordinating key beside them lists the holders. The flags of the keys
- * are the same for every client of Consul.
+ * A lock with several holders. Each contender acquires a key named after its session, and a coordinating key lists the
+ * holders. The keys' flags are the magic value that all Consul clients use.
  */
 final class Semaphore implements HeldLock {
 
@@ -55,7 +55,7 @@ final class Semaphore implements HeldLock {
             if (write(contents.with(own.id()), entry)) {
                 return true;
             }
-            // Another contender was quicker: look again.
+            // Another contender changed the key first. Read it again.
             index = "";
         }
         throw new InterruptedException();
@@ -128,7 +128,7 @@ final class Semaphore implements HeldLock {
         }
         try {
             while (!leave(own.id())) {
-                // Another contender was quicker: look again.
+                // Another contender changed the key first. Retry.
             }
             store.delete(GoPath.join(prefix, own.id()));
         } catch (ClientException e) {

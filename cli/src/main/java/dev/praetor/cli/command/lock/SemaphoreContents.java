@@ -15,16 +15,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the coordinating key of a semaphore holds: {@code {"Limit":2,"Holders":{"<session>":true}}}, the same for every client of Consul. Immutable.
+ * The value of a semaphore's coordinating key, in the format that all Consul clients use:
+ * {@code {"Limit":2,"Holders":{"<session>":true}}}. Immutable.
  *
- * @param holders IDs of sessions
+ * @param holders session IDs
  */
 record SemaphoreContents(long limit, Set<String> holders) {
 
     /**
-     * Reads the key's value, whose fields are matched without regard to case; an empty one stands for no holders of the given limit.
+     * Parses the key's value, matching field names case-insensitively. An empty value means no holders and the given
+     * limit.
      *
-     * @throws LockException with Go's message when it has another form
+     * @throws LockException with Go's message if the value is malformed
      */
     static SemaphoreContents parse(byte[] value, long limit) throws LockException {
         if (value.length == 0) {
@@ -79,7 +81,7 @@ record SemaphoreContents(long limit, Set<String> holders) {
         return holders;
     }
 
-    /** Without holders whose session holds none of the keys any more: they have died. */
+    /** Returns a copy without dead holders, whose sessions no longer hold any of the keys. */
     SemaphoreContents alive(List<LockEntry> entries) {
         Set<String> living = new TreeSet<>(holders);
         living.retainAll(entries.stream().map(LockEntry::session).collect(Collectors.toSet()));

@@ -1,4 +1,4 @@
-/** The command {@code lock}: mutexes and semaphores over the key/value store, as every client of Consul keeps them. */
+/** The {@code lock} command: mutexes and semaphores in the KV store, compatible with other Consul clients. */
 @NullMarked
 package dev.praetor.cli.command.lock;
 

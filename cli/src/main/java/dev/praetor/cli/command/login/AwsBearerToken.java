@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A bearer token for auth methods of the type {@code aws-iam}: the request by which its bearer asks AWS who he is, signed and not sent. The server sends it and
- * believes the answer. It may hold a second one, for the user or role itself. Immutable.
+ * Builds a bearer token for {@code aws-iam} auth methods: a signed but unsent {@code GetCallerIdentity} request. The
+ * server sends it to AWS and trusts the response. The token may embed a second request for the IAM user or role.
+ * Immutable.
  */
 final class AwsBearerToken {
 
@@ -20,37 +21,41 @@ final class AwsBearerToken {
 
     private final AwsSigner signer;
     private final AwsRegion region;
-    private final Map<String, String> ofServer;
+    private final Map<String, String> serverIdHeader;
 
-    /** @param serverId what the server wants to find in a header, empty for nothing */
+    /**
+     * Creates a builder.
+     *
+     * @param serverId the server ID header value that the auth method requires, or empty
+     */
     AwsBearerToken(AwsSigner signer, AwsRegion region, String serverId) {
         this.signer = signer;
         this.region = region;
-        this.ofServer = serverId.isEmpty() ? Map.of() : Map.of("X-Consul-Iam-Serverid", serverId);
+        this.serverIdHeader = serverId.isEmpty() ? Map.of() : Map.of("X-Consul-Iam-Serverid", serverId);
     }
 
-    /** The token. */
+    /** Returns the token. */
     String sign() {
-        return sign(ofServer);
+        return sign(serverIdHeader);
     }
 
-    /** The token with a request for a user or role. */
+    /** Returns the token with an embedded request for the IAM user or role. */
     String signWith(AwsEntity entity) {
         URI url = entity.endpoint();
-        Map<String, String> further = new TreeMap<>(ofServer);
-        further.put(ENTITY + "Method", "POST");
-        further.put(ENTITY + "Url", url.toString());
-        further.put(ENTITY + "Body", entity.question());
-        further.put(
+        Map<String, String> extraHeaders = new TreeMap<>(serverIdHeader);
+        extraHeaders.put(ENTITY + "Method", "POST");
+        extraHeaders.put(ENTITY + "Url", url.toString());
+        extraHeaders.put(ENTITY + "Body", entity.question());
+        extraHeaders.put(
                 ENTITY + "Headers",
                 new String(
-                        json(signer.headers(url, "iam", entity.region(), entity.question(), ofServer)),
+                        json(signer.headers(url, "iam", entity.region(), entity.question(), serverIdHeader)),
                         StandardCharsets.UTF_8));
-        return sign(further);
+        return sign(extraHeaders);
     }
 
-    private String sign(Map<String, String> further) {
-        Map<String, String> headers = signer.headers(region.endpoint(), "sts", region.name(), ASKS_WHO, further);
+    private String sign(Map<String, String> extraHeaders) {
+        Map<String, String> headers = signer.headers(region.endpoint(), "sts", region.name(), ASKS_WHO, extraHeaders);
         Map<String, String> token = new TreeMap<>();
         token.put("iam_http_request_method", "POST");
         token.put("iam_request_url", base64(region.endpoint().toString().getBytes(StandardCharsets.UTF_8)));

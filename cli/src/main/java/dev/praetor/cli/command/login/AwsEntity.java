@@ -7,16 +7,16 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The user or role whose keys somebody has.
+ * The IAM request for the user or role that owns a set of credentials.
  *
- * @param question the body of the request that asks AWS for it
- * @param region where that request is signed for
- * @param endpoint where it goes
+ * @param question the request body
+ * @param region the region to sign the request for
+ * @param endpoint the IAM endpoint
  */
 record AwsEntity(String question, String region, URI endpoint) {
 
     /**
-     * The one that AWS names.
+     * Builds the request for a caller's ARN.
      *
      * @param arn for example {@code arn:aws:sts::1234567890:assumed-role/NAME/SESSION}
      */

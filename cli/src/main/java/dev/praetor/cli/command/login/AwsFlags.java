@@ -6,7 +6,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import java.time.Instant;
 
-/** The flags that make a bearer token of keys of AWS. */
+/** The flags for building a bearer token from AWS credentials. */
 final class AwsFlags {
 
     private static final String ONLY = " [aws-iam only]";
@@ -63,9 +63,9 @@ final class AwsFlags {
     }
 
     /**
-     * Refuses flags that do not go together.
+     * Rejects invalid combinations of flags.
      *
-     * @param hasFile whether a file with a bearer token is given
+     * @param hasFile whether {@code -bearer-token-file} is set
      */
     void check(boolean hasFile) throws LoginException {
         if (!makesToken.get()) {
@@ -99,7 +99,7 @@ final class AwsFlags {
                         .isEmpty();
     }
 
-    /** Makes the token. */
+    /** Builds the bearer token. */
     String token(Terminal terminal) throws LoginException {
         AwsKeys keys = keyId.get().isEmpty()
                 ? AwsKeys.ofSurroundings(terminal)

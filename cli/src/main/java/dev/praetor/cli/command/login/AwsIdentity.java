@@ -15,24 +15,24 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 
-/** Asks AWS whose keys somebody has. Blocks for half a minute at most. */
+/** Calls STS {@code GetCallerIdentity}, with a timeout of 30 seconds. */
 final class AwsIdentity {
 
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_RESPONSE_BYTES = 64 * 1024;
-    private static final String BEFORE = "<Arn>";
+    private static final String ARN_TAG = "<Arn>";
 
     private AwsIdentity() {}
 
-    /** The name that AWS gives to the owner of the keys, an ARN. */
+    /** Returns the ARN of the credentials' owner. */
     static String arn(AwsSigner signer, AwsRegion region, SystemAuthorities authorities) throws LoginException {
         Map<String, String> headers =
                 signer.headers(region.endpoint(), "sts", region.name(), AwsBearerToken.ASKS_WHO, Map.of());
         HttpRequest.Builder request = HttpRequest.newBuilder(region.endpoint())
-                .timeout(LIMIT)
+                .timeout(TIMEOUT)
                 .POST(HttpRequest.BodyPublishers.ofString(AwsBearerToken.ASKS_WHO));
         headers.forEach((name, value) -> {
-            // The client sets it itself, to the same value.
+            // HttpClient sets this header itself, to the same value.
             if (!name.equals("Content-Length")) {
                 request.header(name, value);
             }
@@ -40,14 +40,14 @@ final class AwsIdentity {
         HttpResponse<InputStream> response;
         String text;
         try {
-            // The client looks the host up by itself.
+            // HttpClient resolves the host itself.
             GoHosts.refuseNumber(region.endpoint().getHost());
         } catch (UnknownHostException unknown) {
-            throw refused(region, String.valueOf(unknown.getMessage()));
+            throw failure(region, String.valueOf(unknown.getMessage()));
         }
         try (HttpClient client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(LIMIT)
+                .connectTimeout(TIMEOUT)
                 .sslContext(TlsContexts.with(null, ServerTrust.of(authorities.loadWithJdk())))
                 .build()) {
             response = client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
@@ -55,21 +55,21 @@ final class AwsIdentity {
                 text = new String(body.readNBytes(MAX_RESPONSE_BYTES), StandardCharsets.UTF_8);
             }
         } catch (IOException | TlsException failed) {
-            throw refused(region, failed.getClass().getSimpleName() + " " + failed.getMessage());
+            throw failure(region, failed.getClass().getSimpleName() + " " + failed.getMessage());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw refused(region, "interrupted");
+            throw failure(region, "interrupted");
         }
-        int start = text.indexOf(BEFORE) + BEFORE.length();
+        int start = text.indexOf(ARN_TAG) + ARN_TAG.length();
         int end = text.indexOf("</Arn>", start);
-        if (response.statusCode() != 200 || start < BEFORE.length() || end < 0) {
-            throw refused(region, "status " + response.statusCode() + ", " + text.strip());
+        if (response.statusCode() != 200 || start < ARN_TAG.length() || end < 0) {
+            throw failure(region, "status " + response.statusCode() + ", " + text.strip());
         }
         return text.substring(start, end);
     }
 
-    private static LoginException refused(AwsRegion region, String cause) {
-        return new LoginException("Error with aws-iam auth method: " + region.endpoint() + " does not say whose keys"
-                + " these are: " + cause);
+    private static LoginException failure(AwsRegion region, String cause) {
+        return new LoginException("Error with aws-iam auth method: " + region.endpoint()
+                + " did not return the caller identity: " + cause);
     }
 }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keys of an AWS user or role.
+ * The credentials of an AWS user or role.
  *
- * @param sessionToken empty for keys that do not expire
+ * @param sessionToken empty for long-term credentials
  */
 record AwsKeys(String id, String secret, String sessionToken) {
 
-    /** Those of the environment variables, or else of the files that AWS's own programs keep. */
+    /** Loads credentials from environment variables, falling back to the shared AWS credentials and config files. */
     static AwsKeys ofSurroundings(Terminal terminal) throws LoginException {
         AwsKeys keys = new AwsKeys(
                 terminal.variable("AWS_ACCESS_KEY_ID"),
@@ -29,16 +29,16 @@ record AwsKeys(String id, String secret, String sessionToken) {
                 return saved;
             }
         }
-        throw new LoginException("Error with aws-iam auth method: no keys: set -aws-access-key-id and"
-                + " -aws-secret-access-key, the environment variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or"
-                + " AWS_PROFILE for a profile in ~/.aws/credentials");
+        throw new LoginException("Error with aws-iam auth method: no AWS credentials found: set -aws-access-key-id and "
+                + "-aws-secret-access-key, the environment variables AWS_ACCESS_KEY_ID and "
+                + "AWS_SECRET_ACCESS_KEY, or AWS_PROFILE for a profile in ~/.aws/credentials");
     }
 
     private boolean isComplete() {
         return !id.isEmpty() && !secret.isEmpty();
     }
 
-    /** Without the secrets. */
+    /** Omits the secrets. */
     @Override
     public String toString() {
         return "keys of " + id;

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The selected profile's settings in the files that AWS's tools share. A missing file has no settings. */
+/** Reads the selected profile from the shared AWS credentials and config files. A missing file has no settings. */
 final class AwsProfile {
 
     private static final Pattern SECTION = Pattern.compile("\\[([^]]*)].*");

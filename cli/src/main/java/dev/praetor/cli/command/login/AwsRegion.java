@@ -5,17 +5,17 @@ import java.net.URI;
 import java.net.URISyntaxException;
 
 /**
- * Where AWS is asked who somebody is.
+ * The AWS region and STS endpoint to use.
  *
- * @param name the region that signatures are for
+ * @param name the region to sign requests for
  * @param endpoint ends with a slash
  */
 record AwsRegion(String name, URI endpoint) {
 
     /**
-     * The region that is given, or else that of AWS's environment variables, or else that of the profile.
+     * Resolves the region from the flag, then the AWS environment variables, then the profile.
      *
-     * @param endpoint of the user's own, empty for that of AWS
+     * @param endpoint a custom STS endpoint, or empty for the default
      */
     static AwsRegion of(String given, String endpoint, Terminal terminal) throws LoginException {
         String region = given;
@@ -26,8 +26,8 @@ record AwsRegion(String name, URI endpoint) {
         region = region.isEmpty() ? AwsProfile.config(terminal).getOrDefault("region", "") : region;
         if (region.isEmpty()) {
             throw new LoginException(
-                    "Error with aws-iam auth method: no region: set -aws-region, the environment variable"
-                            + " AWS_REGION, or region in ~/.aws/config");
+                    "Error with aws-iam auth method: no AWS region found: set -aws-region, the environment "
+                            + "variable AWS_REGION, or region in ~/.aws/config");
         }
         boolean isGlobal = region.equals("aws-global");
         String usual = "https://sts." + (isGlobal ? "" : region + ".") + "amazonaws.com"
@@ -40,7 +40,7 @@ record AwsRegion(String name, URI endpoint) {
             }
             return new AwsRegion(isGlobal ? "us-east-1" : region, uri);
         } catch (URISyntaxException e) {
-            throw new LoginException("Error with aws-iam auth method: " + url + " is no URL");
+            throw new LoginException("Error with aws-iam auth method: " + url + " is not a valid URL");
         }
     }
 }

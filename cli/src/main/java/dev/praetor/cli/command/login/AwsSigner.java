@@ -16,9 +16,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signs requests to AWS by its Signature Version 4.
+ * Signs AWS requests with Signature Version 4.
  *
- * @param now when; AWS takes a request for some minutes from then
+ * @param now the signing time; AWS accepts a request for a few minutes afterwards
  */
 record AwsSigner(AwsKeys keys, Instant now) {
 
@@ -27,15 +27,15 @@ record AwsSigner(AwsKeys keys, Instant now) {
     private static final String ALGORITHM = "AWS4-HMAC-SHA256";
 
     /**
-     * The headers of a POST, with its signature.
+     * Returns the headers of a signed POST request.
      *
-     * @param service the part of AWS that it is for, such as {@code sts}
-     * @param region where that is
-     * @param further headers that are signed too
+     * @param service the AWS service, such as {@code sts}
+     * @param region the service's region
+     * @param extraHeaders additional headers to sign
      */
-    Map<String, String> headers(URI url, String service, String region, String body, Map<String, String> further) {
+    Map<String, String> headers(URI url, String service, String region, String body, Map<String, String> extraHeaders) {
         String time = TIME.format(now);
-        Map<String, String> headers = new TreeMap<>(further);
+        Map<String, String> headers = new TreeMap<>(extraHeaders);
         headers.put("Content-Length", Integer.toString(body.length()));
         headers.put("Content-Type", "application/x-www-form-urlencoded; charset=utf-8");
         headers.put("X-Amz-Date", time);
@@ -46,10 +46,14 @@ record AwsSigner(AwsKeys keys, Instant now) {
         return headers;
     }
 
-    /** @param place the day, region and service that the signature is for */
-    private String authorization(URI url, List<String> place, Map<String, String> headers, String body) {
+    /**
+     * Builds the {@code Authorization} header.
+     *
+     * @param scopeParts the date, region and service of the credential scope
+     */
+    private String authorization(URI url, List<String> scopeParts, Map<String, String> headers, String body) {
         Map<String, String> signed = new TreeMap<>();
-        // The canonical request has one space for each run of white space; the header is sent as it is.
+        // The canonical request collapses each run of whitespace to one space. The header is sent unchanged.
         headers.forEach((name, value) ->
                 signed.put(name.toLowerCase(Locale.ROOT), value.strip().replaceAll("\\s+", " ")));
         signed.put("host", url.getRawAuthority());
@@ -59,15 +63,15 @@ record AwsSigner(AwsKeys keys, Instant now) {
         signed.forEach(
                 (name, value) -> request.append(name).append(':').append(value).append('\n'));
         request.append('\n').append(names).append('\n').append(hash(body));
-        String scope = String.join("/", place) + "/aws4_request";
+        String scope = String.join("/", scopeParts) + "/aws4_request";
         byte[] key = ("AWS4" + keys.secret()).getBytes(StandardCharsets.UTF_8);
-        for (String part : place) {
-            key = code(key, part);
+        for (String part : scopeParts) {
+            key = hmac(key, part);
         }
-        key = code(key, "aws4_request");
+        key = hmac(key, "aws4_request");
         String text = ALGORITHM + "\n" + headers.get("X-Amz-Date") + "\n" + scope + "\n" + hash(request.toString());
         return ALGORITHM + " Credential=" + keys.id() + "/" + scope + ", SignedHeaders=" + names + ", Signature="
-                + HexFormat.of().formatHex(code(key, text));
+                + HexFormat.of().formatHex(hmac(key, text));
     }
 
     private static String hash(String text) {
@@ -75,17 +79,17 @@ record AwsSigner(AwsKeys keys, Instant now) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
-    private static byte[] code(byte[] key, String text) {
+    private static byte[] hmac(byte[] key, String text) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
             return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
+            throw new IllegalStateException("HmacSHA256 is not available", e);
         }
     }
 }

@@ -6,7 +6,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import java.io.IOException;
 
-/** The flags that say what vouches for the user: a file, or keys of AWS. */
+/** The flags that select the login credential: a bearer token file or AWS credentials. */
 final class BearerFlags {
 
     private final Setting<String> file;
@@ -22,7 +22,7 @@ final class BearerFlags {
         aws = new AwsFlags(flags);
     }
 
-    /** What the auth method is shown. */
+    /** Returns the bearer token to present to the auth method. */
     String read(Terminal terminal) throws LoginException {
         aws.check(!file.get().isEmpty());
         if (aws.makesToken()) {

@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code login}: exchanges what somebody else vouches for into a token. */
+/** {@code login}: exchanges a credential from another system for an ACL token. */
 public final class LoginCommand implements Command {
 
     private final FlagSet own = new FlagSet();
@@ -78,11 +78,11 @@ public final class LoginCommand implements Command {
         }
         try {
             byte[] json = IndentedJson.inOneLine(body);
-            Object answer = client.send("POST", requests.target("/v1/acl/login", terminal), json)
+            Object response = client.send("POST", requests.target("/v1/acl/login", terminal), json)
                     .json();
-            String token = Fields.text(Fields.object(answer), "SecretID");
+            String token = Fields.text(Fields.object(response), "SecretID");
             if (token.isEmpty()) {
-                throw new ClientException("the answer has no token");
+                throw new ClientException("the response contains no token");
             }
             return token;
         } catch (ClientException e) {
@@ -95,15 +95,15 @@ public final class LoginCommand implements Command {
         return requests.help("""
             Usage: praetor login [options]
 
-              Gets a token from an auth method and writes it into a file, which -token-file
-              takes. What vouches for you comes from another file, such as the token that
-              Kubernetes gives to a pod:
+              Logs in with an auth method and writes the new ACL token to a file that you
+              can pass to -token-file. The credential comes from a bearer token file, such
+              as a Kubernetes service account token:
 
                   $ praetor login -method=minikube -token-sink-file=token \\
                         -bearer-token-file=/var/run/secrets/kubernetes.io/serviceaccount/token
                   $ praetor members -token-file=token
 
-              "praetor logout" gives the token back.\
+              Run "praetor logout" to delete the token when you are done.\
             """);
     }
 }

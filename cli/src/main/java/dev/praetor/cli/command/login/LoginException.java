@@ -1,6 +1,6 @@
 package dev.praetor.cli.command.login;
 
-/** Why a login fails. The message is what the user is told; it holds no credential. */
+/** A login failed. The message is shown to the user and never contains a credential. */
 final class LoginException extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -8,7 +8,7 @@ import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import java.util.List;
 
-/** {@code logout}: deletes the token that it is called with. */
+/** {@code logout}: deletes the token that the command authenticates with. */
 public final class LogoutCommand implements Command {
 
     private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
@@ -42,8 +42,8 @@ public final class LogoutCommand implements Command {
         return requests.help("""
             Usage: praetor logout [options]
 
-              Deletes the token that it is called with. Only tokens that "praetor login" gave
-              out can be deleted in this way.
+              Deletes the token that the command authenticates with. This works only for
+              tokens created by "praetor login".
 
                   $ praetor logout -token-file=token\
             """);

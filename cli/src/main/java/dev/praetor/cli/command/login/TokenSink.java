@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The file that a token is written to. Nobody but its owner may read it at any moment, and who reads it sees the old token or the new one, never a part. What
- * is no file, such as {@code /dev/stdout} or a named pipe, is written to as it is. It is opened before there is a token, so that none is lost when there is no
- * place for it. Used by one thread.
+ * The file that receives the token. It is readable only by its owner at all times and is replaced atomically. Special
+ * files such as {@code /dev/stdout} and named pipes are written directly. The sink is opened before logging in, so that
+ * no token is created if it cannot be stored. Not thread-safe.
  */
 final class TokenSink implements AutoCloseable {
 
@@ -35,9 +35,9 @@ final class TokenSink implements AutoCloseable {
     }
 
     /**
-     * Opens it. Missing folders are made.
+     * Opens the sink, creating parent directories as needed.
      *
-     * @throws IOException with a message for the user
+     * @throws IOException with a user-facing message
      */
     static TokenSink open(String name) throws IOException {
         Path file = Path.of(name);
@@ -51,30 +51,33 @@ final class TokenSink implements AutoCloseable {
             if (file.getParent() != null) {
                 Files.createDirectories(file.getParent());
             }
-            Path beside = file.resolveSibling(file.getFileName() + "-" + UUID.randomUUID() + ".tmp");
+            Path temporary = file.resolveSibling(file.getFileName() + "-" + UUID.randomUUID() + ".tmp");
             Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-            return new TokenSink(file, beside, FileChannel.open(beside, options, OWNER_ONLY));
+            return new TokenSink(file, temporary, FileChannel.open(temporary, options, OWNER_ONLY));
         } catch (IOException e) {
             throw new IOException("open " + name + ": " + FileErrors.reason(e), e);
         }
     }
 
-    /** Whether it is no file, or a link such as {@code /dev/stdout} to something that this process has open. */
+    /**
+     * Whether the path is a special file, or a link such as {@code /dev/stdout} to one of this process's file
+     * descriptors.
+     */
     private static boolean isDevice(Path file) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             return true;
         }
-        Path folder = file.toAbsolutePath().getParent();
+        Path directory = file.toAbsolutePath().getParent();
         return (Files.isSymbolicLink(file) && Files.readSymbolicLink(file).startsWith("/proc"))
-                || (folder != null
-                        && Files.exists(folder)
-                        && folder.toRealPath().startsWith("/proc"));
+                || (directory != null
+                        && Files.exists(directory)
+                        && directory.toRealPath().startsWith("/proc"));
     }
 
     /**
-     * Writes the token and puts it in place.
+     * Writes the token and moves the file into place.
      *
-     * @throws IOException with a message for the user
+     * @throws IOException with a user-facing message
      */
     void keep(String token) throws IOException {
         try {
@@ -91,7 +94,7 @@ final class TokenSink implements AutoCloseable {
         }
     }
 
-    /** Leaves nothing behind that was not kept. */
+    /** Deletes the temporary file unless {@link #keep} has moved it into place. */
     @Override
     public void close() throws IOException {
         out.close();

@@ -1,4 +1,4 @@
-/** Getting a token from an auth method, and giving it back. */
+/** The {@code login} and {@code logout} commands. */
 @NullMarked
 package dev.praetor.cli.command.login;
 

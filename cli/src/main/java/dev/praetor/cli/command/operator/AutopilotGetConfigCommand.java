@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code operator autopilot get-config}: the settings by which the leader looks after the servers. */
+/** {@code operator autopilot get-config}: shows the autopilot configuration. */
 public final class AutopilotGetConfigCommand implements Command {
 
     static final String PATH = "/v1/operator/autopilot/configuration";
@@ -55,7 +55,7 @@ public final class AutopilotGetConfigCommand implements Command {
         return requests.help("""
             Usage: praetor operator autopilot get-config [options]
 
-              Shows by which settings the leader looks after the servers.\
+              Shows the autopilot configuration.\
             """);
     }
 }

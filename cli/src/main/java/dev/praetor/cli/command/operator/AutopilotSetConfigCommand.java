@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code operator autopilot set-config}: changes those of autopilot's settings that are given, unless somebody else did meanwhile. */
+/** {@code operator autopilot set-config}: updates the given autopilot settings with check-and-set. */
 public final class AutopilotSetConfigCommand implements Command {
 
     private final FlagSet own = new FlagSet();
@@ -75,8 +75,8 @@ public final class AutopilotSetConfigCommand implements Command {
             Target target = requests.inDatacenter(AutopilotGetConfigCommand.PATH)
                     .with("cas", Fields.number(settings, "ModifyIndex"));
             byte[] body = changed(settings).getBytes(StandardCharsets.UTF_8);
-            String answer = agent.put(target, body).requireSuccess().text();
-            if (!answer.contains("true")) {
+            String response = agent.put(target, body).requireSuccess().text();
+            if (!response.contains("true")) {
                 terminal.error().println("Configuration could not be atomically updated, please try again");
                 return 1;
             }
@@ -88,19 +88,19 @@ public final class AutopilotSetConfigCommand implements Command {
         return 0;
     }
 
-    /** All settings as JSON, those that are given in place of those that are set. */
-    private String changed(Map<String, @Nullable Object> set) {
+    /** Returns the current settings as JSON, overridden by the flags that are set. */
+    private String changed(Map<String, @Nullable Object> current) {
         Map<String, String> fields = new LinkedHashMap<>();
-        fields.put("CleanupDeadServers", flag(cleanup, set, "CleanupDeadServers"));
-        fields.put("LastContactThreshold", duration(contact, set, "LastContactThreshold"));
-        fields.put("MaxTrailingLogs", number(trailing, set, "MaxTrailingLogs"));
-        fields.put("MinQuorum", number(quorum, set, "MinQuorum"));
-        fields.put("ServerStabilizationTime", duration(stabilization, set, "ServerStabilizationTime"));
-        fields.put("RedundancyZoneTag", text(zone, set, "RedundancyZoneTag"));
-        fields.put("DisableUpgradeMigration", flag(migration, set, "DisableUpgradeMigration"));
-        fields.put("UpgradeVersionTag", text(version, set, "UpgradeVersionTag"));
-        fields.put("CreateIndex", Fields.number(set, "CreateIndex"));
-        fields.put("ModifyIndex", Fields.number(set, "ModifyIndex"));
+        fields.put("CleanupDeadServers", flag(cleanup, current, "CleanupDeadServers"));
+        fields.put("LastContactThreshold", duration(contact, current, "LastContactThreshold"));
+        fields.put("MaxTrailingLogs", number(trailing, current, "MaxTrailingLogs"));
+        fields.put("MinQuorum", number(quorum, current, "MinQuorum"));
+        fields.put("ServerStabilizationTime", duration(stabilization, current, "ServerStabilizationTime"));
+        fields.put("RedundancyZoneTag", text(zone, current, "RedundancyZoneTag"));
+        fields.put("DisableUpgradeMigration", flag(migration, current, "DisableUpgradeMigration"));
+        fields.put("UpgradeVersionTag", text(version, current, "UpgradeVersionTag"));
+        fields.put("CreateIndex", Fields.number(current, "CreateIndex"));
+        fields.put("ModifyIndex", Fields.number(current, "ModifyIndex"));
         StringBuilder body = new StringBuilder();
         fields.forEach((name, value) -> body.append(body.isEmpty() ? "{\"" : ",\"")
                 .append(name)
@@ -109,20 +109,20 @@ public final class AutopilotSetConfigCommand implements Command {
         return body.append('}').toString();
     }
 
-    private static String flag(Setting<Boolean> given, Map<String, @Nullable Object> set, String name) {
-        return String.valueOf(given.isGiven() ? given.get() : Boolean.TRUE.equals(set.get(name)));
+    private static String flag(Setting<Boolean> given, Map<String, @Nullable Object> current, String name) {
+        return String.valueOf(given.isGiven() ? given.get() : Boolean.TRUE.equals(current.get(name)));
     }
 
-    private static String number(Setting<Long> given, Map<String, @Nullable Object> set, String name) {
-        return given.isGiven() ? Long.toUnsignedString(given.get()) : Fields.number(set, name);
+    private static String number(Setting<Long> given, Map<String, @Nullable Object> current, String name) {
+        return given.isGiven() ? Long.toUnsignedString(given.get()) : Fields.number(current, name);
     }
 
-    private static String duration(Setting<Duration> given, Map<String, @Nullable Object> set, String name) {
-        return quoted(given.isGiven() ? GoDuration.format(given.get()) : Fields.text(set, name));
+    private static String duration(Setting<Duration> given, Map<String, @Nullable Object> current, String name) {
+        return quoted(given.isGiven() ? GoDuration.format(given.get()) : Fields.text(current, name));
     }
 
-    private static String text(Setting<String> given, Map<String, @Nullable Object> set, String name) {
-        return quoted(given.isGiven() ? given.get() : Fields.text(set, name));
+    private static String text(Setting<String> given, Map<String, @Nullable Object> current, String name) {
+        return quoted(given.isGiven() ? given.get() : Fields.text(current, name));
     }
 
     private static String quoted(String text) {
@@ -136,8 +136,7 @@ public final class AutopilotSetConfigCommand implements Command {
         return requests.help("""
             Usage: praetor operator autopilot set-config [options]
 
-              Changes settings by which the leader looks after the servers. Those that are not
-              given stay as they are.\
+              Updates the autopilot configuration. Settings that you omit keep their values.\
             """);
     }
 }

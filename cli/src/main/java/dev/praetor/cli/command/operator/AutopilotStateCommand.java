@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** {@code operator autopilot state}: what the leader thinks of the servers' health. */
+/** {@code operator autopilot state}: shows the health of the servers as the leader sees it. */
 public final class AutopilotStateCommand implements Command {
 
-    /** Lines of a server: how they are called and which field they show. */
+    /** The label and JSON field of each line printed for a server. */
     private static final String[][] LINES = {
         {"Name", "Name"},
         {"Address", "Address"},
@@ -126,11 +126,12 @@ public final class AutopilotStateCommand implements Command {
 
     @Override
     public String help() {
-        // The first line is Consul's (cli.md section 1): programs compare it.
+        // The usage line names get-config, as Consul's does (cli.md section 1). Programs compare it.
         return requests.help("""
             Usage: praetor operator autopilot get-config [options]
 
-              Shows what the leader thinks of the health of each server, and how many may fail.\
+              Shows the health of each server as the leader sees it, and how many servers
+              can fail without losing quorum.\
             """);
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code operator raft list-peers}: the servers that Raft counts, in their order. */
+/** {@code operator raft list-peers}: lists the Raft peers in configuration order. */
 public final class RaftListPeersCommand implements Command {
 
     private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
@@ -77,7 +77,8 @@ public final class RaftListPeersCommand implements Command {
         return requests.help("""
             Usage: praetor operator raft list-peers [options]
 
-              Lists the servers that Raft counts.\
+              Lists the servers in the Raft configuration, with their state and voting
+              status.\
             """);
     }
 }

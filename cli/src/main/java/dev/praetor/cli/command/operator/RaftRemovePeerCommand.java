@@ -10,13 +10,12 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import java.util.List;
 
-/** {@code operator raft remove-peer}: takes a server that is gone out of those that Raft counts. */
+/** {@code operator raft remove-peer}: removes a dead server from the Raft configuration. */
 public final class RaftRemovePeerCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> address =
-            own.string("address", "", "The address to remove from the Raft configuration.");
-    private final Setting<String> id = own.string("id", "", "The ID to remove from the Raft configuration.");
+    private final Setting<String> address = own.string("address", "", "Address (IP:port) of the server to remove.");
+    private final Setting<String> id = own.string("id", "", "Node ID of the server to remove.");
     private final ScopedRequests requests = new ScopedRequests(own, 0);
 
     @Override
@@ -53,9 +52,9 @@ public final class RaftRemovePeerCommand implements Command {
         return requests.help("""
             Usage: praetor operator raft remove-peer [options]
 
-              Takes a server out of those that Raft counts, by its address or its ID. That is
-              for servers that are gone and that autopilot did not take out; a server that is
-              to go is better made to leave.\
+              Removes a server from the Raft configuration by address or ID. Use this for
+              dead servers that autopilot has not cleaned up. To remove a running server,
+              use "praetor leave" instead.\
             """);
     }
 }

@@ -11,11 +11,11 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import java.util.List;
 
-/** {@code operator raft transfer-leader}: has another server lead. */
+/** {@code operator raft transfer-leader}: transfers leadership to another server. */
 public final class RaftTransferLeaderCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> id = own.string("id", "", "The ID of the node to transfer leadership to.");
+    private final Setting<String> id = own.string("id", "", "Node ID of the server that should become the leader.");
     private final ScopedRequests requests = new ScopedRequests(own, 0);
 
     @Override
@@ -29,9 +29,9 @@ public final class RaftTransferLeaderCommand implements Command {
             target.with("id", id.get());
         }
         try {
-            Object answer = agent.send("POST", target, new byte[0]).json();
-            if (!Boolean.TRUE.equals(Fields.object(answer).get("Success"))) {
-                throw new ClientException("the server did not succeed");
+            Object response = agent.send("POST", target, new byte[0]).json();
+            if (!Boolean.TRUE.equals(Fields.object(response).get("Success"))) {
+                throw new ClientException("the server reported a failure");
             }
         } catch (ClientException e) {
             terminal.error().println("Error transfering leadership: Failed to transfer leadership " + e.getMessage());
@@ -46,7 +46,8 @@ public final class RaftTransferLeaderCommand implements Command {
         return requests.help("""
             Usage: praetor operator raft transfer-leader [options]
 
-              Has another server lead, the one with the given ID or any.\
+              Transfers Raft leadership to the server with the given ID, or to another voter
+              if no ID is given.\
             """);
     }
 }

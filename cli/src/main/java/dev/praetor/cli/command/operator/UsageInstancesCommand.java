@@ -15,16 +15,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** {@code operator usage instances}: how many services, instances and nodes there are. */
+/** {@code operator usage instances}: counts services, service instances and nodes. */
 public final class UsageInstancesCommand implements Command {
 
     private final FlagSet own = new FlagSet();
     private final Setting<Boolean> billable =
-            own.bool("billable", "Display only billable service info. Cannot be used with -connect.");
+            own.bool("billable", "Shows only billable services. Conflicts with -connect.");
     private final Setting<Boolean> connect =
-            own.bool("connect", "Display only Connect service info.Cannot be used with -billable.");
-    private final Setting<Boolean> everywhere =
-            own.bool("all-datacenters", "Display service counts from all datacenters.");
+            own.bool("connect", "Shows only service mesh (Connect) services. Conflicts with -billable.");
+    private final Setting<Boolean> allDatacenters =
+            own.bool("all-datacenters", "Counts all federated datacenters instead of only one.");
     private final ScopedRequests requests = new ScopedRequests(own, 0);
 
     @Override
@@ -46,14 +46,14 @@ public final class UsageInstancesCommand implements Command {
             return 1;
         }
         Target target = requests.read("/v1/operator/usage", terminal);
-        if (everywhere.get()) {
+        if (allDatacenters.get()) {
             target.with("global", "");
         }
         try {
-            Map<String, @Nullable Object> answer =
+            Map<String, @Nullable Object> response =
                     Fields.object(agent.get(target).json());
             SortedMap<String, Map<String, @Nullable Object>> usage = new TreeMap<>();
-            Fields.object(answer.get("Usage")).forEach((name, each) -> usage.put(name, Fields.object(each)));
+            Fields.object(response.get("Usage")).forEach((name, each) -> usage.put(name, Fields.object(each)));
             terminal.out().print(text(usage));
             return 0;
         } catch (ClientException e) {
@@ -83,7 +83,7 @@ public final class UsageInstancesCommand implements Command {
 
     private UsageTable billable(SortedMap<String, Map<String, @Nullable Object>> usage) {
         UsageTable table = new UsageTable();
-        if (!everywhere.get()) {
+        if (!allDatacenters.get()) {
             table.row("Services", "Service instances");
             usage.values()
                     .forEach(each -> table.row(
@@ -109,7 +109,7 @@ public final class UsageInstancesCommand implements Command {
 
     private UsageTable connect(SortedMap<String, Map<String, @Nullable Object>> usage) {
         UsageTable table = new UsageTable();
-        if (!everywhere.get()) {
+        if (!allDatacenters.get()) {
             table.row("Type", "Service instances");
             usage.values().forEach(each -> kinds(each).forEach((kind, count) -> table.row(kind, "" + count)));
             return table;
@@ -145,7 +145,8 @@ public final class UsageInstancesCommand implements Command {
         return requests.help("""
             Usage: praetor operator usage instances [options]
 
-              Counts services, their instances and nodes, in this datacenter or in all.
+              Counts the services, service instances and nodes in one datacenter or in all
+              of them.
 
                   $ praetor operator usage instances -all-datacenters\
             """);

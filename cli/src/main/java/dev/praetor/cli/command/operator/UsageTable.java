@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A table laid out as by Go's {@code text/tabwriter} with a padding of six spaces. A column is as wide as its widest
- * cell within neighbouring rows that have this column; the last cell of a row does not count. Used by one thread.
+ * A table laid out like Go's {@code text/tabwriter} with six spaces of padding. A column is as wide as its widest cell
+ * among the adjacent rows that have that column. The last cell of a row is ignored. Not thread-safe.
  */
 final class UsageTable {
 
@@ -13,7 +13,7 @@ final class UsageTable {
 
     private final List<String[]> rows = new ArrayList<>();
 
-    /** Adds a row. Its last cell gets no padding; add an empty cell behind it where padding is wanted. */
+    /** Adds a row. The last cell is not padded; append an empty cell to pad it. */
     void row(String... cells) {
         rows.add(cells);
     }
@@ -34,7 +34,7 @@ final class UsageTable {
         return out.toString();
     }
 
-    /** The width of a column in the rows around one that have it. */
+    /** Returns the width of a column within the block of adjacent rows that have it. */
     private int width(int row, int column) {
         int first = row;
         while (first > 0 && has(first - 1, column)) {

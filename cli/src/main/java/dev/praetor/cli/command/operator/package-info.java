@@ -1,4 +1,4 @@
-/** Commands for those who run the servers (cli.md section 2.5). */
+/** The {@code operator} commands (cli.md section 2.5). */
 @NullMarked
 package dev.praetor.cli.command.operator;
 

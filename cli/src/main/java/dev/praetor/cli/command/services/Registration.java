@@ -12,27 +12,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service of a configuration file in the form in which an agent takes it over HTTP: names as in Go, one list of
- * checks. Pure.
+ * Converts a service definition from a configuration file to the body of an HTTP registration, with Go-style field
+ * names and a single list of checks.
  */
 final class Registration {
 
-    /** Words of names that Go writes in capitals. */
-    private static final Set<String> CAPITALS =
+    /** Initialisms that Go field names capitalize. */
+    private static final Set<String> INITIALISMS =
             Set.of("id", "http", "tcp", "udp", "ttl", "tls", "grpc", "h2ping", "os");
 
-    /** Keys below which names are the user's own. */
+    /** Keys whose nested keys are user-defined and must not be renamed. */
     private static final Set<String> OPAQUE = Set.of("meta", "header", "config", "arguments");
 
-    /** Keys that belong to the agent which reads the file. */
-    private static final Set<String> OF_THE_FILE = Set.of("token", "service_id");
+    /** Keys that apply only to an agent loading the file, and are not sent. */
+    private static final Set<String> FILE_ONLY = Set.of("token", "service_id");
 
     private Registration() {}
 
     /**
-     * The body of the request.
+     * Builds the request body.
      *
-     * @param service as decoded from a file
+     * @param service the service as decoded from a file
      */
     static byte[] body(Map<String, Object> service) {
         Map<String, @Nullable Object> all = new LinkedHashMap<>(service);
@@ -69,20 +69,20 @@ final class Registration {
         Map<String, @Nullable Object> changed = new LinkedHashMap<>();
         tree.forEach((key, value) -> {
             String name = String.valueOf(key);
-            if (!OF_THE_FILE.contains(name)) {
-                changed.put(goName(name), below(name, value));
+            if (!FILE_ONLY.contains(name)) {
+                changed.put(goName(name), convertValue(name, value));
             }
         });
         return changed;
     }
 
-    private static @Nullable Object below(String key, @Nullable Object value) {
+    private static @Nullable Object convertValue(String key, @Nullable Object value) {
         if (OPAQUE.contains(key)) {
             return plain(value);
         }
         if (key.equals("tagged_addresses") && value instanceof Map<?, ?> addresses) {
             Map<String, @Nullable Object> changed = new LinkedHashMap<>();
-            addresses.forEach((name, address) -> changed.put(String.valueOf(name), below("", address)));
+            addresses.forEach((name, address) -> changed.put(String.valueOf(name), convertValue("", address)));
             return changed;
         }
         if (key.equals("sidecar_service") && value instanceof Map<?, ?> sidecar) {
@@ -95,7 +95,7 @@ final class Registration {
         };
     }
 
-    /** A value whose names are the user's own. */
+    /** Converts a value without renaming its keys. */
     private static @Nullable Object plain(@Nullable Object value) {
         return switch (value) {
             case Map<?, ?> map -> {
@@ -128,14 +128,14 @@ final class Registration {
 
     private static List<@Nullable Object> list(List<?> list) {
         List<@Nullable Object> changed = new ArrayList<>();
-        list.forEach(item -> changed.add(below("", item)));
+        list.forEach(item -> changed.add(convertValue("", item)));
         return changed;
     }
 
     private static String goName(String key) {
         StringBuilder name = new StringBuilder();
         for (String word : key.split("_", -1)) {
-            if (CAPITALS.contains(word)) {
+            if (INITIALISMS.contains(word)) {
                 name.append(word.toUpperCase(Locale.ROOT));
             } else if (!word.isEmpty()) {
                 name.append(Character.toUpperCase(word.charAt(0))).append(word, 1, word.length());

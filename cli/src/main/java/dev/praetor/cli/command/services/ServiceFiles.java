@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the services out of configuration files. The files are whole configurations of an agent and checked as such,
- * as by Consul; what else stands in them is left alone.
+ * Reads service definitions from configuration files. As in Consul, the files are validated as complete agent
+ * configurations, and their other settings are ignored.
  */
 final class ServiceFiles {
 
     private ServiceFiles() {}
 
     /**
-     * The services of all files together, as decoded.
+     * Returns the decoded services from all files.
      *
      * @param paths files and directories
-     * @param terminal receives the warnings about the files
-     * @throws ConfigException with Consul's text, when any file is faulty
+     * @param terminal receives warnings about the files
+     * @throws ConfigException with Consul's message if any file is invalid
      */
     static List<Map<String, Object>> read(List<String> paths, Terminal terminal) throws ConfigException {
         ConfigSources sources =
@@ -32,7 +32,7 @@ final class ServiceFiles {
         return config.services();
     }
 
-    /** A text of a service, empty when it has none. */
+    /** Returns a string field of a service, or an empty string if it is missing. */
     static String text(Map<String, Object> service, String key) {
         return service.get(key) instanceof String text ? text : "";
     }

@@ -14,13 +14,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** {@code services deregister}: takes the services of configuration files, or one by its ID, back from the agent; with {@code -node}, out of any node. */
+/**
+ * {@code services deregister}: deregisters services from the agent, by file or by ID. With {@code -node}, deregisters a
+ * service from any node.
+ */
 public final class ServicesDeregisterCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> id = own.string("id", "", "The ID of the service.");
+    private final Setting<String> id = own.string("id", "", "ID of the service to deregister.");
     private final Setting<String> node =
-            own.string("node", "", "The node that has the service, for one of another agent. Takes -id.");
+            own.string("node", "", "Node to deregister the service from, if it is not the agent's own. Requires -id.");
     private final ScopedRequests requests = new ScopedRequests(own, 2);
 
     @Override
@@ -39,7 +42,7 @@ public final class ServicesDeregisterCommand implements Command {
             return 1;
         }
         if (!node.get().isEmpty()) {
-            return removeElsewhere(terminal);
+            return deregisterFromNode(terminal);
         }
         List<Map<String, Object>> services;
         try {
@@ -52,7 +55,7 @@ public final class ServicesDeregisterCommand implements Command {
         return agent == null ? 1 : deregister(agent, services, terminal);
     }
 
-    private int removeElsewhere(Terminal terminal) {
+    private int deregisterFromNode(Terminal terminal) {
         if (id.get().isEmpty()) {
             terminal.error().println("Service deregistration with -node requires -id.");
             return 1;
@@ -62,9 +65,9 @@ public final class ServicesDeregisterCommand implements Command {
             return 1;
         }
         Map<String, @Nullable Object> body = new TreeMap<>(Map.of("Node", node.get(), "ServiceID", id.get()));
-        @Nullable Object answer;
+        @Nullable Object response;
         try {
-            answer = agent.put(requests.target("/v1/praetor/remove", terminal), Registration.json(body))
+            response = agent.put(requests.target("/v1/praetor/remove", terminal), Registration.json(body))
                     .json();
         } catch (ClientException e) {
             terminal.error()
@@ -73,7 +76,7 @@ public final class ServicesDeregisterCommand implements Command {
             return 1;
         }
         terminal.out().println("Deregistered service: " + id.get());
-        if (answer instanceof Map<?, ?> told && told.get("Note") instanceof String note && !note.isEmpty()) {
+        if (response instanceof Map<?, ?> fields && fields.get("Note") instanceof String note && !note.isEmpty()) {
             terminal.error().println(note);
         }
         return 0;
@@ -104,13 +107,13 @@ public final class ServicesDeregisterCommand implements Command {
         return requests.help("""
             Usage: praetor services deregister [options] [FILE...]
 
-              Takes services back from the agent that they were registered with: those of the
-              files they were registered from, or one by its ID.
+              Deregisters services from the agent. Pass the files that they were registered
+              from, or a service ID.
 
                   $ praetor services deregister web.hcl
                   $ praetor services deregister -id=web-1
 
-              With -node a service of any node, whether its agent is alive or not:
+              With -node, deregisters a service from any node, even if its agent is down:
 
                   $ praetor services deregister -node=web1 -id=web-1\
             """);

@@ -14,10 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code services register}: registers the services of configuration files, or one that flags describe, with the
- * agent.
- */
+/** {@code services register}: registers services with the agent, from configuration files or from flags. */
 public final class ServicesRegisterCommand implements Command {
 
     private record Body(String service, byte[] json) {}
@@ -137,15 +134,15 @@ public final class ServicesRegisterCommand implements Command {
         return requests.help("""
             Usage: praetor services register [options] [FILE...]
 
-              Registers services with the agent: those of the files, which are JSON or HCL as
-              in an agent's configuration, or one that the flags describe. The agent keeps
-              them until they are deregistered.
+              Registers services with the agent. They stay registered until you deregister
+              them.
 
-              From a file:
+              Register the services in HCL or JSON files, written as in an agent's
+              configuration:
 
                   $ praetor services register web.hcl
 
-              From flags:
+              Register a single service from flags:
 
                   $ praetor services register -name=web -port=8080 -tag=v2\
             """);

@@ -4,13 +4,13 @@ import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
 
-/** The value of {@code -tagged-address}: a host and a port, an IPv6 address in brackets. */
+/** The value of {@code -tagged-address}: a host and port, with IPv6 addresses in brackets. */
 record TaggedAddress(String host, int port) {
 
     /**
-     * Reads one.
+     * Parses {@code host:port}.
      *
-     * @throws IllegalArgumentException with Go's text
+     * @throws IllegalArgumentException with Go's message
      */
     static TaggedAddress parse(String text) {
         GoHostPort parts;

@@ -1,4 +1,4 @@
-/** The commands that register services with an agent and take them back. */
+/** The {@code services} commands. */
 @NullMarked
 package dev.praetor.cli.command.services;
 

@@ -9,12 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Opens archives, with errors in Go's words. */
+/** Opens snapshot files, reporting errors with Go's wording. */
 final class ArchiveFile {
 
     private ArchiveFile() {}
 
-    /** @throws IOException {@code open <file>: <reason>} */
+    /**
+     * Opens a snapshot file for reading.
+     *
+     * @throws IOException with the message {@code open <file>: <reason>}
+     */
     static InputStream open(String name) throws IOException {
         if (name.isEmpty()) {
             throw new IOException("open : no such file or directory");
@@ -32,7 +36,7 @@ final class ArchiveFile {
         }
     }
 
-    /** A directory opens well and fails when it is read. */
+    /** As in Go, opening a directory succeeds and reading it fails. */
     private static final class Directory extends FilterInputStream {
 
         private final String name;

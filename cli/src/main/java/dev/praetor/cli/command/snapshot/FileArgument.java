@@ -6,12 +6,15 @@ import dev.praetor.cli.flag.FlagSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The only argument of the snapshot commands. */
+/** The FILE argument of the snapshot commands. */
 final class FileArgument {
 
     private FileArgument() {}
 
-    /** As {@link #of}, for commands that ask no agent: like Consul's they tell of a wrong flag before the list of flags and again behind it. */
+    /**
+     * Parses the flags, then behaves like {@link #of}. For commands that do not contact an agent; as in Consul, they
+     * print a flag error both before and after the flag list.
+     */
     static @Nullable String parse(List<String> arguments, FlagSet flags, Terminal terminal) {
         try {
             return of(flags.parse(arguments), terminal);
@@ -22,7 +25,7 @@ final class FileArgument {
         }
     }
 
-    /** The name of the file; {@code null} after telling that there is none, or too many. */
+    /** Returns the file name, or null after printing an error if there is not exactly one argument. */
     static @Nullable String of(List<String> arguments, Terminal terminal) {
         if (arguments.isEmpty()) {
             terminal.error().println("Missing FILE argument");

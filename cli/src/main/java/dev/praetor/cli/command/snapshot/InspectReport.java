@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/** What {@code snapshot inspect} prints, as tables or as JSON (cli.md section 2.5). */
+/** Formats the output of {@code snapshot inspect} as tables or JSON (cli.md section 2.5). */
 final class InspectReport {
 
     private static final int PADDING = 6;
@@ -21,7 +21,6 @@ final class InspectReport {
         this.state = state;
     }
 
-    /** Tables. */
     String pretty() {
         StringBuilder out = new StringBuilder();
         line(out, "ID", meta.id());
@@ -78,7 +77,7 @@ final class InspectReport {
         return text + " ".repeat(Math.max(0, width - width(text)));
     }
 
-    /** A size with one digit behind the point, if it is not zero. */
+    /** Formats a size with one decimal place, omitted if it is zero. */
     static String size(long bytes) {
         if (bytes < 1024) {
             return bytes == 0 ? "0" : bytes + "B";
@@ -93,7 +92,7 @@ final class InspectReport {
         return (text.endsWith(".0") ? text.substring(0, text.length() - 2) : text) + UNITS[unit];
     }
 
-    /** JSON, indented by three. */
+    /** Returns the report as JSON, indented by three spaces. */
     String json() {
         StringBuilder out = new StringBuilder("{\n   \"Meta\": {\n      \"ID\": ");
         JsonText.quote(out, meta.id());

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts the records of each type in a state and their bytes and, if asked for, those of keys by the first parts of
- * their names. As in Consul, the bytes of the header are added to the first record. Used by one thread.
+ * Counts a snapshot's records and bytes by type and, optionally, KV entries by key prefix. As in Consul, the header's
+ * bytes count toward the first record. Not thread-safe.
  */
 final class InspectedState {
 
     private static final int KEYS = RecordType.KVS.number();
 
-    /** A line of a table. */
+    /** A row of a report table. */
     record Row(Bytes name, long sum, long count) {}
 
     private final boolean details;
@@ -35,11 +35,11 @@ final class InspectedState {
     private long keyTotal;
 
     /**
-     * Makes an empty one.
+     * Creates an instance with no counts.
      *
-     * @param details whether keys are counted
-     * @param depth by how many parts between slashes
-     * @param filter what keys that are counted begin with
+     * @param details whether to count KV entries by prefix
+     * @param depth the number of path segments to group keys by
+     * @param filter only keys with this prefix are counted
      */
     InspectedState(boolean details, long depth, String filter) {
         this.details = details;
@@ -47,7 +47,7 @@ final class InspectedState {
         this.filter = Bytes.of(filter);
     }
 
-    /** Counts a whole state. */
+    /** Counts all records in a snapshot's state stream. */
     void read(InputStream state) throws IOException {
         StateStream stream = new StateStream(state, RecordNames::of);
         long header = stream.header().length;
@@ -71,13 +71,13 @@ final class InspectedState {
             throw new IOException("failed to decode msg type KVS, error " + damaged.getMessage(), damaged);
         }
         if (entry.key().startsWith(filter)) {
-            add(keys, beginning(entry.key()), size);
+            add(keys, prefixOf(entry.key()), size);
             keyTotal += size;
         }
     }
 
-    /** Up to the slash that ends so many parts. */
-    private Bytes beginning(Bytes key) {
+    /** Returns the first {@code depth} segments of a key. */
+    private Bytes prefixOf(Bytes key) {
         int slashes = 0;
         for (int at = 0; at < key.length(); at++) {
             if (key.at(at) == '/' && ++slashes == depth) {
@@ -93,12 +93,12 @@ final class InspectedState {
         row[1]++;
     }
 
-    /** By type, the largest first. */
+    /** The totals by record type, largest first. */
     List<Row> types() {
         return sorted(types);
     }
 
-    /** By beginnings of keys, the largest first. */
+    /** The totals by key prefix, largest first. */
     List<Row> keys() {
         return sorted(keys);
     }

@@ -13,14 +13,18 @@ import dev.praetor.state.snapshot.RecordType;
 import dev.praetor.state.snapshot.StateException;
 
 /**
- * Writes a record as JSON: in the form of the HTTP API when the program knows its type, otherwise with the field
- * names that are stored, and as base 64 where that is impossible.
+ * Writes a snapshot record as JSON. Known types use their HTTP API representation. Other types use the stored field
+ * names, or base64 if they cannot be decoded.
  */
 final class RecordJson {
 
     private RecordJson() {}
 
-    /** @param record the type byte and the value */
+    /**
+     * Converts a record.
+     *
+     * @param record the type byte followed by the value
+     */
     static byte[] of(byte[] record) throws StateException {
         try {
             JsonWriter out = new JsonWriter();
@@ -41,7 +45,7 @@ final class RecordJson {
             case COORDINATES -> out.list(in.list(CoordinateCodec.INSTANCE), CoordinateCodec.INSTANCE);
             case CONFIG_ENTRY -> configEntry(in.rawString(), out);
             case PEERING, PEERING_TRUST_BUNDLE, PEERING_SECRET, RESOURCE -> out.bytes(in.rawString());
-            default -> free(record, out);
+            default -> generic(record, out);
         }
     }
 
@@ -49,19 +53,19 @@ final class RecordJson {
         codec.writeJson(codec.readMsgpack(in), out);
     }
 
-    /** The kind, then its fields. */
+    /** Writes a config entry, which is stored as its kind followed by its fields. */
     private static void configEntry(Bytes nested, JsonWriter out) {
         MsgpackReader in = new MsgpackReader(nested.array());
         in.string();
         try {
             out.any(in.any());
-        } catch (MsgpackException noText) {
-            // Its maps have keys that are no text.
+        } catch (MsgpackException e) {
+            // The entry has maps with non-string keys.
             out.bytes(nested);
         }
     }
 
-    private static void free(byte[] record, JsonWriter out) {
+    private static void generic(byte[] record, JsonWriter out) {
         out.any(new MsgpackReader(record, 1, record.length).any());
     }
 }

@@ -4,7 +4,7 @@ import dev.praetor.state.snapshot.RecordType;
 import dev.praetor.state.snapshot.StateException;
 import java.util.Map;
 
-/** The names of the record types as Consul's commands print them, with those types that never occur in an archive. */
+/** The record type names that Consul's commands print, including types that never appear in a snapshot. */
 final class RecordNames {
 
     private static final Map<Integer, String> LOG_ONLY = Map.ofEntries(

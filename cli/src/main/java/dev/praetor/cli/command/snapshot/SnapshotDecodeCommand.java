@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/** {@code snapshot decode}: prints every record of an archive as a line of JSON. */
+/** {@code snapshot decode}: prints each record of a snapshot as a line of JSON. */
 public final class SnapshotDecodeCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
@@ -22,21 +22,21 @@ public final class SnapshotDecodeCommand implements Command {
         if (file == null) {
             return 1;
         }
-        // The first look finds the archive whole and knows what stands at its beginning, the second prints.
-        StateReport<Terminal> whole = new StateReport<>(terminal);
+        // The first pass verifies the snapshot and reads its metadata. The second prints the records.
+        StateReport<Terminal> verified = new StateReport<>(terminal);
         StateReport<Terminal> printed = new StateReport<>(terminal);
         try (InputStream first = ArchiveFile.open(file);
                 InputStream second = ArchiveFile.open(file)) {
-            whole.read(first, (_, state) -> {});
-            if (whole.problem().isEmpty()) {
-                line(terminal, "SnapshotHeader", JsonWriter.encode(whole.meta(), SnapshotMetaCodec.INSTANCE));
+            verified.read(first, (_, state) -> {});
+            if (verified.problem().isEmpty()) {
+                line(terminal, "SnapshotHeader", JsonWriter.encode(verified.meta(), SnapshotMetaCodec.INSTANCE));
                 printed.read(second, SnapshotDecodeCommand::print);
             }
         } catch (IOException missing) {
             terminal.error().println("Error opening snapshot file: " + missing.getMessage());
             return 1;
         }
-        String problem = whole.problem() + printed.problem();
+        String problem = verified.problem() + printed.problem();
         if (!problem.isEmpty()) {
             terminal.error().println(problem);
             return 1;
@@ -70,8 +70,9 @@ public final class SnapshotDecodeCommand implements Command {
         return Help.of("""
             Usage: praetor snapshot decode [options] FILE
 
-              Prints what is in an archive: a line of JSON about the archive, then one for
-              each record, with its type and its data. Secrets are printed as well.
+              Prints the contents of a snapshot as JSON lines: the snapshot's metadata, then
+              the type and data of each record. The output includes secrets, such as ACL
+              tokens.
 
                   $ praetor snapshot decode backup.snap\
             """, new FlagSet(), flags);

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/** {@code snapshot inspect}: what is in an archive, and how much room it takes. */
+/** {@code snapshot inspect}: shows the number and size of a snapshot's records. */
 public final class SnapshotInspectCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
@@ -58,7 +58,7 @@ public final class SnapshotInspectCommand implements Command {
         return Help.of("""
             Usage: praetor snapshot inspect [options] FILE
 
-              Tells from when an archive is and how many records of each kind it holds.
+              Shows a snapshot's metadata, and the number and size of its records by type.
 
                   $ praetor snapshot inspect backup.snap\
             """, new FlagSet(), flags);

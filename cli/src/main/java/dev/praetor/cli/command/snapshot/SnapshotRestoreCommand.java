@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/** {@code snapshot restore}: sends an archive to the servers, whose whole state it becomes. */
+/** {@code snapshot restore}: uploads a snapshot, which replaces the cluster state. */
 public final class SnapshotRestoreCommand implements Command {
 
     private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
@@ -31,8 +31,8 @@ public final class SnapshotRestoreCommand implements Command {
                     .requireSuccess();
             terminal.out().println("Restored snapshot");
             return 0;
-        } catch (ClientException refused) {
-            terminal.error().println("Error restoring snapshot: " + refused.getMessage());
+        } catch (ClientException e) {
+            terminal.error().println("Error restoring snapshot: " + e.getMessage());
         } catch (IOException missing) {
             terminal.error().println("Error opening snapshot file: " + missing.getMessage());
         }
@@ -44,9 +44,9 @@ public final class SnapshotRestoreCommand implements Command {
         return requests.help("""
             Usage: praetor snapshot restore [options] FILE
 
-              Replaces the whole state of the servers (keys, catalog, sessions, prepared
-              queries, ACLs and the rest) by that in an archive. Either all of it is
-              restored or nothing changes.
+              Replaces the entire cluster state (KV store, catalog, sessions, prepared
+              queries, ACLs and everything else) with the contents of a snapshot. The
+              restore is atomic: if it fails, nothing changes.
 
                   $ praetor snapshot restore backup.snap\
             """);

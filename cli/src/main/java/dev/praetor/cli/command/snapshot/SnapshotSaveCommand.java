@@ -18,8 +18,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code snapshot save}: writes the whole state of the servers into a file. The file gets its name only after the
- * archive in it has been read again and found complete.
+ * {@code snapshot save}: saves a snapshot of the cluster state. The file gets its final name only after it has been
+ * read back and verified.
  */
 public final class SnapshotSaveCommand implements Command {
 
@@ -28,8 +28,8 @@ public final class SnapshotSaveCommand implements Command {
     private final FlagSet own = new FlagSet();
     private final Setting<String> append = own.value(
             "append-filename",
-            "Append filename flag supports the following comma-separated arguments. 1. version, 2. dc. It appends"
-                    + " these values to the filename provided in the command");
+            "Adds the agent's version, its datacenter or both to the file name. Takes a comma-separated "
+                    + "list of version and dc.");
     private final ScopedRequests requests = new ScopedRequests(own, 0);
 
     @Override
@@ -57,11 +57,11 @@ public final class SnapshotSaveCommand implements Command {
                 unverified.rest(client.get(requests.read(PATH, terminal), unverified)
                         .requireSuccess()
                         .body());
-            } catch (ClientException refused) {
+            } catch (ClientException e) {
                 return fail(
                         terminal,
                         unverified.problem().isEmpty()
-                                ? "Error saving snapshot: " + refused.getMessage()
+                                ? "Error saving snapshot: " + e.getMessage()
                                 : "Error writing unverified snapshot file: " + unverified.problem());
             } catch (IOException notWritten) {
                 return fail(terminal, "Error writing unverified snapshot file: " + notWritten.getMessage());
@@ -89,7 +89,7 @@ public final class SnapshotSaveCommand implements Command {
         return 1;
     }
 
-    /** The file's name with what was asked for in front of its extension. */
+    /** Returns the file name with the {@code -append-filename} values inserted before the extension. */
     private String named(ConsulClient client, String file) throws ClientException {
         Map<String, @Nullable Object> self =
                 Fields.object(client.get(new Target("/v1/agent/self")).json());
@@ -109,13 +109,14 @@ public final class SnapshotSaveCommand implements Command {
         return requests.help("""
             Usage: praetor snapshot save [options] FILE
 
-              Writes the whole state of the servers at one moment (keys, catalog, sessions,
-              prepared queries, ACLs and the rest) into a file and verifies it.
+              Saves a point-in-time snapshot of the entire cluster state (KV store, catalog,
+              sessions, prepared queries, ACLs and everything else) to a file, and verifies
+              it.
 
                   $ praetor snapshot save backup.snap
 
-              With -stale any server may answer, from what it knows: for when there is no
-              leader.\
+              With -stale, any server can provide the snapshot from its own state. Use this
+              when the cluster has no leader.\
             """);
     }
 }

@@ -10,10 +10,10 @@ import java.io.InputStream;
 import java.util.Locale;
 
 /**
- * The result of reading the state in an archive, or the reason why that failed. When the archive is damaged and its
- * state cannot be read either, the damage is reported, because it may be the cause. Used by one thread.
+ * The result of reading a snapshot's state, or the reason that it failed. If the archive is corrupt and its state is
+ * unreadable too, the corruption is reported, because it is the likely cause. Not thread-safe.
  *
- * @param <T> what the command makes of it
+ * @param <T> the type of the result
  */
 final class StateReport<T> {
 
@@ -25,14 +25,14 @@ final class StateReport<T> {
         this.result = result;
     }
 
-    /** Reads a state. */
+    /** Reads a state stream into the result. */
     @FunctionalInterface
     interface Reading<T> {
 
         void read(T result, InputStream state) throws IOException;
     }
 
-    /** Reads an archive; what is wrong is said by {@link #problem}. */
+    /** Reads a snapshot. Errors are available from {@link #problem}. */
     void read(InputStream archive, Reading<T> reading) {
         try {
             meta = ArchiveReader.read(archive, state -> {
@@ -58,7 +58,7 @@ final class StateReport<T> {
         }
     }
 
-    /** What is wrong, for the user; empty when nothing is. */
+    /** A user-facing error message, or an empty string on success. */
     String problem() {
         return problem;
     }

@@ -15,9 +15,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that is written beside the one it will become, under that name with {@code .unverified} and more behind. It is
- * made when the first bytes come, readable for its owner alone. {@link #keep} gives it its final name; closing
- * deletes it otherwise. Used by one thread.
+ * A temporary file next to its target, named with an {@code .unverified} suffix. It is created on the first write and
+ * is readable only by its owner. {@link #keep} renames it to the target; otherwise {@link #close} deletes it. Not
+ * thread-safe.
  */
 final class UnverifiedFile extends OutputStream {
 
@@ -26,13 +26,17 @@ final class UnverifiedFile extends OutputStream {
     private @Nullable OutputStream out;
     private String problem = "";
 
-    /** @param target the name that it gets in the end */
+    /**
+     * Chooses the temporary name without creating the file.
+     *
+     * @param target the final file name
+     */
     UnverifiedFile(String target) {
         this.target = target;
         this.name = target + ".unverified.tmp" + ThreadLocalRandom.current().nextInt(1_000_000_000, Integer.MAX_VALUE);
     }
 
-    /** Why it could not be made or written, empty when it could. */
+    /** The error from creating or writing the file, or an empty string. */
     String problem() {
         return problem;
     }
@@ -73,18 +77,18 @@ final class UnverifiedFile extends OutputStream {
         }
     }
 
-    /** Writes what did not come piece by piece. */
+    /** Writes a response body that was not streamed. */
     void rest(byte[] bytes) throws IOException {
         write(bytes, 0, bytes.length);
     }
 
-    /** Ends writing; answers the name to read it under. */
+    /** Finishes writing and returns the temporary file's name. */
     String finish() throws IOException {
         opened().close();
         return name;
     }
 
-    /** Gives it its name. */
+    /** Renames the file to its target. */
     void keep() throws IOException {
         String wanted = "rename " + target + ".unverified " + target + ": ";
         if (target.isEmpty()) {
@@ -109,7 +113,7 @@ final class UnverifiedFile extends OutputStream {
             }
             Files.deleteIfExists(Path.of(name));
         } catch (IOException cause) {
-            // What is left has a name that nobody takes for an archive.
+            // The leftover file's name cannot be mistaken for a snapshot.
             problem = String.valueOf(cause.getMessage());
         }
     }

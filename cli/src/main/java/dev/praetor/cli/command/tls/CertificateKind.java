@@ -3,11 +3,11 @@ package dev.praetor.cli.command.tls;
 import dev.praetor.base.tls.CertificateUsage;
 import java.util.List;
 
-/** Whom a certificate is for. */
+/** The intended user of a certificate. */
 enum CertificateKind {
     SERVER("server"),
     CLIENT("client"),
-    /** Whoever runs commands: never a server, so for no address of its own. */
+    /** For the CLI, which never acts as a server and so needs no IP address. */
     CLI("cli");
 
     private final String word;
@@ -16,12 +16,12 @@ enum CertificateKind {
         this.word = word;
     }
 
-    /** As in names of files and hosts. */
+    /** The kind as it appears in file and host names. */
     String word() {
         return word;
     }
 
-    /** What it may be used for, in the order of Consul's. */
+    /** The extended key usages, in Consul's order. */
     List<CertificateUsage> usages() {
         return switch (this) {
             case SERVER -> List.of(CertificateUsage.SERVER, CertificateUsage.CLIENT);

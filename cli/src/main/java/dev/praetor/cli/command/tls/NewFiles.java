@@ -14,7 +14,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Writes certificates and keys into files that do not exist yet. Stateless. */
+/** Writes certificates and keys without overwriting existing files. */
 final class NewFiles {
 
     private static final FileAttribute<?> PRIVATE =
@@ -25,17 +25,17 @@ final class NewFiles {
 
     private NewFiles() {}
 
-    /** Whether something of this name is there. */
+    /** Whether the path exists, without following symbolic links. */
     static boolean exists(String file) {
         return Files.exists(Path.of(file), LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** Writes a certificate, for everybody to read; missing directories are made. */
+    /** Writes a world-readable certificate, creating parent directories as needed. */
     static void writeCertificate(String file, String pem) throws TlsException {
         write(file, pem, PUBLIC);
     }
 
-    /** Writes a key, which nobody else may read at any moment. */
+    /** Writes a private key that is readable only by its owner from the moment it is created. */
     static void writeKey(String file, String pem) throws TlsException {
         write(file, pem, PRIVATE);
     }

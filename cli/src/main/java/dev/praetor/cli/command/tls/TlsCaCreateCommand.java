@@ -21,32 +21,31 @@ import java.util.List;
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
-/** {@code tls ca create}: makes an authority for the certificates of a cluster's agents. */
+/** {@code tls ca create}: creates a CA for signing agent certificates. */
 public final class TlsCaCreateCommand implements Command {
 
     private static final int DEFAULT_DAYS = 365;
 
     private final FlagSet own = new FlagSet();
     private final Setting<Long> days =
-            own.integer("days", 1825, "For how many days the authority is valid. Five years unless given.");
+            own.integer("days", 1825, "Number of days for which the CA is valid. The default is five years.");
     private final Setting<String> domain = own.string(
             "domain",
             "consul",
-            "The domain of the cluster: the files are named after it, and with -name-constraint it is one of those"
-                    + " that the authority may sign for.");
+            "Domain of the cluster. Used in the file names and, with -name-constraint, as a permitted domain.");
     private final Setting<String> commonName = own.string(
-            "common-name", "", "What the authority is called. \"Consul Agent CA\" and a number unless given.");
-    private final Setting<String> cluster = own.string(
-            "cluster-id",
+            "common-name",
             "",
-            "The ID of the cluster, which goes into the certificate as a SPIFFE name with the domain.");
+            "Common name of the CA. The default is \"Consul Agent CA\" followed by the serial number.");
+    private final Setting<String> cluster = own.string(
+            "cluster-id", "", "Cluster ID, which is combined with the domain into a SPIFFE ID in the certificate.");
     private final Setting<Boolean> constrained = own.bool(
             "name-constraint",
-            "Lets the authority sign for names in the domain, in those of -additional-name-constraint and for localhost"
-                    + " only. A name that the web UI has outside of these must be among them.");
+            "Restricts the CA to signing for localhost, the cluster's domain and any "
+                    + "-additional-name-constraint. Include the host name of the web UI if it is in another domain.");
     private final Setting<List<String>> domains = own.list(
             "additional-name-constraint",
-            "One more domain that the authority may sign for, with -name-constraint. May be given several times.");
+            "Additional domain that the CA may sign for. Requires -name-constraint. May be repeated.");
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
@@ -93,7 +92,7 @@ public final class TlsCaCreateCommand implements Command {
             content.uri("spiffe://" + escaped(cluster.get()) + "." + escaped(domain.get()));
         }
         if (constrained.get()) {
-            // An empty one would allow every name.
+            // An empty constraint would permit every name.
             domains.get().stream().filter(each -> !each.isEmpty()).forEach(content::permittedDomain);
             content.permittedDomain(domain.get()).permittedDomain("localhost");
         }
@@ -109,8 +108,8 @@ public final class TlsCaCreateCommand implements Command {
         return Help.of("""
             Usage: praetor tls ca create [options]
 
-              Makes an authority that signs the certificates of agents: its certificate, which
-              all agents get, and its key, which stays in a safe place.
+              Creates a certificate authority (CA) for signing agent certificates.
+              Distribute the CA certificate to all agents, and keep the key in a safe place.
 
                   $ praetor tls ca create
                   ==> Saved consul-agent-ca.pem

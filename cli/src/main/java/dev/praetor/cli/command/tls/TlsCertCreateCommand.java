@@ -24,32 +24,32 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
-/** {@code tls cert create}: makes a certificate for a server, a client agent or commands, signed by a cluster's authority. */
+/**
+ * {@code tls cert create}: creates a certificate for a server, a client agent or the CLI, signed by the cluster's CA.
+ */
 public final class TlsCertCreateCommand implements Command {
 
-    /** How many numbers are tried for a name that is free. */
-    private static final int NUMBERS = 10_000;
+    /** How many numeric suffixes to try when looking for an unused file name. */
+    private static final int MAX_FILE_NUMBER = 10_000;
 
     private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> server = own.bool("server", "For a server.");
-    private final Setting<Boolean> client = own.bool("client", "For a client agent.");
-    private final Setting<Boolean> cli = own.bool("cli", "For whoever runs commands.");
+    private final Setting<Boolean> server = own.bool("server", "Creates a certificate for a server agent.");
+    private final Setting<Boolean> client = own.bool("client", "Creates a certificate for a client agent.");
+    private final Setting<Boolean> cli = own.bool("cli", "Creates a certificate for the command-line interface.");
     private final Setting<Long> days =
-            own.integer("days", 365, "For how many days the certificate is valid. A year unless given.");
-    private final Setting<String> datacenter = own.string("dc", "dc1", "The datacenter that the agent is in.");
-    private final Setting<String> domain = own.string("domain", "consul", "The domain of the cluster.");
+            own.integer("days", 365, "Number of days for which the certificate is valid. The default is one year.");
+    private final Setting<String> datacenter = own.string("dc", "dc1", "Datacenter of the agent.");
+    private final Setting<String> domain = own.string("domain", "consul", "Domain of the cluster.");
     private final Setting<String> node =
-            own.string("node", "", "The node of the server, for one more name: <node>.server.<datacenter>.<domain>.");
-    private final Setting<String> authorityFile =
-            own.string("ca", "", "The file of the authority's certificate. <domain>-agent-ca.pem unless given.");
-    private final Setting<String> authorityKey =
-            own.string("key", "", "The file of the authority's key. <domain>-agent-ca-key.pem unless given.");
-    private final Setting<List<String>> names = own.list(
-            "additional-dnsname",
-            "One more name that the agent goes by, besides localhost. May be given several times.");
-    private final Setting<List<String>> addresses = own.list(
-            "additional-ipaddress",
-            "One more address that the agent is found at, besides 127.0.0.1. May be given several times.");
+            own.string("node", "", "Node name of the server. Adds the DNS name <node>.server.<datacenter>.<domain>.");
+    private final Setting<String> caFile =
+            own.string("ca", "", "CA certificate file. The default is <domain>-agent-ca.pem.");
+    private final Setting<String> caKeyFile =
+            own.string("key", "", "CA key file. The default is <domain>-agent-ca-key.pem.");
+    private final Setting<List<String>> names =
+            own.list("additional-dnsname", "DNS name to include in addition to localhost. May be repeated.");
+    private final Setting<List<String>> addresses =
+            own.list("additional-ipaddress", "IP address to include in addition to 127.0.0.1. May be repeated.");
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
@@ -90,8 +90,8 @@ public final class TlsCertCreateCommand implements Command {
 
     private void create(CertificateKind kind, Terminal terminal) throws TlsException {
         String start = freeName(datacenter.get() + "-" + kind.word() + "-" + domain.get());
-        String certificates = authorityFile.get().isEmpty() ? domain.get() + "-agent-ca.pem" : authorityFile.get();
-        String key = authorityKey.get().isEmpty() ? domain.get() + "-agent-ca-key.pem" : authorityKey.get();
+        String certificates = caFile.get().isEmpty() ? domain.get() + "-agent-ca.pem" : caFile.get();
+        String key = caKeyFile.get().isEmpty() ? domain.get() + "-agent-ca-key.pem" : caKeyFile.get();
         byte[] certificateBytes = read(certificates, "Error reading CA: ");
         byte[] keyBytes = read(key, "Error reading CA key: ");
         if (kind == CertificateKind.SERVER) {
@@ -123,7 +123,7 @@ public final class TlsCertCreateCommand implements Command {
     }
 
     private static String freeName(String prefix) throws TlsException {
-        for (int number = 0; number < NUMBERS; number++) {
+        for (int number = 0; number < MAX_FILE_NUMBER; number++) {
             String name = prefix + "-" + number;
             if (!NewFiles.exists(name + ".pem") && !NewFiles.exists(name + "-key.pem")) {
                 return name;
@@ -181,8 +181,8 @@ public final class TlsCertCreateCommand implements Command {
         return Help.of("""
             Usage: praetor tls cert create [options]
 
-              Makes a key and a certificate for it, signed by the authority that
-              "praetor tls ca create" made. One of -server, -client and -cli is needed.
+              Creates a private key and a certificate signed by the CA from "praetor tls ca
+              create". Pass exactly one of -server, -client and -cli.
 
                   $ praetor tls cert create -server
                   $ praetor tls cert create -client

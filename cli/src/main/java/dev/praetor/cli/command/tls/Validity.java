@@ -5,12 +5,12 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** For how long certificates are valid. Pure. */
+/** Computes certificate validity periods. */
 final class Validity {
 
     private Validity() {}
 
-    /** The end of a number of days, which may be negative. */
+    /** Adds a number of days, which may be negative, to {@code begin}. */
     static Instant end(Instant begin, long days) throws TlsException {
         try {
             return begin.plus(days, ChronoUnit.DAYS);

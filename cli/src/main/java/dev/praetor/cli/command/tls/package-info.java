@@ -1,4 +1,4 @@
-/** Commands that make certificates (cli.md section 2.4). */
+/** The {@code tls} commands (cli.md section 2.4). */
 @NullMarked
 package dev.praetor.cli.command.tls;
 

@@ -12,7 +12,7 @@ import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import java.io.IOException;
 
-/** Asks an agent over HTTP on behalf of a watch. */
+/** Runs a watch's queries against an agent's HTTP API. */
 record ClientSource(ConsulClient agent, ScopeFlags scope, Terminal terminal) implements WatchSource {
 
     @Override
@@ -24,9 +24,9 @@ record ClientSource(ConsulClient agent, ScopeFlags scope, Terminal terminal) imp
             target.with("index", last);
         }
         try {
-            HttpAnswer answer = agent.get(scope.scope(target, terminal));
+            HttpAnswer response = agent.get(scope.scope(target, terminal));
             return new WatchAnswer(
-                    answer.status(), answer.headers().getOrDefault("x-consul-index", ""), "", answer.body());
+                    response.status(), response.headers().getOrDefault("x-consul-index", ""), "", response.body());
         } catch (ClientException e) {
             throw new IOException(e.getMessage(), e);
         }

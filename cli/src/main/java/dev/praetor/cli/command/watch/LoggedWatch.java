@@ -8,7 +8,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** Hands results on, and says on the error stream why asking failed: the watch itself goes on. Used by the thread of the watch. */
+/**
+ * Forwards results to a subscriber and logs failed queries to standard error while the watch retries. Confined to the
+ * watch's thread.
+ */
 record LoggedWatch(String type, WatchSubscriber subscriber, Terminal terminal) implements WatchLoop.Handler {
 
     private static final DateTimeFormatter TIME =

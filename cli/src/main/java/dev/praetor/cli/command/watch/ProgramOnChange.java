@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** Runs a program with each result, until it fails. */
+/** Runs a handler program for each result, until the program fails. */
 final class ProgramOnChange implements WatchSubscriber {
 
     private final Terminal terminal;

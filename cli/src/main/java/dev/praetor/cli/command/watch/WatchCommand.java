@@ -19,13 +19,13 @@ import dev.praetor.cli.process.Interruption;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code watch}: prints what the agent has to say on a subject, or runs a program with it at once and on each change. */
+/** {@code watch}: prints the current result of a query, or runs a handler with it immediately and after each change. */
 public final class WatchCommand implements Command {
 
     private final FlagSet own = new FlagSet();
     private final WatchSubject subject = new WatchSubject(own);
     private final Setting<Boolean> shell =
-            own.bool("shell", true, "Run the program through a shell: the one that SHELL names, or else /bin/sh.");
+            own.bool("shell", true, "Runs the handler through the shell named by SHELL, or /bin/sh if it is not set.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 
@@ -87,14 +87,13 @@ public final class WatchCommand implements Command {
         return Help.of("""
             Usage: praetor watch [options] [child...]
 
-              Watches a subject of the agent: a key, keys with a common beginning, the list
-              of services or nodes, the instances of a service, health checks, or events.
+              Watches a key, a key prefix, the list of services or nodes, the instances of a
+              service, health checks or user events.
 
-              Without a program it prints the present state as JSON and ends. With one it
-              runs the program at once and again at each change, with the state as JSON on
-              its standard input and the index in the variable CONSUL_INDEX, until the
-              program fails or the watch is interrupted. The program gets the signals that
-              this command gets.
+              Without a handler, prints the current result as JSON and exits. With a
+              handler, runs it immediately and again after each change, until it fails or
+              the watch is interrupted. The handler receives the result as JSON on standard
+              input and the index in CONSUL_INDEX. Signals are forwarded to it.
 
                   $ praetor watch -type=service -service=web
                   $ praetor watch -type=keyprefix -prefix=app/ ./write-configuration\

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The flags that say what is watched (cli.md section 2.2, row watch). */
+/** The flags that select the watch type and its parameters (cli.md section 2.2, row watch). */
 final class WatchSubject {
 
     private final Setting<String> type;
@@ -23,34 +23,30 @@ final class WatchSubject {
     private final Setting<String> name;
     private final Setting<String> filter;
 
-    /** Adds the flags to those of the command. */
+    /** Declares the flags in {@code flags}. */
     WatchSubject(FlagSet flags) {
         type = flags.string(
-                "type", "", "What to watch: key, keyprefix, services, nodes, service, checks or event. Must be given.");
-        key = flags.string("key", "", "The key, for type key.");
-        prefix = flags.string("prefix", "", "What the keys begin with, for type keyprefix.");
-        service = flags.string(
-                "service", "", "The name of the service, for type service; for type checks it may be given.");
-        tags = flags.list("tag", "A tag that instances must have, for type service. May be given several times.");
+                "type", "", "Watch type: key, keyprefix, services, nodes, service, checks or event. Required.");
+        key = flags.string("key", "", "Key to watch, for type key.");
+        prefix = flags.string("prefix", "", "Key prefix to watch, for type keyprefix.");
+        service = flags.string("service", "", "Service name. Required for type service and optional for type checks.");
+        tags = flags.list("tag", "Tag that instances must have, for type service. May be repeated.");
         passingOnly = flags.string(
                 "passingonly",
                 "",
-                "Whether only instances that pass all checks count, for type service: `[true|false]`.");
+                "Whether to include only instances that pass all health checks, for type service: `[true|false]`.");
         state = flags.string(
-                "state",
-                "",
-                "The state of checks, for type checks: any, passing, warning or critical; any unless given.");
-        name = flags.string("name", "", "The name of events, for type event. All events unless given.");
-        filter = flags.string(
-                "filter", "", "An expression that entries must meet, for types that list nodes, services or checks.");
+                "state", "", "Check state to watch, for type checks: any (the default), passing, warning or critical.");
+        name = flags.string("name", "", "Event name to watch, for type event. The default is all events.");
+        filter = flags.string("filter", "", "Filter expression, for types that list nodes, services or checks.");
     }
 
-    /** The type as given, empty when it was not. */
+    /** The value of {@code -type}, or an empty string. */
     String type() {
         return type.get();
     }
 
-    /** The watch that was asked for. */
+    /** Builds the watch plan from the flags. */
     WatchPlan plan() throws WatchException {
         WatchPlan plan = WatchPlan.parse(parameters());
         WatchForm form = plan.question().form();

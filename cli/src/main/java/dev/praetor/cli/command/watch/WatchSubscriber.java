@@ -1,11 +1,11 @@
 package dev.praetor.cli.command.watch;
 
-/** Who hears of the results of a watch on the command line. Used by the thread of the watch. */
+/** Receives the results of a command-line watch. Called on the watch's thread. */
 interface WatchSubscriber {
 
-    /** Takes a result as compact JSON; answers whether the watch goes on. */
+    /** Handles a result, given as compact JSON. Returns whether to keep watching. */
     boolean changed(String index, byte[] result) throws InterruptedException;
 
-    /** The exit code of the command once the watch does not go on. */
+    /** The command's exit code after {@link #changed} has returned false. */
     int exitCode();
 }

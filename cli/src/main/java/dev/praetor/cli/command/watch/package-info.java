@@ -1,4 +1,4 @@
-/** The command {@code watch}. */
+/** The {@code watch} command. */
 @NullMarked
 package dev.praetor.cli.command.watch;
 

@@ -8,7 +8,10 @@ import dev.praetor.cli.fixture.Run;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code acl bootstrap}, {@code set-agent-token} and {@code templated-policy}, as a Consul 1.21.4 did for the same calls. */
+/**
+ * Tests {@code acl bootstrap}, {@code set-agent-token} and {@code templated-policy} against the behavior of Consul
+ * 1.21.4.
+ */
 class AclSetupCommandsTest {
 
     private final FakeAgent agent = new FakeAgent();
@@ -19,7 +22,7 @@ class AclSetupCommandsTest {
     }
 
     @Test
-    void bootstrapsWithASecretOfTheUsers() {
+    void bootstrapsWithAProvidedSecret() {
         agent.answer("PUT /v1/acl/bootstrap", "{\"SecretID\":\"s\"}");
         Run run = Run.withInput(agent.address(), " abc\r\n", "acl", "bootstrap", "-");
         assertThat(run.out()).contains("\nSecretID:         s\n");
@@ -32,13 +35,13 @@ class AclSetupCommandsTest {
     }
 
     @Test
-    void doesNotBootstrapWhenItCouldNotShowTheSecret() {
+    void rejectsAnUnknownFormatBeforeBootstrapping() {
         assertThat(agent.run("acl", "bootstrap", "-format=xml")).isEqualTo(new Ended(1, "", "Unknown format: xml\n"));
         assertThat(agent.requests()).isEmpty();
     }
 
     @Test
-    void setsTokensOfTheAgent() {
+    void setsAgentTokens() {
         agent.answer("PUT /v1/agent/token/agent_recovery", "");
         assertThat(agent.run("acl", "set-agent-token", "recovery", "secret"))
                 .isEqualTo(new Ended(0, "ACL token \"recovery\" set successfully\n", ""));
@@ -53,7 +56,7 @@ class AclSetupCommandsTest {
     }
 
     @Test
-    void explainsTemplatedPolicies() {
+    void listsAndReadsTemplatedPolicies() {
         agent.answer(
                 "GET /v1/acl/templated-policies",
                 "{\"builtin/service\":{\"Template\":\"t\"},\"builtin/dns\":{\"TemplateName\":\"builtin/dns\"}}");

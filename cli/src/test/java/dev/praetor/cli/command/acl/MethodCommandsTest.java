@@ -8,7 +8,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code acl auth-method} and {@code acl binding-rule}; outputs and requests as a Consul 1.21.4 showed them for the same calls. */
+/**
+ * Tests {@code acl auth-method} and {@code acl binding-rule}. The expected output and requests are those of Consul
+ * 1.21.4.
+ */
 class MethodCommandsTest {
 
     private static final String RULE_ID = "43cb72df-0000-4000-8000-000000000001";
@@ -16,7 +19,7 @@ class MethodCommandsTest {
     private final FakeAgent agent = new FakeAgent();
 
     @BeforeEach
-    void knowOneOfEach() {
+    void stubAMethodAndARule() {
         String method = """
             {"Name":"k","Type":"kubernetes","DisplayName":"K","MaxTokenTTL":"10m0s","Config":{"Host":"h","CACert":"c"},
              "CreateIndex":3,"ModifyIndex":4}\
@@ -63,7 +66,7 @@ class MethodCommandsTest {
     }
 
     @Test
-    void createsMethodsOfAConfigurationOrOfFlags() {
+    void createsMethodsFromAConfigOrFromFlags() {
         agent.run(
                 "acl",
                 "auth-method",
@@ -88,7 +91,7 @@ class MethodCommandsTest {
     }
 
     @Test
-    void changesOnePartOfAMethod() {
+    void updatesOneFieldOfAMethod() {
         agent.run("acl", "auth-method", "update", "-name=k", "-kubernetes-host=other");
         assertThat(agent.lastRequest()).contains("\"DisplayName\":\"K\"", "{\"Host\":\"other\",\"CACert\":\"c\"}");
         assertThat(agent.run("acl", "auth-method", "update", "-name=k", "-no-merge")
@@ -129,8 +132,8 @@ class MethodCommandsTest {
     }
 
     @Test
-    void tellsWhatIsWrong() {
-        String[][] faults = {
+    void reportsErrors() {
+        String[][] cases = {
             {
                 "auth-method create -name=a -type=t -config=x",
                 "Error parsing JSON configuration file: invalid character 'x' looking for beginning of value (line 1,"
@@ -155,8 +158,8 @@ class MethodCommandsTest {
                 "Error determining binding rule ID: no such rule ID with prefix: x: ACL not found"
             },
         };
-        for (String[] fault : faults) {
-            assertThat(agent.run(("acl " + fault[0]).split(" "))).isEqualTo(new Ended(1, "", fault[1] + "\n"));
+        for (String[] testCase : cases) {
+            assertThat(agent.run(("acl " + testCase[0]).split(" "))).isEqualTo(new Ended(1, "", testCase[1] + "\n"));
         }
         assertThat(agent.run("acl", "binding-rule", "create", "-method=k").error())
                 .startsWith("Missing required '-bind-name' flag\nUsage: praetor acl binding-rule create [options]\n");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code acl policy}; outputs and requests as a Consul 1.21.4 showed them for the same calls. */
+/** Tests {@code acl policy}. The expected output and requests are those of Consul 1.21.4. */
 class PolicyCommandsTest {
 
     private static final String ID = "eb2a4a5c-0000-4000-8000-000000000001";
@@ -31,7 +31,7 @@ class PolicyCommandsTest {
         agent.close();
     }
 
-    private void knowPolicies() {
+    private void stubPolicies() {
         agent.answer(
                 "GET /v1/acl/policies",
                 "[" + POLICY + ",{\"ID\":\"ebffffff-0000-4000-8000-000000000002\",\"Name\":\"b\"}]");
@@ -40,7 +40,7 @@ class PolicyCommandsTest {
     }
 
     @Test
-    void createsWithTheRulesOfAFileOrOfTheInputStream() throws IOException {
+    void readsRulesFromAFileOrStandardInput() throws IOException {
         agent.answer("PUT /v1/acl/policy", POLICY);
         Path rules = Files.writeString(directory.resolve("r.hcl"), "acl = \"read\"");
         assertThat(agent.run("acl", "policy", "create", "-name=app", "-rules=@" + rules, "-valid-datacenter=dc1"))
@@ -61,7 +61,7 @@ class PolicyCommandsTest {
 
     @Test
     void warnsAboutUnknownRulesAndSucceeds() {
-        knowPolicies();
+        stubPolicies();
         agent.answer("PUT /v1/acl/policy", POLICY);
         agent.answer("PUT /v1/acl/policy/" + ID, POLICY);
         for (String command : new String[] {"create", "update"}) {
@@ -81,7 +81,7 @@ class PolicyCommandsTest {
     }
 
     @Test
-    void readsRulesThatWindowsSaved() throws IOException {
+    void readsUtf16Rules() throws IOException {
         agent.answer("PUT /v1/acl/policy", POLICY);
         Path rules = Files.write(directory.resolve("r.hcl"), "\ufeffkey \"ä\" {}".getBytes(StandardCharsets.UTF_16LE));
         assertThat(agent.run("acl", "policy", "create", "-name=app", "-rules=@" + rules)
@@ -92,7 +92,7 @@ class PolicyCommandsTest {
 
     @Test
     void showsJsonAndMetadata() {
-        knowPolicies();
+        stubPolicies();
         assertThat(agent.run("acl", "policy", "read", "-name=app", "-meta").out())
                 .contains("Datacenters:  dc1, dc2\nHash:         00ff\nCreate Index: 3\nModify Index: 4\nRules:\n");
         assertThat(agent.run("acl", "policy", "read", "-name=app", "-format=json")
@@ -129,8 +129,8 @@ class PolicyCommandsTest {
     }
 
     @Test
-    void findsPoliciesByTheBeginningOfTheirId() {
-        knowPolicies();
+    void findsPoliciesByIdPrefix() {
+        stubPolicies();
         assertThat(agent.run("acl", "policy", "read", "-id=eb2").out()).startsWith("ID:           " + ID);
         assertThat(agent.run("acl", "policy", "read", "-id=eb").error())
                 .isEqualTo("Error determining policy ID: Partial policy ID is not unique\n");
@@ -143,8 +143,8 @@ class PolicyCommandsTest {
     }
 
     @Test
-    void changesWhatIsGivenOrEverything() {
-        knowPolicies();
+    void updateMergesUnlessNoMergeIsSet() {
+        stubPolicies();
         agent.answer("PUT /v1/acl/policy/" + ID, POLICY);
         agent.run("acl", "policy", "update", "-id=eb2", "-description=");
         assertThat(agent.lastRequest())
@@ -157,8 +157,8 @@ class PolicyCommandsTest {
     }
 
     @Test
-    void tellsWhyAPolicyStays() {
-        knowPolicies();
+    void reportsTheResultOfADelete() {
+        stubPolicies();
         agent.answer("DELETE /v1/acl/policy/" + ID, 500, "Delete operation not permitted");
         assertThat(agent.run("acl", "policy", "delete", "-name=app"))
                 .isEqualTo(new Ended(
@@ -172,7 +172,7 @@ class PolicyCommandsTest {
     }
 
     @Test
-    void refusesAnUnknownFormatBeforeItChangesAnything() {
+    void rejectsAnUnknownFormatBeforeWriting() {
         for (String command : new String[] {"create -name=a", "update -name=app"}) {
             assertThat(agent.run(("acl policy " + command + " -format=xml").split(" ")))
                     .isEqualTo(new Ended(1, "", "Unknown format: xml\n"));
@@ -181,7 +181,7 @@ class PolicyCommandsTest {
     }
 
     @Test
-    void tellsWrongUsage() {
+    void reportsUsageErrors() {
         assertThat(agent.run("acl", "policy", "create").error())
                 .startsWith("Missing required '-name' flag\nUsage: praetor acl policy create -name NAME [options]\n");
         assertThat(agent.run("acl", "policy", "create", "-name=a", "-rules=@/none")

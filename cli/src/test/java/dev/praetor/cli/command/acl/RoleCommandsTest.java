@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code acl role}; outputs and requests as a Consul 1.21.4 showed them for the same calls. */
+/** Tests {@code acl role}. The expected output and requests are those of Consul 1.21.4. */
 class RoleCommandsTest {
 
     private static final String ID = "aa9fbf39-0000-4000-8000-000000000001";
@@ -19,7 +19,7 @@ class RoleCommandsTest {
     private final FakeAgent agent = new FakeAgent();
 
     @BeforeEach
-    void knowARole() {
+    void stubARole() {
         agent.answer("PUT /v1/acl/role", ROLE);
         agent.answer("PUT /v1/acl/role/" + ID, ROLE);
         agent.answer("GET /v1/acl/role/" + ID, ROLE);
@@ -69,7 +69,7 @@ class RoleCommandsTest {
     }
 
     @Test
-    void updateAddsAndPutsServicesInTheirPlace() {
+    void updateAddsPoliciesAndReplacesMatchingIdentities() {
         agent.run("acl", "role", "update", "-id=aa", "-policy-name=x", "-service-identity=web:dc1");
         assertThat(agent.lastRequest())
                 .contains("\"Policies\":[{\"ID\":\"p1\",\"Name\":\"app\"},{\"Name\":\"x\"}]", "\"dc1\"")
@@ -86,9 +86,9 @@ class RoleCommandsTest {
     }
 
     @Test
-    void tellsWhatIsWrong() {
+    void reportsErrors() {
         String unknown = "bbbbbbbb-0000-4000-8000-000000000001";
-        String[][] faults = {
+        String[][] cases = {
             {
                 "create -name=x",
                 "Cannot create a role without specifying -policy-name, -policy-id, -service-identity,"
@@ -102,8 +102,9 @@ class RoleCommandsTest {
             {"delete", "Must specify the -id or -name parameters"},
             {"delete -name=no", "Error determining role ID: No such role with name no"},
         };
-        for (String[] fault : faults) {
-            assertThat(agent.run(("acl role " + fault[0]).split(" "))).isEqualTo(new Ended(1, "", fault[1] + "\n"));
+        for (String[] testCase : cases) {
+            assertThat(agent.run(("acl role " + testCase[0]).split(" ")))
+                    .isEqualTo(new Ended(1, "", testCase[1] + "\n"));
         }
     }
 }

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code acl token} without {@code update}; outputs and requests as a Consul 1.21.4 showed them for the same calls. */
+/**
+ * Tests the {@code acl token} commands other than {@code update}. The expected output and requests are those of Consul
+ * 1.21.4.
+ */
 class TokenCommandsTest {
 
     private static final String ID = "dddddddd-0000-4000-8000-000000000001";
@@ -57,7 +60,7 @@ class TokenCommandsTest {
     }
 
     @Test
-    void createsWithAllThatATokenMayHave() {
+    void createsATokenWithEveryOption() {
         agent.answer("PUT /v1/acl/token", TOKEN);
         agent.answer("GET /v1/acl/policies", "[{\"ID\":\"p1-whole\"}]");
         assertThat(agent.run(
@@ -91,7 +94,7 @@ class TokenCommandsTest {
     }
 
     @Test
-    void takesTemplatedPoliciesFromAFile() throws IOException {
+    void readsTemplatedPoliciesFromAFile() throws IOException {
         agent.answer("PUT /v1/acl/token", TOKEN);
         Path file = Files.writeString(directory.resolve("t.hcl"), """
             TemplatedPolicy "builtin/service" { Name = "api" }
@@ -106,26 +109,26 @@ class TokenCommandsTest {
     }
 
     @Test
-    void refusesAFileWithoutTemplatedPolicies() throws IOException {
-        String[][] faults = {
-            {"", "%s has no block TemplatedPolicy \"NAME\" { … }"},
-            {"templated_policy \"builtin/dns\" {}", "%s has no block TemplatedPolicy \"NAME\" { … }"},
+    void rejectsInvalidTemplatedPolicyFiles() throws IOException {
+        String[][] cases = {
+            {"", "%s contains no TemplatedPolicy \"NAME\" { … } block"},
+            {"templated_policy \"builtin/dns\" {}", "%s contains no TemplatedPolicy \"NAME\" { … } block"},
             {
                 "TemplatedPolicy \"builtin/service\" { Name = true }",
-                "TemplatedPolicy \"builtin/service\": Name is not a text"
+                "TemplatedPolicy \"builtin/service\": Name must be a string"
             },
             {"TemplatedPolicy \"builtin/dns\" {", "At 1:33: object expected closing RBRACE got: EOF"},
         };
-        for (String[] fault : faults) {
-            Path file = Files.writeString(directory.resolve("t.hcl"), fault[0]);
+        for (String[] testCase : cases) {
+            Path file = Files.writeString(directory.resolve("t.hcl"), testCase[0]);
             assertThat(agent.run("acl", "token", "create", "-templated-policy-file=" + file))
-                    .isEqualTo(new Ended(1, "", fault[1].formatted(file) + "\n"));
+                    .isEqualTo(new Ended(1, "", testCase[1].formatted(file) + "\n"));
         }
         assertThat(agent.requests()).isEmpty();
     }
 
     @Test
-    void readsByIdByItsBeginningAndOneself() {
+    void readsByIdByPrefixAndWithSelf() {
         agent.answer("GET /v1/acl/tokens", "[" + TOKEN + "]");
         agent.answer("GET /v1/acl/token/" + ID, TOKEN);
         agent.answer("GET /v1/acl/token/self", TOKEN);
@@ -142,7 +145,7 @@ class TokenCommandsTest {
     }
 
     @Test
-    void showsJsonWithoutWhatIsEmpty() {
+    void omitsEmptyFieldsFromJson() {
         agent.answer("GET /v1/acl/token/self", "{\"AccessorID\":\"a\",\"Policies\":[],\"Hash\":null,\"Rules\":\"x\"}");
         assertThat(agent.run("acl", "token", "read", "-self", "-format=json").out())
                 .isEqualTo("""
@@ -222,8 +225,8 @@ class TokenCommandsTest {
     }
 
     @Test
-    void tellsWrongUsage() {
-        String[][] faults = {
+    void reportsUsageErrors() {
+        String[][] cases = {
             {
                 "create",
                 "Cannot create a token without specifying -policy-name, -policy-id, -role-name, -role-id,"
@@ -240,8 +243,9 @@ class TokenCommandsTest {
             {"delete", "Must specify the -accessor-id parameter"},
             {"clone", "Cannot update a token without specifying the -accessor-id parameter"},
         };
-        for (String[] fault : faults) {
-            assertThat(agent.run(("acl token " + fault[0]).split(" "))).isEqualTo(new Ended(1, "", fault[1] + "\n"));
+        for (String[] testCase : cases) {
+            assertThat(agent.run(("acl token " + testCase[0]).split(" ")))
+                    .isEqualTo(new Ended(1, "", testCase[1] + "\n"));
         }
         assertThat(agent.requests()).isEmpty();
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code acl token update}: what of a token a Consul 1.21.4 keeps, adds and replaces. */
+/** Tests which token fields {@code acl token update} keeps, appends to and replaces, as Consul 1.21.4 does. */
 class TokenUpdateCommandTest {
 
     private static final String PATH = " /v1/acl/token/dddddddd-0000-4000-8000-000000000001";
@@ -18,7 +18,7 @@ class TokenUpdateCommandTest {
     private final FakeAgent agent = new FakeAgent();
 
     @BeforeEach
-    void knowAToken() {
+    void stubAToken() {
         agent.answer("GET" + PATH, """
             {"AccessorID":"dddddddd-0000-4000-8000-000000000001","SecretID":"s","Description":"one",
              "Policies":[{"ID":"p1","Name":"app"}],"Roles":[{"ID":"r1","Name":"dev"}],
@@ -42,7 +42,7 @@ class TokenUpdateCommandTest {
     }
 
     @Test
-    void keepsAllButIdentitiesThatNoFlagSpeaksOf() {
+    void keepsOmittedFieldsExceptIdentities() {
         assertThat(update("-description=two").code()).isZero();
         assertThat(agent.lastRequest())
                 .contains(
@@ -71,7 +71,7 @@ class TokenUpdateCommandTest {
     }
 
     @Test
-    void mergesForOldScripts() {
+    void supportsDeprecatedMergeFlags() {
         assertThat(update("-merge-roles", "-role-id=r2", "-merge-node-identities")
                         .error())
                 .isEqualTo("merge-roles is deprecated and will be removed in a future Consul version. Use"
@@ -81,8 +81,8 @@ class TokenUpdateCommandTest {
     }
 
     @Test
-    void refusesToReplaceAndToAddAtOnce() {
-        String[][] faults = {
+    void rejectsReplaceCombinedWithAppend() {
+        String[][] cases = {
             {
                 "-policy-name=a -append-policy-id=b",
                 "Cannot combine the use of policy-id/policy-name flags with append- variants. To set or overwrite"
@@ -103,8 +103,8 @@ class TokenUpdateCommandTest {
                         + " -append-templated-policy or -append-templated-policy-file."
             },
         };
-        for (String[] fault : faults) {
-            assertThat(update(fault[0].split(" "))).isEqualTo(new Ended(1, "", fault[1] + "\n"));
+        for (String[] testCase : cases) {
+            assertThat(update(testCase[0].split(" "))).isEqualTo(new Ended(1, "", testCase[1] + "\n"));
         }
     }
 }

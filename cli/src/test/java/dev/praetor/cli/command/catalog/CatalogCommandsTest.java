@@ -8,8 +8,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * cli.md section 2.2, rows of {@code catalog}; layouts, requests and errors as a Consul 1.21.4 showed them for the
- * same answers.
+ * cli.md section 2.2, {@code catalog} rows. The expected layouts, requests and errors are those of Consul 1.21.4 for
+ * the same responses.
  */
 class CatalogCommandsTest {
 
@@ -28,7 +28,7 @@ class CatalogCommandsTest {
     }
 
     @Test
-    void printsDatacentersInTheOrderOfTheAgent() {
+    void printsDatacentersInResponseOrder() {
         agent.answer("GET /v1/catalog/datacenters", "[\"z\",\"a\"]");
         assertThat(agent.run("catalog", "datacenters", "-stale", "-datacenter=x"))
                 .isEqualTo(new Ended(0, "z\na\n", ""));
@@ -36,7 +36,7 @@ class CatalogCommandsTest {
     }
 
     @Test
-    void printsNodesInTheOrderOfTheAgentWithBlanksForWhatIsEmpty() {
+    void printsNodesInResponseOrderWithEmptyFieldsBlank() {
         agent.answer("GET /v1/catalog/nodes", ODD_NODES);
         assertThat(agent.run("catalog", "nodes", "-stale").out())
                 .isEqualTo("Node  ID        Address  DC\n"
@@ -47,7 +47,7 @@ class CatalogCommandsTest {
     }
 
     @Test
-    void printsTaggedAddressesAndMetadataInOrderOfTheirNames() {
+    void sortsTaggedAddressesAndMetadataByKey() {
         agent.answer("GET /v1/catalog/nodes", ODD_NODES);
         assertThat(agent.run("catalog", "nodes", "-detailed").out())
                 .startsWith("Node  ID                                    Address  DC   TaggedAddresses  Meta\n"
@@ -55,7 +55,7 @@ class CatalogCommandsTest {
     }
 
     @Test
-    void asksForTheInstancesOfAServiceWhenOneIsGiven() {
+    void queriesServiceInstancesWhenAServiceIsGiven() {
         agent.answer("GET /v1/catalog/service/a%20b", ODD_NODES);
         Ended ended = agent.run(
                 "catalog",
@@ -97,7 +97,7 @@ class CatalogCommandsTest {
     }
 
     @Test
-    void tellsThatNothingMatchesWithoutFailing() {
+    void reportsAnEmptyResultWithoutFailing() {
         agent.answer("GET /v1/catalog/nodes", "[]");
         agent.answer("GET /v1/catalog/services", "{}");
         agent.answer("GET /v1/catalog/node/gone", "null");
@@ -109,7 +109,7 @@ class CatalogCommandsTest {
     }
 
     @Test
-    void namesWhatWasAskedWhenItFails() {
+    void namesTheQueryInErrors() {
         agent.answer("GET /v1/catalog/nodes", "not json");
         agent.answer("GET /v1/catalog/services", 500, " \tboom \n\n");
         agent.answer("GET /v1/catalog/service/x", 403, "no");
@@ -129,7 +129,7 @@ class CatalogCommandsTest {
     }
 
     @Test
-    void refusesArgumentsAndFaultyFlags() {
+    void rejectsArgumentsAndInvalidFlags() {
         for (String command : new String[] {"datacenters", "nodes", "services"}) {
             assertThat(agent.run("catalog", command, "a", "-x"))
                     .isEqualTo(new Ended(1, "", "Too many arguments (expected 0, got 2)\n"));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The commands for config entries and intentions against a real agent. */
+/** Tests the config entry and intention commands against a real agent. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EntryCommandsTest {
 
@@ -28,7 +28,11 @@ class EntryCommandsTest {
         agent.close();
     }
 
-    /** @param text with single quotes for double quotes and {@code ^} for newlines */
+    /**
+     * Runs {@code config write}.
+     *
+     * @param text the entry, with single quotes for double quotes and {@code ^} for newlines
+     */
     private Run write(String text) {
         return Run.withInput(agent.address(), text.replace('\'', '"').replace('^', '\n'), "config", "write", "-");
     }

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The ways in which people write a config entry. */
+/** The formats in which users write config entries. */
 enum EntryFormat {
     JSON(false, false),
     JSON_SNAKE_CASE(false, true),
     HCL(true, false),
     HCL_SNAKE_CASE(true, true);
 
-    /** Fields whose own keys are the user's, so that they are never renamed. */
+    /** Fields with user-defined keys, which are never renamed. */
     private static final Set<String> MAPS = Set.of("Meta", "Subsets", "Failover", "Add", "Set");
 
     private static final Set<String> FREE_FORM = Set.of("Config", "Arguments");
@@ -36,7 +36,7 @@ enum EntryFormat {
         return hcl;
     }
 
-    /** The text of an entry. HCL with snake_case keys uses blocks for objects, HCL with CamelCase keys uses assignments. */
+    /** Renders an entry. HCL with snake_case keys uses blocks for objects; HCL with CamelCase keys uses assignments. */
     String write(Map<String, Object> entry) {
         Object tree = snakeCase ? renamed(entry, false) : entry;
         return hcl ? members((Map<?, ?>) tree) : new String(IndentedJson.write(tree, "  "), UTF_8);

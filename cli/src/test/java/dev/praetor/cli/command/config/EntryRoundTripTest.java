@@ -211,7 +211,7 @@ class EntryRoundTripTest {
         return stored;
     }
 
-    /** Without the hash, which tells an empty map from an absent one. */
+    /** Reads the stored entry without its indexes and hash. The hash differs between an empty map and an absent one. */
     private static Map<String, Object> stored(DevAgent server, Map<String, Object> entry) {
         Map<String, Object> stored = new TreeMap<>(
                 Fields.object(JsonTree.parse(server.get(path(entry)).getBytes(UTF_8))));

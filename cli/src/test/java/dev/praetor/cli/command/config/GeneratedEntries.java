@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Generates valid config entries from {@code entry-templates.json}, which has one template per kind. A member is dropped at random unless its key ends in
- * {@code !}, and values that begin with {@code $} are filled in. Used by one thread.
+ * Generates valid config entries from {@code entry-templates.json}, which has one template per kind. A member is
+ * dropped at random unless its key ends in {@code !}, and values that begin with {@code $} are filled in. Not
+ * thread-safe.
  */
 final class GeneratedEntries {
 
@@ -28,7 +29,11 @@ final class GeneratedEntries {
     private final Map<String, Object> templates;
     private int count;
 
-    /** @param fixed the values of further placeholders */
+    /**
+     * Creates a generator.
+     *
+     * @param fixed values for additional placeholders
+     */
     GeneratedEntries(long seed, Map<String, String> fixed) throws IOException {
         this.random = new Random(seed);
         this.fixed = fixed;
@@ -50,7 +55,7 @@ final class GeneratedEntries {
         }
         template.putAll(Fields.object(templates.get(kind)));
         if (template.containsKey("UpstreamConfig") && density < 0.6) {
-            // The two exclude each other.
+            // UpstreamConfig and Destination are mutually exclusive.
             template.remove("UpstreamConfig");
             template.put(
                     "Destination",

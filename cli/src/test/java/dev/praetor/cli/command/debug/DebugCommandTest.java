@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * cli.md section 2.1, row of {@code debug}; files, requests and texts as a Consul 1.21.4 showed them. Time goes by as
- * fast as the answers come.
+ * cli.md section 2.1, row {@code debug}. The expected files, requests and messages are those of Consul 1.21.4. A fake
+ * clock skips the pauses.
  */
 class DebugCommandTest {
 
@@ -43,11 +43,8 @@ class DebugCommandTest {
     @TempDir
     private Path directory;
 
-    /**
-     * A clock that stands at an interval's beginning and jumps over pauses, but waits for what the test's agent
-     * answers.
-     */
-    private static final class Jumping implements Pace {
+    /** A clock that skips pauses instantly but still waits for the fake agent's responses. */
+    private static final class FakeClock implements Pace {
 
         private Instant now = Instant.parse("2026-01-02T03:04:05Z");
 
@@ -94,7 +91,7 @@ class DebugCommandTest {
     private int run(String... arguments) {
         out.reset();
         error.reset();
-        Command command = new DebugCommand(new Jumping());
+        Command command = new DebugCommand(new FakeClock());
         return command.run(
                 List.of(arguments),
                 new Terminal(
@@ -124,8 +121,8 @@ class DebugCommandTest {
 
     @Test
     void collectsEverythingIntoADirectory() throws IOException {
-        String folder = directory.resolve("dbg").toString();
-        assertThat(run("-interval=10s", "-duration=15s", "-archive=false", "-output=" + folder))
+        String output = directory.resolve("dbg").toString();
+        assertThat(run("-interval=10s", "-duration=15s", "-archive=false", "-output=" + output))
                 .isZero();
         assertThat(error()).isEmpty();
         assertThat(out())
@@ -133,12 +130,12 @@ class DebugCommandTest {
                         + "     Agent Version: '9.9'\n"
                         + "          Interval: '10s'\n"
                         + "          Duration: '15s'\n"
-                        + "            Output: '" + folder + "'\n"
+                        + "            Output: '" + output + "'\n"
                         + "           Capture: 'metrics, logs, pprof, host, agent, members'\n"
                         + "==> Beginning capture interval 2026-01-02 ")
                 .contains("==> Capture successful 2026-01-02 ", " (0)\n", " (1)\n")
-                .endsWith("    Saved debug archive: " + folder + "\n");
-        Map<String, String> files = files(Path.of(folder));
+                .endsWith("    Saved debug archive: " + output + "\n");
+        Map<String, String> files = files(Path.of(output));
         assertThat(files.get("index.json"))
                 .isEqualTo("{\n"
                         + "\t\"Version\": 1,\n"
@@ -179,7 +176,7 @@ class DebugCommandTest {
     }
 
     @Test
-    void packsAnArchiveThatOnlyItsOwnerReads() throws IOException {
+    void createsAnArchiveReadableOnlyByItsOwner() throws IOException {
         Path archive = directory.resolve("dbg.tar.gz");
         assertThat(run("-capture=agent", "-capture=host", "-output=" + directory.resolve("dbg")))
                 .isZero();
@@ -201,39 +198,39 @@ class DebugCommandTest {
     }
 
     @Test
-    void leavesOutProfilesOfAnAgentThatGivesNone() throws IOException {
+    void skipsProfilesWhenDebugIsDisabled() throws IOException {
         agent.answer("GET /v1/agent/self", SELF.replace("true", "false"));
-        String folder = directory.resolve("dbg").toString();
-        assertThat(run("-archive=false", "-output=" + folder)).isZero();
+        String output = directory.resolve("dbg").toString();
+        assertThat(run("-archive=false", "-output=" + output)).isZero();
         assertThat(error())
                 .isEqualTo("[WARN] Unable to capture pprof. Set enable_debug to true on target agent to enable"
                         + " profiling.\n");
         assertThat(out()).contains("           Capture: 'metrics, logs, host, agent, members'\n");
-        assertThat(files(Path.of(folder)).keySet()).noneMatch(name -> name.endsWith(".prof"));
+        assertThat(files(Path.of(output)).keySet()).noneMatch(name -> name.endsWith(".prof"));
     }
 
     @Test
-    void goesOnWithoutWhatCannotBeHad() throws IOException {
+    void continuesAfterFailedRequests() throws IOException {
         for (String path : new String[] {"host", "members", "metrics/stream", "monitor"}) {
             agent.answer("GET /v1/agent/" + path, 500, "boom");
         }
         agent.answer("GET /v1/operator/raft/configuration", 403, "no");
-        String folder = directory.resolve("dbg").toString();
-        assertThat(run("-archive=false", "-output=" + folder)).isZero();
+        String output = directory.resolve("dbg").toString();
+        assertThat(run("-archive=false", "-output=" + output)).isZero();
         assertThat(error())
                 .isEqualTo("Static capture failed: 2 errors occurred:\n\t* Unexpected response code: 500 (boom)\n"
                         + "\t* Unexpected response code: 500 (boom)\n\n\n"
                         + "==> Error encountered during collection: Unexpected response code: 500 (boom)\n"
                         + "Raft list peers capture failed: Failed to retrieve raft configuration: Unexpected response"
                         + " code: 403 (no)\n");
-        assertThat(files(Path.of(folder)))
+        assertThat(files(Path.of(output)))
                 .containsEntry("host.json", "null")
                 .containsEntry("members.json", "null")
                 .doesNotContainKeys("metrics.json", "consul.log", "listpeers.json");
     }
 
     @Test
-    void endsWhenAProfileFails() {
+    void stopsWhenAProfileFails() {
         agent.answer("GET /debug/pprof/goroutine", 500, "g");
         assertThat(run("-capture=pprof", "-output=" + directory.resolve("dbg"))).isZero();
         assertThat(error())
@@ -243,18 +240,18 @@ class DebugCommandTest {
     }
 
     @Test
-    void refusesPlansThatMakeNoSense() {
-        String[][] faults = {
+    void rejectsInvalidOptions() {
+        String[][] cases = {
             {"-interval=1s", "interval must be longer than 10s"},
             {"-duration=9s", "duration must be longer than 10s"},
             {"-interval=20s -duration=10s", "duration (10s) must be longer than interval (20s)"},
             {"-capture=metrics,logs", "target not found: metrics,logs"},
             {"-output=" + directory, "output directory already exists: " + directory},
-            {"-since=1h", "-since needs the program hcdiag, which is not part of Praetor"},
+            {"-since=1h", "-since is not supported: it requires hcdiag, which Praetor does not include"},
         };
-        for (String[] fault : faults) {
-            assertThat(run(fault[0].split(" "))).isEqualTo(1);
-            assertThat(error()).isEqualTo("==> Capture validation failed: " + fault[1] + "\n");
+        for (String[] testCase : cases) {
+            assertThat(run(testCase[0].split(" "))).isEqualTo(1);
+            assertThat(error()).isEqualTo("==> Capture validation failed: " + testCase[1] + "\n");
             assertThat(out()).isEmpty();
         }
         agent.answer("GET /v1/agent/self", 403, "no");

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** cli.md section 2.2, row exec; the layout of keys was measured between a real Consul's command and agent. */
+/** cli.md section 2.2, row exec. The key layout was observed between Consul's own command and agent. */
 class ExecCommandTest {
 
     private static final Pattern JOB = Pattern.compile("\"(_rexec/[0-9a-f-]{36}/)job\"");
 
-    @SuppressWarnings("NullAway.Init") // by the method that JUnit runs first
+    @SuppressWarnings("NullAway.Init") // initialized in @BeforeAll
     private static DevAgent agent;
 
     @BeforeAll
@@ -43,9 +43,9 @@ class ExecCommandTest {
         return all;
     }
 
-    /** As agents are by default: none takes part. */
+    /** By default, no agent runs remote commands. */
     @Test
-    void isRefusedByAgentsWhoseConfigurationDoesNotAllowIt() {
+    void getsNoResponsesWhenRemoteExecIsDisabled() {
         Run run = exec("-wait=50ms", "-wait-repl=0s", "uptime");
         assertThat(run.error()).isEmpty();
         assertThat(run.out()).isEqualTo("0 / 0 node(s) completed / acknowledged\n");
@@ -55,7 +55,7 @@ class ExecCommandTest {
     }
 
     @Test
-    void printsWhatNodesAnswer() {
+    void printsNodeResponses() {
         Run run = Run.begin(agent.address(), command("-verbose", "-wait=1500ms", "-wait-repl=0s", "uptime"));
         await().until(() -> run.out().contains("Fired remote execution event: "));
         Matcher job = JOB.matcher(agent.get("/v1/kv/_rexec?keys"));
@@ -79,7 +79,7 @@ class ExecCommandTest {
     }
 
     @Test
-    void refusesWhatMakesNoSense() {
+    void rejectsInvalidArguments() {
         Run nothing = exec();
         assertThat(nothing.error())
                 .startsWith("Must specify a command to execute\n\nUsage: praetor exec [options] [-|command...]\n");
@@ -97,7 +97,7 @@ class ExecCommandTest {
     }
 
     @Test
-    void writesJobsAsNodesReadThem() {
+    void encodesJobsInConsulsFormat() {
         Duration second = Duration.ofSeconds(1);
         assertThat(new JobSpec("", List.of("a", "b \"c\""), new byte[0], second).encode())
                 .asString(StandardCharsets.UTF_8)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** cli.md section 2.4, rows of {@code intention}; outputs and errors as a Consul 1.21.4 showed them. */
+/** cli.md section 2.4, {@code intention} rows. The expected output and errors are those of Consul 1.21.4. */
 class IntentionCommandsTest {
 
     private static final String TIMES = "\"CreatedAt\":\"2026-11-21T07:13:06Z\",";
@@ -27,7 +27,7 @@ class IntentionCommandsTest {
     }
 
     @Test
-    void createsWhatTheArgumentsSay() {
+    void createsFromArguments() {
         agent.answer("POST /v1/connect/intentions", "{\"ID\":\"1\"}");
         assertThat(agent.run("intention", "create", "-deny", "-meta", "a=b", "-datacenter=x", "web", "db"))
                 .isEqualTo(new Ended(0, "Created: web => db (deny)\n", ""));
@@ -39,7 +39,7 @@ class IntentionCommandsTest {
     }
 
     @Test
-    void createsThoseOfFiles() throws IOException {
+    void createsFromFiles() throws IOException {
         agent.answer("POST /v1/connect/intentions", "{\"ID\":\"1\"}");
         Path plain = Files.writeString(
                 directory.resolve("plain"),
@@ -56,7 +56,7 @@ class IntentionCommandsTest {
     }
 
     @Test
-    void replacesByIdOnlyWhatHasOne() {
+    void replacesByIdOnlyIfTheIntentionHasOne() {
         agent.answer("GET /v1/connect/intentions/exact", "{\"ID\":\"abc\",\"SourceName\":\"web\"}");
         agent.answer("PUT /v1/connect/intentions/abc", "{\"ID\":\"abc\"}");
         assertThat(agent.run("intention", "create", "-replace", "web", "db")).isEqualTo(new Ended(0, "", ""));
@@ -68,7 +68,7 @@ class IntentionCommandsTest {
     }
 
     @Test
-    void showsOneWithItsPermissions() {
+    void showsAnIntentionWithItsPermissions() {
         agent.answer(
                 "GET /v1/connect/intentions/exact",
                 "{" + TIMES + "\"SourceNS\":\"default\",\"SourceName\":\"web\",\"DestinationNS\":\"x\","
@@ -97,7 +97,7 @@ class IntentionCommandsTest {
     }
 
     @Test
-    void listsThemWithAnExitCodeForNone() {
+    void listExitsWithTwoWhenEmpty() {
         agent.answer(
                 "GET /v1/connect/intentions",
                 "[{\"ID\":\"1\",\"SourceName\":\"web\",\"Action\":\"deny\",\"DestinationName\":\"db\",\"Precedence\":9}]");
@@ -109,7 +109,7 @@ class IntentionCommandsTest {
     }
 
     @Test
-    void checkTellsByItsExitCode() {
+    void checkReportsTheResultInItsExitCode() {
         agent.answer("GET /v1/connect/intentions/check", "{\"Allowed\":true}");
         assertThat(agent.run("intention", "check", "web", "db")).isEqualTo(new Ended(0, "Allowed\n", ""));
         assertThat(agent.lastRequest())

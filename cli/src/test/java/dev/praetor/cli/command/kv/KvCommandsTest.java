@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people give these commands in files, and what the commands do when they cannot read it. */
+/** Tests how the {@code kv} commands handle input files, including malformed ones. */
 class KvCommandsTest {
 
     private static final String EXPORT = "[{\"key\": \"shop/ö\", \"flags\": 0, \"value\": \"eA==\"}]";
@@ -23,7 +23,7 @@ class KvCommandsTest {
             new FakeAgent().answer("PUT /v1/kv/k", "true").answer("PUT /v1/kv/shop/%C3%B6", "true");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @AfterEach
     void close() {
@@ -31,12 +31,12 @@ class KvCommandsTest {
     }
 
     private String file(String text, Charset charset) throws IOException {
-        return "@" + Files.write(folder.resolve("file"), text.getBytes(charset));
+        return "@" + Files.write(directory.resolve("file"), text.getBytes(charset));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"aGFsbG8", "aGFsbG8=", "aGFs\r\nbG8\r\n", "\ufeffaGFsbG8=\n"})
-    void putReadsBase64AsProgramsWriteIt(String text) throws IOException {
+    void putAcceptsCommonBase64Variants(String text) throws IOException {
         assertThat(agent.run("kv", "put", "-base64", "k", file(text, StandardCharsets.UTF_8))
                         .code())
                 .isZero();
@@ -54,21 +54,21 @@ class KvCommandsTest {
     }
 
     @Test
-    void putLeavesTheBytesOfAFileAlone() throws IOException {
+    void putWritesFileContentsUnchanged() throws IOException {
         agent.run("kv", "put", "k", file("\ufeffa\r\n", StandardCharsets.UTF_8));
         assertThat(agent.requests()).containsExactly("PUT /v1/kv/k \ufeffa\r\n");
     }
 
     @Test
-    void putRefusesNamesThatNoFileCanHave() {
+    void putRejectsInvalidFileNames() {
         FakeAgent.Ended ended = agent.run("kv", "put", "k", "@a\0b");
         assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.error()).isEqualTo("Error! No file can have this name: a\0b\n");
+        assertThat(ended.error()).isEqualTo("Error! Invalid file name: a\0b\n");
         assertThat(agent.requests()).isEmpty();
     }
 
     @Test
-    void importReadsFilesOfOtherSystems() throws IOException {
+    void importReadsUtf16AndByteOrderMarks() throws IOException {
         for (Charset charset : new Charset[] {StandardCharsets.UTF_8, StandardCharsets.UTF_16LE}) {
             assertThat(agent.run("kv", "import", file("\ufeff" + EXPORT, charset))
                             .error())
@@ -82,7 +82,7 @@ class KvCommandsTest {
     }
 
     @Test
-    void importTellsWhereAFaultIs() throws IOException {
+    void importReportsTheLocationOfASyntaxError() throws IOException {
         String text = EXPORT.replace("},", "}").replace("}]", "},\n]");
         assertThat(agent.run("kv", "import", file(text, StandardCharsets.UTF_8)).error())
                 .isEqualTo("Cannot unmarshal data: invalid character ']' looking for beginning of value"
@@ -108,7 +108,7 @@ class KvCommandsTest {
     }
 
     @Test
-    void tellsProgramsThatAValueIsTooLargeInTheAgentsWords() {
+    void printsOnlyTheAgentsSizeErrorWhenPiped() {
         agent.answer("PUT /v1/kv/k", 413, "Request body(9 bytes) too large, max size: 8 bytes.");
         assertThat(agent.run("kv", "put", "k", "123456789").error())
                 .isEqualTo("Error! Failed writing data: Unexpected response code: 413 (Request body(9 bytes) too large,"
@@ -116,7 +116,7 @@ class KvCommandsTest {
     }
 
     @Test
-    void deletesNothingBesideTheKeyThatIsNamed() {
+    void deleteEscapesDotSegments() {
         agent.run("kv", "delete", "-recurse", "a/..");
         assertThat(agent.requests()).containsExactly("DELETE /v1/kv/a/%2E%2E?recurse=");
     }

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** cli.md section 2.2, row lock: against an agent in this process; what a real Consul does was measured beside it. */
+/** cli.md section 2.2, row lock, against an in-process agent. The expected behavior was observed with a real Consul. */
 class LockCommandTest {
 
     private static final Pattern SESSION = Pattern.compile("\"Session\": \"([^\"]+)\"");
 
-    @SuppressWarnings("NullAway.Init") // by the method that JUnit runs first
+    @SuppressWarnings("NullAway.Init") // initialized in @BeforeAll
     private static DevAgent agent;
 
     @BeforeAll
@@ -44,7 +44,7 @@ class LockCommandTest {
         return all;
     }
 
-    private static String block(String key, String flags) {
+    private static String holdLock(String key, String flags) {
         String created = agent.put("/v1/session/create", "{\"LockDelay\":\"0s\"}");
         String session = created.replaceAll("(?s).*\"ID\": *\"([^\"]+)\".*", "$1");
         assertThat(agent.put("/v1/kv/" + key + "?acquire=" + session + "&flags=" + flags, "x"))
@@ -70,7 +70,7 @@ class LockCommandTest {
     }
 
     @Test
-    void tellsAFailedProgramByItsExitCodeOnlyOnRequest() {
+    void propagatesChildFailureOnlyWithChildExitCode() {
         Run kept = lock("a/code", "exit 3");
         assertThat(kept.code()).isZero();
         assertThat(kept.error()).isEqualTo("Error running handler: exit status 3\n");
@@ -81,7 +81,7 @@ class LockCommandTest {
     }
 
     @Test
-    void tellsAProgramThatCannotBeStartedAsAFailedOne() {
+    void treatsAStartErrorAsAChildFailure() {
         Run run = lock("-child-exit-code", "-shell=false", "a/start", "/does/not/exist");
         assertThat(run.error())
                 .isEqualTo("Error starting handler: fork/exec /does/not/exist: no such file or directory\n");
@@ -91,7 +91,7 @@ class LockCommandTest {
     }
 
     @Test
-    void givesTheProgramTheStandardInputOnlyOnRequest() {
+    void passesStandardInputOnlyWithPassStdin() {
         assertThat(Run.withInput(agent.address(), "words\n", "lock", "-pass-stdin", "a/in", "cat")
                         .out())
                 .isEqualTo("words\n");
@@ -101,8 +101,8 @@ class LockCommandTest {
     }
 
     @Test
-    void givesUpWhenSomebodyElseHoldsTheLock() {
-        block("a/busy/.lock", Mutex.FLAGS);
+    void timesOutWhenTheLockIsHeld() {
+        holdLock("a/busy/.lock", Mutex.FLAGS);
         Run run = lock("-timeout=100ms", "a/busy", "echo never");
         assertThat(run.error()).isEqualTo("Shutdown triggered or timeout during lock acquisition\n");
         assertThat(run.code()).isEqualTo(1);
@@ -110,8 +110,8 @@ class LockCommandTest {
     }
 
     @Test
-    void waitsUntilTheLockIsGivenBack() {
-        String session = block("a/wait/.lock", Mutex.FLAGS);
+    void waitsUntilTheLockIsReleased() {
+        String session = holdLock("a/wait/.lock", Mutex.FLAGS);
         Run run = begin("-verbose", "a/wait", "echo mine");
         await().until(() -> run.out().contains("Attempting"));
         agent.put("/v1/kv/a/wait/.lock?release=" + session + "&flags=" + Mutex.FLAGS, "");
@@ -120,8 +120,8 @@ class LockCommandTest {
     }
 
     @Test
-    void refusesAKeyOfAnotherUse() {
-        block("a/odd/.lock", "7");
+    void rejectsAKeyWithOtherFlags() {
+        holdLock("a/odd/.lock", "7");
         assertThat(lock("a/odd", "true").error())
                 .isEqualTo("Lock acquisition failed: Existing key does not match lock use\n");
         assertThat(lock("-n=2", "a/odd", "true").error())
@@ -129,7 +129,7 @@ class LockCommandTest {
     }
 
     @Test
-    void endsTheProgramWhenTheLockIsLost() {
+    void terminatesTheChildWhenTheLockIsLost() {
         Run run = begin(
                 "-verbose",
                 "-child-exit-code",
@@ -146,7 +146,7 @@ class LockCommandTest {
     }
 
     @Test
-    void letsAsManyHoldASemaphoreAsItsLimitSays() {
+    void allowsSemaphoreHoldersUpToTheLimit() {
         Run first = begin("-n=2", "-verbose", "s/two", "exec sleep 30");
         await().until(() -> first.out().contains("Starting handler"));
         Run second = lock("-n=2", "-verbose", "s/two", "echo second");
@@ -159,7 +159,7 @@ class LockCommandTest {
     }
 
     @Test
-    void refusesWhatMakesNoSense() {
+    void rejectsInvalidArguments() {
         assertThat(lock("-n=0", "a/x", "true").error()).isEqualTo("Lock holder limit must be positive\n");
         assertThat(lock("-n=-1").error()).isEqualTo("Lock holder limit must be positive\n");
         assertThat(lock("a/x").error()).isEqualTo("Key prefix and child command must be specified\n");
@@ -175,9 +175,9 @@ class LockCommandTest {
                 .startsWith("invalid value \"x\" for flag -try: parse error\nUsage:\n");
     }
 
-    /** cli.md section 1.2: the tenant of the environment is sent, and an agent without tenants refuses it. */
+    /** cli.md section 1.2: the tenant from the environment is sent, and an agent without multi-tenancy rejects it. */
     @Test
-    void sendsTheTenantOfTheEnvironment() {
+    void sendsTheTenantFromTheEnvironment() {
         Run run = Run.withVariable(agent.address(), "CONSUL_NAMESPACE", "x", "lock", "a/x", "true");
         assertThat(run.error())
                 .isEqualTo("Lock acquisition failed: failed to create session: Unexpected response code: 400 (Invalid"
@@ -192,7 +192,7 @@ class LockCommandTest {
     }
 
     @Test
-    void saysThatThereIsNoAgent() {
+    void reportsAnUnreachableAgent() {
         Run run = Run.of("127.0.0.1:1", "lock", "a/x", "true");
         assertThat(run.error())
                 .isEqualTo(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The coordinating key of semaphores, which clients in other languages read and write as well. */
+/** Tests the format of a semaphore's coordinating key, which is shared with clients in other languages. */
 class SemaphoreContentsTest {
 
     private static SemaphoreContents parse(String text) throws LockException {
@@ -16,7 +16,7 @@ class SemaphoreContentsTest {
     }
 
     @Test
-    void readsWhatItWrites() throws LockException {
+    void roundTrips() throws LockException {
         SemaphoreContents contents = new SemaphoreContents(3, Set.of("b", "a\"q"));
         assertThat(contents.encode())
                 .asString(StandardCharsets.UTF_8)
@@ -25,21 +25,21 @@ class SemaphoreContentsTest {
     }
 
     @Test
-    void takesAnEmptyKeyForNoHolders() throws LockException {
+    void treatsAnEmptyValueAsNoHolders() throws LockException {
         assertThat(parse("")).isEqualTo(new SemaphoreContents(2, Set.of()));
         assertThat(parse("{}")).isEqualTo(new SemaphoreContents(0, Set.of()));
         assertThat(parse("null")).isEqualTo(new SemaphoreContents(0, Set.of()));
     }
 
-    /** As Go's encoding/json: found by comparing with a real Consul. */
+    /** Matches Go's encoding/json, as observed with a real Consul. */
     @Test
-    void readsFieldsWithoutRegardToCase() throws LockException {
+    void matchesFieldsCaseInsensitively() throws LockException {
         assertThat(parse("{\"limit\":2,\"HOLDERS\":{\"x\":false,\"y\":null}}"))
                 .isEqualTo(new SemaphoreContents(2, Set.of("x", "y")));
     }
 
     @Test
-    void saysWhatHasAnotherForm() {
+    void rejectsMalformedValues() {
         String[][] broken = {
             {"[]", "json: cannot unmarshal array into Go value of type api.semaphoreLock"},
             {"{\"Limit\":\"2\"}", "json: cannot unmarshal string into Go struct field semaphoreLock.Limit of type int"},
@@ -59,7 +59,7 @@ class SemaphoreContentsTest {
     }
 
     @Test
-    void forgetsHoldersWhoseSessionHoldsNothing() {
+    void prunesDeadHolders() {
         LockEntry alive = new LockEntry("p/a", "0", "a", new byte[0], "1");
         SemaphoreContents contents = new SemaphoreContents(2, Set.of("a", "dead"));
         assertThat(contents.isFull()).isTrue();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The signatures are those of a Consul 1.21.4 for the same keys and times. */
+/** The expected signatures are those of Consul 1.21.4 for the same credentials and times. */
 class AwsBearerTokenTest {
 
     @TempDir
@@ -43,7 +43,7 @@ class AwsBearerTokenTest {
     }
 
     @Test
-    void signsTheRequestForOnesIdentity() throws LoginException {
+    void signsGetCallerIdentity() throws LoginException {
         String token = new AwsBearerToken(
                         new AwsSigner(new AwsKeys("AKIAX", "sec", ""), Instant.parse("2026-12-23T16:27:34Z")),
                         AwsRegion.of("us-east-1", "", terminal()),
@@ -61,7 +61,7 @@ class AwsBearerTokenTest {
     }
 
     @Test
-    void signsSessionsForAServerByAnEndpointOfTheUsers() throws LoginException {
+    void signsWithASessionTokenServerIdAndCustomEndpoint() throws LoginException {
         String token = new AwsBearerToken(
                         new AwsSigner(new AwsKeys("AKIAX", "sec", "tok"), Instant.parse("2026-12-23T16:27:35Z")),
                         AwsRegion.of("us-east-1", "http://127.0.0.1:1/x", terminal()),
@@ -82,18 +82,18 @@ class AwsBearerTokenTest {
         "arn:aws:sts::1234567890:assumed-role/my-role/session, Action=GetRole&RoleName=my-role&Version=2010-05-08,"
                 + " 854548e5b8706f79159e1aa9367df87d9a5b243ab0b926115ff3fdd1cb6f45fd"
     })
-    void signsTheRequestForTheUserOrRoleToo(String arn, String question, String signature) throws LoginException {
+    void signsTheRequestForTheUserOrRoleToo(String arn, String body, String signature) throws LoginException {
         AwsSigner signer = new AwsSigner(new AwsKeys("AKIAX", "sec", ""), Instant.parse("2026-12-23T18:38:07Z"));
         AwsRegion region = AwsRegion.of("eu-west-1", "http://127.0.0.1:8500", terminal());
         String headers =
                 part(new AwsBearerToken(signer, region, "srv").signWith(AwsEntity.of(arn)), "iam_request_headers");
         assertThat(headers)
-                .contains("\"X-Consul-Iam-Getentity-Body\":[\"" + question.replace("&", "\\u0026") + "\"]")
+                .contains("\"X-Consul-Iam-Getentity-Body\":[\"" + body.replace("&", "\\u0026") + "\"]")
                 .contains("Signature=" + signature, "x-consul-iam-getentity-url;x-consul-iam-serverid, Signature=");
     }
 
     @Test
-    void refusesWhoIsNeitherUserNorRole() {
+    void rejectsPrincipalsOtherThanUsersAndRoles() {
         assertThatThrownBy(() -> AwsEntity.of("arn:aws:iam::1234567890:root"))
                 .hasMessage("Error with aws-iam auth method: unrecognized arn: \"root\" contains fewer than 2"
                         + " slash-separated parts");
@@ -102,15 +102,15 @@ class AwsBearerTokenTest {
     }
 
     @Test
-    void knowsWhereRegionsAreAsked() throws LoginException {
+    void resolvesRegionalEndpoints() throws LoginException {
         assertThat(AwsRegion.of("", "", terminal("AWS_DEFAULT_REGION=cn-north-1"))
                         .endpoint())
                 .hasToString("https://sts.cn-north-1.amazonaws.com.cn/");
         AwsRegion global = AwsRegion.of("aws-global", "", terminal());
         assertThat(global.endpoint()).hasToString("https://sts.amazonaws.com/");
         assertThat(global.name()).isEqualTo("us-east-1");
-        assertThatThrownBy(() -> AwsRegion.of("", "", terminal())).hasMessageContaining("no region");
-        assertThatThrownBy(() -> AwsRegion.of("r", "here", terminal())).hasMessageContaining("here is no URL");
+        assertThatThrownBy(() -> AwsRegion.of("", "", terminal())).hasMessageContaining("no AWS region");
+        assertThatThrownBy(() -> AwsRegion.of("r", "here", terminal())).hasMessageContaining("here is not a valid URL");
     }
 
     @Test
@@ -177,7 +177,7 @@ class AwsBearerTokenTest {
         assertThat(AwsKeys.ofSurroundings(terminal(named, "AWS_PROFILE=work")))
                 .isEqualTo(new AwsKeys("w", "ws==", "t"));
         assertThatThrownBy(() -> AwsKeys.ofSurroundings(terminal(named, "AWS_PROFILE=none")))
-                .hasMessageContaining("no keys")
+                .hasMessageContaining("no AWS credentials")
                 .hasMessageNotContaining("ds");
         assertThat(new AwsKeys("id", "sec", "tok")).hasToString("keys of id");
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code login} and {@code logout}; outputs and requests as a Consul 1.21.4 showed them for the same calls. */
+/** Tests {@code login} and {@code logout}. The expected output and requests are those of Consul 1.21.4. */
 class LoginCommandTest {
 
     private final FakeAgent agent = new FakeAgent().variable("CONSUL_HTTP_TOKEN", "old");
@@ -27,7 +27,7 @@ class LoginCommandTest {
     private Path sink;
 
     @BeforeEach
-    void vouch() throws IOException {
+    void setUp() throws IOException {
         bearer = Files.writeString(directory.resolve("bearer"), " jwt\r\n");
         sink = directory.resolve("sink");
         agent.answer("POST /v1/acl/login", "{\"SecretID\":\"secret\"}");
@@ -50,7 +50,7 @@ class LoginCommandTest {
     }
 
     @Test
-    void writesTheTokenForItsOwnerAlone() throws IOException {
+    void writesATokenFileReadableOnlyByItsOwner() throws IOException {
         Files.writeString(sink, "a longer text that stood there before");
         Files.setPosixFilePermissions(sink, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(login("-bearer-token-file=" + bearer, "-token-sink-file=" + sink, "-meta=pod=p"))
@@ -65,13 +65,13 @@ class LoginCommandTest {
     }
 
     @Test
-    void showsNoTokenOfBefore() {
+    void doesNotSendAnExistingToken() {
         login("-bearer-token-file=" + bearer, "-token-sink-file=" + sink, "-token-file=/none");
         assertThat(agent.lastHeader("X-Consul-Token")).isEqualTo("null");
     }
 
     @Test
-    void leavesTheOldTokenWhenTheLoginFails() throws IOException {
+    void keepsTheOldTokenWhenTheLoginFails() throws IOException {
         Files.writeString(sink, "before");
         agent.answer("POST /v1/acl/login", 403, "Permission denied");
         assertThat(login("-bearer-token-file=" + bearer, "-token-sink-file=" + sink))
@@ -79,13 +79,13 @@ class LoginCommandTest {
         agent.answer("POST /v1/acl/login", "{}");
         assertThat(login("-bearer-token-file=" + bearer, "-token-sink-file=" + sink)
                         .error())
-                .isEqualTo("Error logging in: the answer has no token\n");
+                .isEqualTo("Error logging in: the response contains no token\n");
         assertThat(sink).hasContent("before");
         assertThat(files()).containsExactly("bearer", "sink");
     }
 
     @Test
-    void asksForNoTokenWhenThereIsNoPlaceForIt() {
+    void doesNotLogInWhenTheSinkIsUnwritable() {
         assertThat(login("-bearer-token-file=" + bearer, "-token-sink-file=" + directory))
                 .isEqualTo(
                         new Ended(1, "", "Error writing token to file sink: open " + directory + ": is a directory\n"));
@@ -96,9 +96,9 @@ class LoginCommandTest {
     }
 
     @Test
-    void tellsWhatIsMissing() throws IOException {
+    void reportsUsageErrors() throws IOException {
         Path empty = Files.writeString(directory.resolve("empty"), "\n");
-        String[][] faults = {
+        String[][] cases = {
             {"", "Missing required '-token-sink-file' flag"},
             {"-token-sink-file=s", "Missing required '-bearer-token-file' flag"},
             {"-token-sink-file=s -bearer-token-file=/none", "open /none: no such file or directory"},
@@ -116,9 +116,9 @@ class LoginCommandTest {
                 "Missing '-aws-access-key-id' and '-aws-secret-access-key' flags"
             },
         };
-        for (String[] fault : faults) {
-            assertThat(login(fault[0].isEmpty() ? new String[0] : fault[0].split(" ")))
-                    .isEqualTo(new Ended(1, "", fault[1] + "\n"));
+        for (String[] testCase : cases) {
+            assertThat(login(testCase[0].isEmpty() ? new String[0] : testCase[0].split(" ")))
+                    .isEqualTo(new Ended(1, "", testCase[1] + "\n"));
         }
         assertThat(agent.run("login").error()).isEqualTo("Missing required '-method' flag\n");
         assertThat(agent.requests()).isEmpty();

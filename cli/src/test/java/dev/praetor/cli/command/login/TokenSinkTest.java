@@ -23,15 +23,15 @@ class TokenSinkTest {
     }
 
     @Test
-    void makesFoldersThatAreMissing() throws IOException {
+    void createsMissingDirectories() throws IOException {
         Path file = directory.resolve("a/b/token");
         write(file);
         assertThat(file).hasContent("secret");
     }
 
-    /** Whoever may write into a shared folder must not be able to send the token elsewhere. */
+    /** A user with write access to a shared directory must not be able to redirect the token. */
     @Test
-    void replacesALinkAndLeavesAloneWhatItLeadsTo() throws IOException {
+    void replacesASymlinkWithoutFollowingIt() throws IOException {
         Path other = Files.writeString(directory.resolve("other"), "mine");
         Path link = Files.createSymbolicLink(directory.resolve("link"), other);
         write(link);
@@ -57,7 +57,7 @@ class TokenSinkTest {
         assertThat(Files.isRegularFile(pipe)).isFalse();
     }
 
-    /** As {@code /dev/stdout} is one. */
+    /** {@code /dev/stdout} is such a link. */
     @Test
     void writesThroughALinkToAnOpenFile() throws IOException {
         Path link = Files.createSymbolicLink(directory.resolve("out"), Path.of("/proc/self/fd/1000000"));

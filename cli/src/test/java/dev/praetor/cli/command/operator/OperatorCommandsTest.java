@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** cli.md section 2.5; texts as a Consul 1.21.4 gives them. */
+/** cli.md section 2.5. The expected messages are those of Consul 1.21.4. */
 class OperatorCommandsTest {
 
     private static final String SETTINGS = """
@@ -26,7 +26,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void listsTheServersThatRaftCounts() {
+    void listsRaftPeers() {
         agent.answer("GET /v1/operator/raft/configuration", """
             {"Servers":[
               {"ID":"i1","Node":"one","Address":"10.0.0.1:8300","Leader":false,"ProtocolVersion":"3","Voter":true,"LastIndex":99},
@@ -49,7 +49,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void takesAPeerOut() {
+    void removesAPeer() {
         agent.answer("DELETE /v1/operator/raft/peer", "");
         assertThat(agent.run("operator", "raft", "remove-peer", "-id=i1").out())
                 .isEqualTo("Removed peer with id \"i1\"\n");
@@ -80,7 +80,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void showsAutopilotsSettings() {
+    void showsTheAutopilotConfiguration() {
         agent.answer("GET /v1/operator/autopilot/configuration", SETTINGS);
         assertThat(agent.run("operator", "autopilot", "get-config").out()).isEqualTo("""
             CleanupDeadServers = true
@@ -95,7 +95,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void changesTheSettingsThatAreGivenUnlessSomebodyElseDid() {
+    void updatesTheGivenSettingsWithCheckAndSet() {
         String path = " /v1/operator/autopilot/configuration";
         agent.answer("GET" + path, SETTINGS).answer("PUT" + path, "true");
         assertThat(agent.run(
@@ -131,7 +131,7 @@ class OperatorCommandsTest {
                 "-last-contact-threshold=x|invalid value \"x\" for flag -last-contact-threshold: time: invalid duration"
                         + " \"x\""
             })
-    void tellsAWrongFlagTwice(String text) {
+    void printsAFlagErrorTwice(String text) {
         int bar = text.indexOf('|');
         String message = text.substring(bar + 1);
         Ended ended = agent.run("operator", "autopilot", "set-config", text.substring(0, bar));
@@ -143,7 +143,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void showsTheHealthOfServers() {
+    void showsServerHealth() {
         agent.answer("GET /v1/operator/autopilot/state", """
             {"Healthy":true,"FailureTolerance":0,"OptimisticFailureTolerance":0,"Servers":{"i1":{"ID":"i1","Name":"one",
              "Address":"10.0.0.1:8300","NodeStatus":"alive","Version":"1.21.4","LastContact":"0s","LastTerm":2,
@@ -182,7 +182,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void countsWhatIsRegistered() {
+    void reportsUsage() {
         String one = "{\"Services\":2,\"BillableServiceInstances\":3,\"Nodes\":4,\"ConnectServiceInstances\":"
                 + "{\"mesh-gateway\":1,\"api-gateway\":0}}";
         agent.answer("GET /v1/operator/usage", "{\"Usage\":{\"dc1\":" + one + "}}");

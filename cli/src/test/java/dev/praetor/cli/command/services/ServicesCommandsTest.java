@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * cli.md section 2.2, rows of {@code services}; requests and errors as a Consul 1.21.4 showed them for the same
+ * cli.md section 2.2, {@code services} rows. The expected requests and errors are those of Consul 1.21.4 for the same
  * files.
  */
 class ServicesCommandsTest {
@@ -24,7 +24,7 @@ class ServicesCommandsTest {
     private Path directory;
 
     @BeforeEach
-    void takeAll() {
+    void acceptRegistrations() {
         agent.answer("PUT /v1/agent/service/register", "");
     }
 
@@ -38,7 +38,7 @@ class ServicesCommandsTest {
     }
 
     @Test
-    void registersWhatFlagsDescribe() {
+    void registersFromFlags() {
         assertThat(agent.run("services", "register", "-name=x")).isEqualTo(new Ended(0, "Registered service: x\n", ""));
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/agent/service/register {\"Name\":\"x\"}");
         agent.run(
@@ -69,8 +69,8 @@ class ServicesCommandsTest {
     }
 
     @Test
-    void refusesTaggedAddressesInGosWords() {
-        String[][] faults = {
+    void rejectsInvalidTaggedAddressesWithGosMessages() {
+        String[][] cases = {
             {"1.2.3.4", "address 1.2.3.4: missing port in address"},
             {"1.2.3.4:x", "strconv.Atoi: parsing \"x\": invalid syntax"},
             {"h:", "strconv.Atoi: parsing \"\": invalid syntax"},
@@ -84,15 +84,15 @@ class ServicesCommandsTest {
             {"h[:1", "address h[:1: unexpected '[' in address"},
             {"[[h]:1", "address [[h]:1: unexpected '[' in address"},
         };
-        for (String[] fault : faults) {
-            assertThat(agent.run("services", "register", "-name=x", "-tagged-address=t=" + fault[0]))
-                    .isEqualTo(new Ended(1, "", "Invalid Tagged address: " + fault[1] + "\n"));
+        for (String[] testCase : cases) {
+            assertThat(agent.run("services", "register", "-name=x", "-tagged-address=t=" + testCase[0]))
+                    .isEqualTo(new Ended(1, "", "Invalid Tagged address: " + testCase[1] + "\n"));
         }
         assertThat(agent.requests()).isEmpty();
     }
 
     @Test
-    void registersTheServicesOfFilesInTheirOrder() throws IOException {
+    void registersFromFilesInOrder() throws IOException {
         String hcl = file("b.hcl", """
             services = [{name = "s1" port = 1}, {name = "s2"}]
             service {
@@ -130,7 +130,7 @@ class ServicesCommandsTest {
     }
 
     @Test
-    void keepsNamesOfTheUsersOwnInProxies() throws IOException {
+    void keepsUserDefinedKeysInProxyConfig() throws IOException {
         String json = file("p.json", """
             {"service":{"name":"p","kind":"connect-proxy","port":5,"proxy":{"destination_service_name":"web",
             "config":{"Some_Key":{"x_y":1.50,"z":[10000000000]}},
@@ -156,7 +156,7 @@ class ServicesCommandsTest {
     }
 
     @Test
-    void registersNothingWhenAnyFileIsFaulty() throws IOException {
+    void registersNothingWhenAnyFileIsInvalid() throws IOException {
         String good = file("good.json", "{\"service\":{\"name\":\"x\"}}");
         String bad = file("bad.hcl", "service {\n name = \"x\n}");
         String unknown = file("unknown.json", "{\"service\":{\"Bogus\":1,\"name\":\"x\"}}");
@@ -175,7 +175,7 @@ class ServicesCommandsTest {
     }
 
     @Test
-    void stopsAtTheFirstServiceThatTheAgentRefuses() {
+    void stopsAtTheFirstRejectedService() {
         agent.answer("PUT /v1/agent/service/register", 400, "no\n");
         assertThat(agent.run("services", "register", "-name=x"))
                 .isEqualTo(new Ended(1, "", "Error registering service \"x\": Unexpected response code: 400 (no)\n"));
@@ -201,7 +201,7 @@ class ServicesCommandsTest {
     }
 
     @Test
-    void tellsWrongUsage() {
+    void reportsUsageErrors() {
         assertThat(agent.run("services", "register", "-id=x").error())
                 .isEqualTo("Service registration requires at least one argument or flags.\n");
         assertThat(agent.run("services", "register", "-name=x", "file").error())
@@ -219,7 +219,7 @@ class ServicesCommandsTest {
     }
 
     @Test
-    void takesAServiceOutOfAnotherNode() {
+    void deregistersAServiceFromAnotherNode() {
         agent.answer("PUT /v1/praetor/remove", "{\"Removed\":true,\"By\":\"agent\",\"Note\":\"It may come back.\"}");
         assertThat(agent.run("services", "deregister", "-node=web1", "-id=web-1"))
                 .isEqualTo(new Ended(0, "Deregistered service: web-1\n", "It may come back.\n"));

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the commands that ask no agent print about an archive of a Consul 1.21.4, held against what its own print (cli.md 2.5). */
+/**
+ * Runs the offline snapshot commands on a Consul 1.21.4 snapshot and compares their output with Consul's (cli.md 2.5).
+ */
 class SnapshotCommandsTest {
 
     @TempDir
@@ -72,14 +74,14 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void sizesHaveOneDigitBehindThePointUnlessItIsZero() {
+    void formatsSizesWithAtMostOneDecimal() {
         assertThat(List.of(0L, 1L, 1023L, 1024L, 1025L, 1536L, 10_000_000L, 5L << 30))
                 .extracting(InspectReport::size)
                 .containsExactly("0", "1B", "1023B", "1KB", "1KB", "1.5KB", "9.5MB", "5GB");
     }
 
     @Test
-    void inspectTellsWhatIsWrong() throws IOException {
+    void inspectReportsErrors() throws IOException {
         assertThat(inspect()).isEqualTo(new Result(1, "", "Missing FILE argument\n"));
         assertThat(inspect("a", "b")).isEqualTo(new Result(1, "", "Too many arguments (expected 1, got 2)\n"));
         assertThat(inspect("/no/such"))
@@ -95,16 +97,16 @@ class SnapshotCommandsTest {
                 .isEqualTo(new Result(1, "", "Error outputting enhanced snapshot data: Unknown format: xml\n"));
         assertThat(inspect(""))
                 .isEqualTo(new Result(1, "", "Error opening snapshot file: open : no such file or directory\n"));
-        assertThat(cut(9_000))
+        assertThat(inspectTruncated(9_000))
                 .matches("\\S+Z? \\[ERROR] Failed to close snapshot decompressor: error=\"unexpected EOF\"\n"
                         + "Error reading snapshot: failed to read snapshot file: failed to read or write snapshot data:"
                         + " unexpected EOF\n");
-        assertThat(cut(300)).endsWith("file: failed to read snapshot metadata: unexpected EOF\n");
-        assertThat(cut(18_660)).isEqualTo("Error reading snapshot: unexpected EOF\n");
+        assertThat(inspectTruncated(300)).endsWith("file: failed to read snapshot metadata: unexpected EOF\n");
+        assertThat(inspectTruncated(18_660)).isEqualTo("Error reading snapshot: unexpected EOF\n");
     }
 
-    /** What is said of the beginning of an archive. */
-    private String cut(int length) throws IOException {
+    /** Returns the error for the snapshot truncated to {@code length} bytes. */
+    private String inspectTruncated(int length) throws IOException {
         Path file = directory.resolve("cut.snap");
         Files.write(file, Arrays.copyOf(resource("full-1.21.4.snap"), length));
         return inspect(file.toString()).error();

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** cli.md section 2.4, rows of {@code tls}; texts and contents as a Consul 1.21.4 gives them. */
+/** cli.md section 2.4, {@code tls} rows. The expected messages and certificate contents are those of Consul 1.21.4. */
 class TlsCommandsTest {
 
     private static final List<String> WARNING = List.of(
@@ -41,15 +41,15 @@ class TlsCommandsTest {
         return Authorities.in(path(name)).getFirst();
     }
 
-    /** Makes an authority for the domain {@code <directory>/consul}, whose files are in the directory. */
-    private void authority(String... flags) {
+    /** Creates a CA for the domain {@code <directory>/consul}, which puts its files in the directory. */
+    private void createCa(String... flags) {
         String[] all = new String[5 + flags.length];
         System.arraycopy(new String[] {"tls", "ca", "create", "-domain", path("consul")}, 0, all, 0, 5);
         System.arraycopy(flags, 0, all, 5, flags.length);
         assertThat(run(all).error()).isEmpty();
     }
 
-    /** Makes a certificate in the directory. */
+    /** Creates a certificate in the directory. */
     private Run issue(String... flags) {
         String[] start = {
             "tls",
@@ -80,7 +80,7 @@ class TlsCommandsTest {
     }
 
     @Test
-    void makesAnAuthorityOnce() throws Exception {
+    void createsACaWithoutOverwriting() throws Exception {
         String file = path("consul-agent-ca.pem");
         String key = path("consul-agent-ca-key.pem");
         String[] command = {"tls", "ca", "create", "-domain", path("consul"), "ignored"};
@@ -99,8 +99,8 @@ class TlsCommandsTest {
     }
 
     @Test
-    void writesWhatConsulsAuthoritiesSay() throws Exception {
-        authority("-cluster-id=a b", "-common-name=My, CA", "-days=10");
+    void caCertificateMatchesConsuls() throws Exception {
+        createCa("-cluster-id=a b", "-common-name=My, CA", "-days=10");
         X509Certificate certificate = certificate("consul-agent-ca.pem");
         assertThat(certificate.getBasicConstraints()).isEqualTo(Integer.MAX_VALUE);
         assertThat(certificate.getKeyUsage())
@@ -122,8 +122,8 @@ class TlsCommandsTest {
     }
 
     @Test
-    void namesAnAuthorityAfterItsNumber() throws Exception {
-        authority("-days=0");
+    void namesACaAfterItsSerialNumber() throws Exception {
+        createCa("-days=0");
         X509Certificate certificate = certificate("consul-agent-ca.pem");
         assertThat(certificate.getSubjectX500Principal().getName())
                 .startsWith("CN=Consul Agent CA " + certificate.getSerialNumber());
@@ -134,8 +134,8 @@ class TlsCommandsTest {
     }
 
     @Test
-    void makesACertificateOfEachKind() throws Exception {
-        authority();
+    void createsACertificateOfEachKind() throws Exception {
+        createCa();
         String dc = path("dc1");
         String using = "==> Using " + path("consul-agent-ca.pem") + " and " + path("consul-agent-ca-key.pem");
         Run server = issue(
@@ -167,14 +167,14 @@ class TlsCommandsTest {
         assertThat(certificate("dc1-client-consul-0.pem").getExtendedKeyUsage())
                 .containsExactly("1.3.6.1.5.5.7.3.2", "1.3.6.1.5.5.7.3.1");
         assertThat(issue("-cli").code()).isZero();
-        X509Certificate ofCommands = certificate("dc1-cli-consul-0.pem");
-        assertThat(ofCommands.getExtendedKeyUsage()).isNull();
-        assertThat(names(ofCommands)).containsExactly("cli." + dc + ".consul", "localhost");
+        X509Certificate cliCertificate = certificate("dc1-cli-consul-0.pem");
+        assertThat(cliCertificate.getExtendedKeyUsage()).isNull();
+        assertThat(names(cliCertificate)).containsExactly("cli." + dc + ".consul", "localhost");
     }
 
     @Test
-    void countsUpWhereACertificateOrAKeyIsThere() throws IOException {
-        authority();
+    void picksTheNextUnusedFileNumber() throws IOException {
+        createCa();
         assertThat(issue("-cli").out()).contains("dc1-cli-consul-0.pem");
         Files.delete(directory.resolve("dc1-cli-consul-0.pem"));
         assertThat(issue("-cli").out()).contains("dc1-cli-consul-1.pem");
@@ -182,8 +182,8 @@ class TlsCommandsTest {
     }
 
     @Test
-    void tellsWhatItNeeds() throws IOException {
-        authority();
+    void reportsErrors() throws IOException {
+        createCa();
         for (String[] kinds : new String[][] {{}, {"-server", "-client"}, {"-cli", "-client"}}) {
             assertFailed(issue(kinds), "Please provide either -server, -client, or -cli");
         }
@@ -218,8 +218,8 @@ class TlsCommandsTest {
     }
 
     @Test
-    void keepsToTheNamesOfTheAuthority() {
-        authority("-name-constraint", "-additional-name-constraint=example", "-additional-name-constraint=consul");
+    void enforcesNameConstraints() {
+        createCa("-name-constraint", "-additional-name-constraint=example", "-additional-name-constraint=consul");
         assertThat(issue("-client", "-additional-dnsname=web.example").error()).isEmpty();
         assertFailed(
                 issue("-client", "-additional-dnsname=web.other"),

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** cli.md section 2.2, row watch. */
 class WatchCommandTest {
 
-    @SuppressWarnings("NullAway.Init") // by the method that JUnit runs first
+    @SuppressWarnings("NullAway.Init") // initialized in @BeforeAll
     private static DevAgent agent;
 
     @BeforeAll
@@ -41,7 +41,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void printsThePresentStateWithoutAProgram() {
+    void printsTheCurrentResultWithoutAHandler() {
         agent.put("/v1/kv/w/one", "<v>");
         Run run = watch("-type=key", "-key=w/one");
         assertThat(run.out())
@@ -59,7 +59,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void runsAProgramAtOnceAndOnEachChangeUntilItFails(@TempDir Path directory) throws IOException {
+    void runsTheHandlerInitiallyAndOnEachChangeUntilItFails(@TempDir Path directory) throws IOException {
         agent.put("/v1/kv/w/two", "1");
         Path seen = directory.resolve("seen");
         String program = "cat >>" + seen + "; echo index=$CONSUL_INDEX >>" + seen + "; ! grep -q Mw== " + seen;
@@ -78,7 +78,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void tellsHowAProgramEnded() {
+    void reportsHandlerFailures() {
         assertThat(watch("-type=services", "exit 3").error()).isEqualTo("Error executing handler: exit status 3\n");
         assertThat(watch("-type=services", "kill -9 $$").error())
                 .isEqualTo("Error executing handler: signal: killed\n");
@@ -89,7 +89,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void refusesWhatMakesNoSense() {
+    void rejectsInvalidArguments() {
         String[][] cases = {
             {"Unsupported watch type: bogus", "-type=bogus"},
             {"Unsupported watch type: KEY", "-type=KEY", "-key=a"},
@@ -120,7 +120,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void goesOnWhenAskingFails() {
+    void retriesAfterAFailedQuery() {
         Run run = Run.begin(agent.address(), command("-type=checks", "-state=bogus"));
         await().until(() -> !run.error().isEmpty());
         assertThat(run.error())
@@ -130,7 +130,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void saysThatThereIsNoAgentOrDatacenter() {
+    void reportsAnUnreachableAgentOrDatacenter() {
         assertThat(Run.of("127.0.0.1:1", "watch", "-type=nodes").error())
                 .isEqualTo("Error querying Consul agent: Get \"http://127.0.0.1:1/v1/status/leader\": dial tcp"
                         + " 127.0.0.1:1: connect: connection refused\n");

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The flags for what a binding rule gives, and to whom. */
+/** The flags for a binding rule's selector and grant. */
 final class BindingFlags {
 
     static final String TEMPLATED = "templated-policy";
@@ -18,20 +18,21 @@ final class BindingFlags {
     private final Setting<Map<String, String>> variables;
 
     BindingFlags(FlagSet flags, String typeUsage) {
-        description = flags.string("description", "", "A description of the binding rule.");
+        description = flags.string("description", "", "Description of the binding rule.");
         selector = flags.string(
                 "selector",
                 "",
-                "Selector is an expression that matches against verified identity attributes returned from the auth"
-                        + " method during login.");
+                "Expression over the verified identity attributes. The rule applies to logins that match it.");
         type = flags.string("bind-type", "service", typeUsage);
         name = flags.string(
-                "bind-name", "", "Name to bind on match. Can use ${var} interpolation. This flag is required.");
+                "bind-name",
+                "",
+                "Name of the identity, role or policy to grant. Supports ${var} interpolation. Required for a"
+                        + " new rule.");
         variables = flags.assignments(
                 "bind-vars",
-                "Templated policy variables. Can only be used when -bind-type is templated-policy. May be specified"
-                        + " multiple times with different variables. Can use ${var} interpolation. Format is"
-                        + " VariableName=Value");
+                "Variable for -bind-type=templated-policy, as NAME=VALUE. Supports ${var} interpolation. May "
+                        + "be repeated.");
     }
 
     Setting<String> type() {
@@ -46,7 +47,10 @@ final class BindingFlags {
         return !variables.get().isEmpty();
     }
 
-    /** Puts description, selector and name into a rule where they are given. An empty selector, which fits everybody, is one. */
+    /**
+     * Copies the description, bind name and selector into a rule, if they are set. An explicitly empty selector is
+     * copied too; it matches every login.
+     */
     void describe(Map<String, @Nullable Object> rule) {
         put(rule, "Description", description);
         put(rule, "BindName", name);
@@ -61,7 +65,7 @@ final class BindingFlags {
         }
     }
 
-    /** The variables of a templated policy, {@code null} when none are given. Only {@code name} is known. */
+    /** Returns the templated policy variables, or null if there are none. Only {@code name} is recognized. */
     @Nullable
     Map<String, String> variables() {
         if (!hasVariables()) {

@@ -17,14 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl binding-rule create}. */
 public final class BindingRuleCreateCommand implements Command {
 
-    static final String META =
-            "Indicates that binding rule metadata such as the raft indices should be shown for each entry.";
+    static final String META = "Also shows each binding rule's Raft indexes.";
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> method = own.string(
-            "method", "", "The auth method's name for which this binding rule applies. This flag is required.");
-    private final BindingFlags binding = new BindingFlags(
-            own, "Type of binding to perform (\"service\", \"role\", \"node\", \"policy\",  or \"templated-policy\").");
+    private final Setting<String> method =
+            own.string("method", "", "Name of the auth method that the rule belongs to. Required.");
+    private final BindingFlags binding =
+            new BindingFlags(own, "Type of grant: service, node, role, policy or templated-policy.");
     private final AclOutput output = new AclOutput(own, META);
     private final AclSteps steps = new AclSteps(own);
 
@@ -60,9 +59,9 @@ public final class BindingRuleCreateCommand implements Command {
         return steps.help("""
             Usage: praetor acl binding-rule create [options]
 
-              Creates a binding rule. It gives those who log in by an auth method, and whom
-              the selector fits, a service identity, a role or what else -bind-type says.
-              Names may hold ${...} with what the auth method knows of them.
+              Creates a binding rule for an auth method. Logins that match the selector
+              receive the service identity, role or other grant specified by -bind-type and
+              -bind-name. The name can refer to identity attributes with ${...}.
 
                   $ praetor acl binding-rule create -method=minikube \\
                         -bind-name='k8s-${serviceaccount.name}' \\

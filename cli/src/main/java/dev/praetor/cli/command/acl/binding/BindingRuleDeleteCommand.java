@@ -21,9 +21,9 @@ public final class BindingRuleDeleteCommand implements Command {
     }
 
     private void delete(AclAgent agent) throws AclFailure {
-        String whole = id.complete(agent);
-        agent.delete(BindingRuleId.target(whole), "Error deleting binding rule \"" + whole + "\"");
-        agent.terminal().out().println("Binding rule \"" + whole + "\" deleted successfully");
+        String fullId = id.complete(agent);
+        agent.delete(BindingRuleId.target(fullId), "Error deleting binding rule \"" + fullId + "\"");
+        agent.terminal().out().println("Binding rule \"" + fullId + "\" deleted successfully");
     }
 
     @Override
@@ -31,7 +31,7 @@ public final class BindingRuleDeleteCommand implements Command {
         return steps.help("""
             Usage: praetor acl binding-rule delete -id ID [options]
 
-              Deletes a binding rule. Tokens of earlier logins keep what it gave them.\
+              Deletes a binding rule. Existing tokens keep the permissions that it granted.\
             """);
     }
 }

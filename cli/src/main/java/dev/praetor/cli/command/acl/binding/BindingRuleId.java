@@ -9,43 +9,37 @@ import dev.praetor.cli.flag.Setting;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The flag {@code -id} that names a binding rule. */
+/** The {@code -id} flag of the binding rule commands. */
 final class BindingRuleId {
 
     private final Setting<String> id;
 
     /**
-     * Adds the flag to those of a command.
+     * Declares the flag in {@code flags}.
      *
-     * @param verb what the command does with the rule
+     * @param verb the command's action, for the help text
      */
     BindingRuleId(FlagSet flags, String verb) {
-        id = flags.string(
-                "id",
-                "",
-                "The ID of the binding rule to " + verb
-                        + ". It may be specified as a unique ID prefix but will error if"
-                        + " the prefix matches multiple binding rule IDs");
+        id = flags.string("id", "", "ID of the binding rule to " + verb + ". A unique prefix is accepted.");
     }
 
-    /** Refuses that it is not given. */
+    /** Throws if the flag is missing. */
     void require(String failure) throws AclFailure {
         if (id.get().isEmpty()) {
             throw new AclFailure(failure);
         }
     }
 
-    /** The whole ID. */
+    /** Expands the flag's value to a full ID. */
     String complete(AclAgent agent) throws AclFailure {
         return AclKind.BINDING_RULE.complete(agent, id.get(), "Error determining binding rule ID");
     }
 
-    /** The path of a rule. */
     static Target target(String id) {
         return new Target("/v1/acl/binding-rule/", id);
     }
 
-    /** A rule that has to exist. */
+    /** Reads a rule that must exist. */
     static Map<String, @Nullable Object> read(AclAgent agent, String id, String failure) throws AclFailure {
         Map<String, @Nullable Object> rule = agent.find(target(id), failure);
         if (rule == null) {

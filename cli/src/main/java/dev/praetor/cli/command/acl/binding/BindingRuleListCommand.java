@@ -15,8 +15,7 @@ import java.util.List;
 public final class BindingRuleListCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> method =
-            own.string("method", "", "Only show rules linked to the auth method with the given name.");
+    private final Setting<String> method = own.string("method", "", "Lists only the rules of this auth method.");
     private final AclOutput output = new AclOutput(own, BindingRuleCreateCommand.META);
     private final AclSteps steps = new AclSteps(own);
 
@@ -38,7 +37,7 @@ public final class BindingRuleListCommand implements Command {
         return steps.help("""
             Usage: praetor acl binding-rule list [options]
 
-              Lists the binding rules, of all auth methods or of one.\
+              Lists binding rules, optionally for a single auth method.\
             """);
     }
 }

@@ -23,10 +23,10 @@ public final class BindingRuleReadCommand implements Command {
     }
 
     private void read(AclAgent agent) throws AclFailure {
-        String whole = id.complete(agent);
+        String fullId = id.complete(agent);
         output.print(
                 agent,
-                BindingRuleId.read(agent, whole, "Error reading binding rule \"" + whole + "\""),
+                BindingRuleId.read(agent, fullId, "Error reading binding rule \"" + fullId + "\""),
                 new BindingRuleView());
     }
 
@@ -35,7 +35,7 @@ public final class BindingRuleReadCommand implements Command {
         return steps.help("""
             Usage: praetor acl binding-rule read -id ID [options]
 
-              Shows a binding rule. The beginning of its ID is enough.\
+              Shows a binding rule. The ID can be shortened to a unique prefix.\
             """);
     }
 }

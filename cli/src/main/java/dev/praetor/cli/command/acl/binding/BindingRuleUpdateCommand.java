@@ -20,11 +20,11 @@ public final class BindingRuleUpdateCommand implements Command {
     private final FlagSet own = new FlagSet();
     private final BindingRuleId id = new BindingRuleId(own, "update");
     private final BindingFlags binding =
-            new BindingFlags(own, "Type of binding to perform (\"service\", \"policy\", or \"role\").");
+            new BindingFlags(own, "Type of grant: service, node, role, policy or templated-policy.");
     private final Setting<Boolean> replaces = own.bool(
             "no-merge",
-            "Do not merge the current binding rule information with what is provided to the command. Instead overwrite"
-                    + " all fields with the exception of the binding rule ID which is immutable.");
+            "Replaces the whole rule instead of merging. Omitted fields are cleared; the ID and auth "
+                    + "method are kept.");
     private final AclOutput output = new AclOutput(own, BindingRuleCreateCommand.META);
     private final AclSteps steps = new AclSteps(own);
 
@@ -39,25 +39,28 @@ public final class BindingRuleUpdateCommand implements Command {
 
     private void update(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
-        String whole = id.complete(agent);
-        Map<String, @Nullable Object> present =
-                BindingRuleId.read(agent, whole, "Error when retrieving current binding rule");
-        Map<String, @Nullable Object> rule = new LinkedHashMap<>(replaces.get() ? Map.of() : present);
+        String fullId = id.complete(agent);
+        Map<String, @Nullable Object> current =
+                BindingRuleId.read(agent, fullId, "Error when retrieving current binding rule");
+        Map<String, @Nullable Object> rule = new LinkedHashMap<>(replaces.get() ? Map.of() : current);
         if (replaces.get()) {
             AclFailure.requireFlag("bind-type", binding.type().get());
             AclFailure.requireFlag("bind-name", binding.name().get());
         }
-        rule.put("ID", whole);
-        rule.put("AuthMethod", present.get("AuthMethod"));
+        rule.put("ID", fullId);
+        rule.put("AuthMethod", current.get("AuthMethod"));
         binding.describe(rule);
         bind(rule);
         output.print(
                 agent,
-                agent.write(BindingRuleId.target(whole), rule, "Error updating binding rule \"" + whole + "\""),
+                agent.write(BindingRuleId.target(fullId), rule, "Error updating binding rule \"" + fullId + "\""),
                 new BindingRuleView());
     }
 
-    /** The default of {@code -bind-type} is for rules that have no type yet: a rule for roles must not become one for services unasked. */
+    /**
+     * Sets the bind type and variables. The default of {@code -bind-type} applies only if the rule has no type, so that
+     * an update cannot silently turn a role binding into a service binding.
+     */
     private void bind(Map<String, @Nullable Object> rule) {
         String type = binding.type().get();
         if ((binding.type().isGiven() && !type.isEmpty())
@@ -76,8 +79,8 @@ public final class BindingRuleUpdateCommand implements Command {
         return steps.help("""
             Usage: praetor acl binding-rule update -id ID [options]
 
-              Changes a binding rule. What is not given stays as it is; with -no-merge it is
-              emptied.
+              Updates a binding rule. Fields that you omit keep their values, unless you
+              pass -no-merge, which clears them.
 
                   $ praetor acl binding-rule update -id=43cb72df \\
                         -selector='serviceaccount.namespace==production'\

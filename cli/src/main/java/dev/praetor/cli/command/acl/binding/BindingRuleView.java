@@ -8,7 +8,7 @@ import dev.praetor.cli.format.LabelledLines;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Shows binding rules. */
+/** Formats binding rules. */
 final class BindingRuleView implements AclView {
 
     private static final JsonForm VARIABLES = JsonForm.ofTexts("Name");

@@ -1,4 +1,4 @@
-/** The commands on binding rules, which say what a login gives. */
+/** The {@code acl binding-rule} commands. */
 @NullMarked
 package dev.praetor.cli.command.acl.binding;
 

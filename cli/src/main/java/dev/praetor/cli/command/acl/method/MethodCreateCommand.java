@@ -17,17 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl auth-method create}. */
 public final class MethodCreateCommand implements Command {
 
-    static final String META =
-            "Indicates that auth method metadata such as the raft indices should be shown for each entry.";
+    static final String META = "Also shows the auth method's Raft indexes.";
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> type = own.string("type", "", "The new auth method's type. This flag is required.");
-    private final Setting<String> name = own.string("name", "", "The new auth method's name. This flag is required.");
+    private final Setting<String> type =
+            own.string("type", "", "Type of the auth method: kubernetes, jwt or aws-iam. Required.");
+    private final Setting<String> name = own.string("name", "", "Name of the auth method. Required.");
     private final MethodFlags fields = new MethodFlags(
-            own,
-            "The configuration for the auth method. Must be JSON. May be prefixed with '@' to indicate that the value"
-                    + " is a file path to load the config from. '-' may also be given to indicate that the config is"
-                    + " available on stdin");
+            own, "Auth method configuration as JSON. Use @FILE to read a file, or - for standard input.");
     private final AclOutput output = new AclOutput(own, META);
     private final AclSteps steps = new AclSteps(own);
 
@@ -75,8 +72,9 @@ public final class MethodCreateCommand implements Command {
         return steps.help("""
             Usage: praetor acl auth-method create -name NAME -type TYPE [options]
 
-              Creates an auth method: a way to log in with what somebody else vouches for.
-              TYPE is kubernetes, jwt or aws-iam. What it gives, binding rules say.
+              Creates an auth method, which lets clients log in with a credential from
+              another system. TYPE is kubernetes, jwt or aws-iam. Add binding rules to grant
+              permissions to the tokens that it issues.
 
                   $ praetor acl auth-method create -type=jwt -name=ci -config=@ci.json
                   $ praetor acl auth-method create -type=kubernetes -name=minikube \\

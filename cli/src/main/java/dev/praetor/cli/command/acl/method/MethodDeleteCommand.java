@@ -13,7 +13,7 @@ import java.util.List;
 public final class MethodDeleteCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "The name of the auth method to delete.");
+    private final Setting<String> name = own.string("name", "", "Name of the auth method to delete.");
     private final AclSteps steps = new AclSteps(own);
 
     @Override
@@ -31,8 +31,7 @@ public final class MethodDeleteCommand implements Command {
         return steps.help("""
             Usage: praetor acl auth-method delete -name NAME [options]
 
-              Deletes an auth method, its binding rules and the tokens of all who logged in
-              with it.\
+              Deletes an auth method, its binding rules and all tokens that it issued.\
             """);
     }
 }

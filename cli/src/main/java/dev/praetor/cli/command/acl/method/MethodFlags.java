@@ -16,56 +16,45 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The flags for the fields of an auth method. */
+/** The flags for an auth method's fields. */
 final class MethodFlags {
 
-    private static final String KUBERNETES = " This flag is required for type=kubernetes.";
+    private static final String KUBERNETES = " Required for type kubernetes.";
 
     private final Setting<String> displayName;
     private final Setting<String> description;
-    private final Setting<Duration> maxTerm;
+    private final Setting<Duration> maxTokenTtl;
     private final Setting<String> locality;
     private final Setting<String> config;
     private final Setting<String> host;
-    private final Setting<String> authority;
-    private final Setting<String> account;
+    private final Setting<String> caCert;
+    private final Setting<String> serviceAccountJwt;
 
     MethodFlags(FlagSet flags, String configUsage) {
-        displayName = flags.string(
-                "display-name",
-                "",
-                "An optional name to use instead of the name when displaying this auth method in a UI.");
-        description = flags.string("description", "", "A description of the auth method.");
-        maxTerm = flags.duration(
-                "max-token-ttl",
-                Duration.ZERO,
-                "Duration of time all tokens created by this auth method should be valid for");
-        locality = flags.string(
-                "token-locality",
-                "",
-                "Defines the kind of token that this auth method should produce. This can be either 'local' or"
-                        + " 'global'. If empty the value of 'local' is assumed.");
+        displayName = flags.string("display-name", "", "Name to show for the auth method in user interfaces.");
+        description = flags.string("description", "", "Description of the auth method.");
+        maxTokenTtl =
+                flags.duration("max-token-ttl", Duration.ZERO, "Lifetime of the tokens that the auth method issues.");
+        locality = flags.string("token-locality", "", "Whether issued tokens are local (the default) or global.");
         config = flags.string("config", "", configUsage);
-        host = flags.string("kubernetes-host", "", "Address of the Kubernetes API server." + KUBERNETES);
-        authority = flags.string(
+        host = flags.string("kubernetes-host", "", "URL of the Kubernetes API server." + KUBERNETES);
+        caCert = flags.string(
                 "kubernetes-ca-cert",
                 "",
-                "PEM encoded CA cert for use by the TLS client used to talk with the Kubernetes API. May be prefixed"
-                        + " with '@' to indicate that the value is a file path to load the cert from." + KUBERNETES);
-        account = flags.string(
+                "CA certificate of the Kubernetes API server, in PEM format. Use @FILE to read a file." + KUBERNETES);
+        serviceAccountJwt = flags.string(
                 "kubernetes-service-account-jwt",
                 "",
-                "A Kubernetes service account JWT used to access the TokenReview API to validate other JWTs during"
-                        + " login." + KUBERNETES);
+                "Service account JWT with which the servers call the TokenReview API to verify logins." + KUBERNETES);
     }
 
-    /** Puts what is given into an auth method, except its configuration. */
+    /** Copies the flags that are set into an auth method, except for its configuration. */
     void describe(Map<String, @Nullable Object> method) {
         put(method, "DisplayName", displayName.get());
         put(method, "Description", description.get());
         put(method, "TokenLocality", locality.get());
-        if (maxTerm.get().isPositive()) {
-            method.put("MaxTokenTTL", GoDuration.format(maxTerm.get()));
+        if (maxTokenTtl.get().isPositive()) {
+            method.put("MaxTokenTTL", GoDuration.format(maxTokenTtl.get()));
         }
     }
 
@@ -81,14 +70,14 @@ final class MethodFlags {
 
     boolean hasKubernetes() {
         return !host.get().isEmpty()
-                || !authority.get().isEmpty()
-                || !account.get().isEmpty();
+                || !caCert.get().isEmpty()
+                || !serviceAccountJwt.get().isEmpty();
     }
 
     /**
-     * The configuration that {@code -config} gives, {@code null} for JSON's null.
+     * Parses {@code -config}. Returns null for a JSON null.
      *
-     * @param failure what is said in front of the fault of what is no JSON object
+     * @param failure the error message prefix, used if the value is not a JSON object
      */
     @Nullable
     Map<String, @Nullable Object> config(Terminal terminal, String failure) throws AclFailure {
@@ -109,22 +98,22 @@ final class MethodFlags {
         }
     }
 
-    /** Puts what the flags for Kubernetes give into a configuration. */
+    /** Copies the Kubernetes flags into a configuration. */
     void describeKubernetes(Map<String, @Nullable Object> config, Terminal terminal) throws AclFailure {
         put(config, "Host", host.get());
         try {
-            put(config, "CACert", DataArgument.text(authority.get(), terminal.in()));
+            put(config, "CACert", DataArgument.text(caCert.get(), terminal.in()));
         } catch (IOException e) {
             throw new AclFailure("Invalid '-kubernetes-ca-cert' value: " + e.getMessage());
         }
-        put(config, "ServiceAccountJWT", account.get());
+        put(config, "ServiceAccountJWT", serviceAccountJwt.get());
     }
 
-    /** Refuses flags for Kubernetes of which one is missing. */
+    /** Throws if any of the Kubernetes flags is missing. */
     void requireKubernetes() throws AclFailure {
         require("kubernetes-host", host);
-        require("kubernetes-ca-cert", authority);
-        require("kubernetes-service-account-jwt", account);
+        require("kubernetes-ca-cert", caCert);
+        require("kubernetes-service-account-jwt", serviceAccountJwt);
     }
 
     private static void require(String name, Setting<String> setting) throws AclFailure {

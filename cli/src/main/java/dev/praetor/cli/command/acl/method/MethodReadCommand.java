@@ -17,16 +17,15 @@ import org.jspecify.annotations.Nullable;
 public final class MethodReadCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "The name of the auth method to read.");
+    private final Setting<String> name = own.string("name", "", "Name of the auth method to show.");
     private final AclOutput output = new AclOutput(own, MethodCreateCommand.META);
     private final AclSteps steps = new AclSteps(own);
 
-    /** The path of an auth method. */
     static Target target(String name) {
         return new Target("/v1/acl/auth-method/", name);
     }
 
-    /** Refuses an empty name. */
+    /** Rejects an empty name. */
     static void requireName(Setting<String> name) throws AclFailure {
         if (name.get().isEmpty()) {
             throw new AclFailure("Must specify the -name parameter");
@@ -52,7 +51,7 @@ public final class MethodReadCommand implements Command {
         return steps.help("""
             Usage: praetor acl auth-method read -name NAME [options]
 
-              Shows an auth method with its configuration.\
+              Shows an auth method and its configuration.\
             """);
     }
 }

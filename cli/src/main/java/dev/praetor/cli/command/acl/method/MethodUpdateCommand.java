@@ -19,16 +19,15 @@ import org.jspecify.annotations.Nullable;
 public final class MethodUpdateCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "The auth method name.");
+    private final Setting<String> name = own.string("name", "", "Name of the auth method to update.");
     private final MethodFlags fields = new MethodFlags(
             own,
-            "The configuration for the auth method. Must be JSON. The config is updated as one fieldMay be prefixed"
-                + " with '@' to indicate that the value is a file path to load the config from. '-' may also be given"
-                + " to indicate that the config are available on stdin. ");
+            "New configuration as JSON, which replaces the current one. Use @FILE to read a file, or - "
+                    + "for standard input.");
     private final Setting<Boolean> replaces = own.bool(
             "no-merge",
-            "Do not merge the current auth method information with what is provided to the command. Instead overwrite"
-                    + " all fields with the exception of the name which is immutable.");
+            "Replaces the whole auth method instead of merging. Omitted fields are cleared; the name and "
+                    + "type are kept.");
     private final AclOutput output = new AclOutput(own, MethodCreateCommand.META);
     private final AclSteps steps = new AclSteps(own);
 
@@ -46,13 +45,13 @@ public final class MethodUpdateCommand implements Command {
     private void update(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         Target target = MethodReadCommand.target(name.get());
-        Map<String, @Nullable Object> present = agent.find(target, "Error when retrieving current auth method");
-        if (present == null) {
+        Map<String, @Nullable Object> current = agent.find(target, "Error when retrieving current auth method");
+        if (current == null) {
             throw new AclFailure("Auth method not found with name \"" + name.get() + "\"");
         }
-        Map<String, @Nullable Object> method = new LinkedHashMap<>(replaces.get() ? Map.of() : present);
+        Map<String, @Nullable Object> method = new LinkedHashMap<>(replaces.get() ? Map.of() : current);
         method.put("Name", name.get());
-        method.put("Type", present.get("Type"));
+        method.put("Type", current.get("Type"));
         fields.describe(method);
         method.put("Config", config(method, agent));
         output.print(
@@ -84,8 +83,9 @@ public final class MethodUpdateCommand implements Command {
         return steps.help("""
             Usage: praetor acl auth-method update -name NAME [options]
 
-              Changes an auth method. What is not given stays as it is; with -no-merge it is
-              emptied. A -config always takes the place of the present one.
+              Updates an auth method. Fields that you omit keep their values, unless you
+              pass -no-merge, which clears them. -config always replaces the whole
+              configuration.
 
                   $ praetor acl auth-method update -name=ci -max-token-ttl=1h\
             """);

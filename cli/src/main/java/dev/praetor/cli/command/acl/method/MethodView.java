@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Shows auth methods. Lists leave their configuration out. */
+/** Formats auth methods. Lists omit the configuration. */
 public final class MethodView implements AclView {
 
     private static final JsonForm START = JsonForm.ofTexts()

@@ -1,4 +1,4 @@
-/** The commands on auth methods, which say whose word counts in a login. */
+/** The {@code acl auth-method} commands. */
 @NullMarked
 package dev.praetor.cli.command.acl.method;
 

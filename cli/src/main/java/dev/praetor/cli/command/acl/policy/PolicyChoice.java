@@ -10,7 +10,7 @@ import dev.praetor.cli.format.Fields;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The flags {@code -id} and {@code -name} that choose a policy. The ID counts when both are given. */
+/** The {@code -id} and {@code -name} flags that select a policy. The ID takes precedence. */
 final class PolicyChoice {
 
     static final String PATH = "/v1/acl/policy/";
@@ -19,16 +19,12 @@ final class PolicyChoice {
     private final Setting<String> name;
 
     /**
-     * Adds the flags to those of the command.
+     * Declares the flags in {@code flags}.
      *
-     * @param verb what the command does with the policy
+     * @param verb the command's action, for the help text
      */
     PolicyChoice(FlagSet flags, String verb, String nameUsage) {
-        id = flags.string(
-                "id",
-                "",
-                "The ID of the policy to " + verb + ". It may be specified as a unique ID prefix but will error if the"
-                        + " prefix matches multiple policy IDs");
+        id = flags.string("id", "", "ID of the policy to " + verb + ". A unique prefix is accepted.");
         name = flags.string("name", "", nameUsage);
     }
 
@@ -46,7 +42,7 @@ final class PolicyChoice {
         return name;
     }
 
-    /** The ID of the policy. */
+    /** Resolves the flags to a full policy ID. */
     String id(AclAgent agent) throws AclFailure {
         String failure = "Error determining policy ID";
         if (!isByName()) {
@@ -59,7 +55,7 @@ final class PolicyChoice {
         return Fields.text(policy, "ID");
     }
 
-    /** The policy with the name that was given, {@code null} when there is none. */
+    /** Looks up the policy by {@code -name}. Returns null if it does not exist. */
     @Nullable
     Map<String, @Nullable Object> find(AclAgent agent, String failure) throws AclFailure {
         return agent.find(

@@ -63,8 +63,8 @@ public final class PolicyCreateCommand implements Command {
         return steps.help("""
             Usage: praetor acl policy create -name NAME [options]
 
-              Creates a policy. Its rules are given as they are, by @file, or by - on the
-              input stream.
+              Creates an ACL policy. Pass the rules inline, as @FILE, or as - to read them
+              from standard input.
 
                   $ praetor acl policy create -name=app-write -rules=@app.hcl
                   $ praetor acl policy create -name=app-read \\

@@ -13,7 +13,7 @@ import java.util.List;
 public final class PolicyDeleteCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final PolicyChoice choice = new PolicyChoice(own, "delete", "The name of the policy to delete.");
+    private final PolicyChoice choice = new PolicyChoice(own, "delete", "Name of the policy to delete.");
     private final AclSteps steps = new AclSteps(own);
 
     @Override
@@ -32,7 +32,8 @@ public final class PolicyDeleteCommand implements Command {
         return steps.help("""
             Usage: praetor acl policy delete [options] -id POLICY
 
-              Deletes a policy, named by -id or -name. Tokens and roles lose what it gave.\
+              Deletes the policy selected by -id or -name. Tokens and roles that use it lose
+              its permissions.\
             """);
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class PolicyReadCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final PolicyChoice choice = new PolicyChoice(own, "read", "The name of the policy to read.");
+    private final PolicyChoice choice = new PolicyChoice(own, "read", "Name of the policy to show.");
     private final AclOutput output = new AclOutput(own, PolicyCreateCommand.META);
     private final AclSteps steps = new AclSteps(own);
 
@@ -49,8 +49,8 @@ public final class PolicyReadCommand implements Command {
         return steps.help("""
             Usage: praetor acl policy read [options] POLICY
 
-              Shows a policy with its rules. It is named by -id, where the beginning of the
-              ID is enough, or by -name.
+              Shows a policy and its rules. Select it by -name, or by -id with the ID or a
+              unique prefix.
 
                   $ praetor acl policy read -name=app-write
                   $ praetor acl policy read -id=fdabbcb5\

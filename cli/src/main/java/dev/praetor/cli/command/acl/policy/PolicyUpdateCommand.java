@@ -21,14 +21,13 @@ import org.jspecify.annotations.Nullable;
 public final class PolicyUpdateCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final PolicyChoice choice = new PolicyChoice(own, "update", "The policies name.");
+    private final PolicyChoice choice =
+            new PolicyChoice(own, "update", "Name of the policy to update, or its new name if -id is given.");
     private final Setting<String> description = own.string("description", "", "A description of the policy");
     private final Setting<String> rules = own.string("rules", "", PolicyCreateCommand.RULES);
     private final Setting<List<String>> datacenters = own.list("valid-datacenter", PolicyCreateCommand.DATACENTERS);
     private final Setting<Boolean> replaces = own.bool(
-            "no-merge",
-            "Do not merge the current policy information with what is provided to the command. Instead overwrite all"
-                    + " fields with the exception of the policy ID which is immutable.");
+            "no-merge", "Replaces the whole policy instead of merging. Omitted fields are cleared; the ID is kept.");
     private final AclOutput output = new AclOutput(own, PolicyCreateCommand.META);
     private final AclSteps steps = new AclSteps(own);
 
@@ -81,8 +80,8 @@ public final class PolicyUpdateCommand implements Command {
         return steps.help("""
             Usage: praetor acl policy update [options]
 
-              Changes a policy, which is named by -id or by its present -name. What is not
-              given stays as it is; with -no-merge it is emptied.
+              Updates the policy selected by -id or by its current -name. Fields that you
+              omit keep their values, unless you pass -no-merge, which clears them.
 
                   $ praetor acl policy update -name=app-write -rules=@app.hcl
                   $ praetor acl policy update -id=fdabbcb5 -name=new-name\

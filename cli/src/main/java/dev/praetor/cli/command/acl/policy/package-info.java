@@ -1,4 +1,4 @@
-/** The commands on policies. */
+/** The {@code acl policy} commands. */
 @NullMarked
 package dev.praetor.cli.command.acl.policy;
 

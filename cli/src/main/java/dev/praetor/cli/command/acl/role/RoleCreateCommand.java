@@ -19,12 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl role create}. */
 public final class RoleCreateCommand implements Command {
 
-    static final String META =
-            "Indicates that role metadata such as the content hash and raft indices should be shown for each entry";
+    static final String META = "Also shows the role's hash and Raft indexes.";
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "The new role's name. This flag is required.");
-    private final Setting<String> description = own.string("description", "", "A description of the role");
+    private final Setting<String> name = own.string("name", "", "Name of the role. Required.");
+    private final Setting<String> description = own.string("description", "", "Description of the role.");
     private final GrantFlags grants = GrantFlags.ofRole(own);
     private final AclOutput output = new AclOutput(own, META);
     private final AclSteps steps = new AclSteps(own);
@@ -56,7 +55,7 @@ public final class RoleCreateCommand implements Command {
         return steps.help("""
             Usage: praetor acl role create -name NAME [options]
 
-              Creates a role, which gives all tokens that have it the same policies and
+              Creates an ACL role. Every token with the role gets the role's policies and
               identities.
 
                   $ praetor acl role create -name=developers -policy-name=app-read \\

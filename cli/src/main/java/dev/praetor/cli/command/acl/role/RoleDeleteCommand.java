@@ -20,12 +20,8 @@ public final class RoleDeleteCommand implements Command {
     private static final String UNKNOWN = "Error determining role ID";
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> id = own.string(
-            "id",
-            "",
-            "The ID of the role to delete. It may be specified as a unique ID prefix but will error if the prefix"
-                    + " matches multiple role IDs");
-    private final Setting<String> name = own.string("name", "", "The name of the role to delete.");
+    private final Setting<String> id = own.string("id", "", "ID of the role to delete. A unique prefix is accepted.");
+    private final Setting<String> name = own.string("name", "", "Name of the role to delete.");
     private final AclSteps steps = new AclSteps(own);
 
     @Override
@@ -40,9 +36,9 @@ public final class RoleDeleteCommand implements Command {
     }
 
     private void delete(AclAgent agent) throws AclFailure {
-        String whole = id.get().isEmpty() ? idOfName(agent) : AclKind.ROLE.complete(agent, id.get(), UNKNOWN);
-        agent.delete(new Target("/v1/acl/role/", whole), "Error deleting role \"" + whole + "\"");
-        agent.terminal().out().println("Role \"" + whole + "\" deleted successfully");
+        String fullId = id.get().isEmpty() ? idOfName(agent) : AclKind.ROLE.complete(agent, id.get(), UNKNOWN);
+        agent.delete(new Target("/v1/acl/role/", fullId), "Error deleting role \"" + fullId + "\"");
+        agent.terminal().out().println("Role \"" + fullId + "\" deleted successfully");
     }
 
     private String idOfName(AclAgent agent) throws AclFailure {
@@ -59,7 +55,8 @@ public final class RoleDeleteCommand implements Command {
         return steps.help("""
             Usage: praetor acl role delete [options] -id ROLE
 
-              Deletes a role, named by -id or -name. Tokens that have it lose what it gave.\
+              Deletes the role selected by -id or -name. Tokens that use it lose its
+              permissions.\
             """);
     }
 }

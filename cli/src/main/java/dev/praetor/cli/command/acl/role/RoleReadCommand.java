@@ -19,12 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class RoleReadCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> id = own.string(
-            "id",
-            "",
-            "The ID of the role to read. It may be specified as a unique ID prefix but will error if the prefix matches"
-                    + " multiple policy IDs");
-    private final Setting<String> name = own.string("name", "", "The name of the role to read.");
+    private final Setting<String> id = own.string("id", "", "ID of the role to show. A unique prefix is accepted.");
+    private final Setting<String> name = own.string("name", "", "Name of the role to show.");
     private final AclOutput output = new AclOutput(own, RoleCreateCommand.META);
     private final AclSteps steps = new AclSteps(own);
 
@@ -56,8 +52,7 @@ public final class RoleReadCommand implements Command {
         return steps.help("""
             Usage: praetor acl role read [options] ROLE
 
-              Shows a role. It is named by -id, where the beginning of the ID is enough, or
-              by -name.
+              Shows a role. Select it by -name, or by -id with the ID or a unique prefix.
 
                   $ praetor acl role read -name=developers\
             """);

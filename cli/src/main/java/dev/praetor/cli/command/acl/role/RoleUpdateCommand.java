@@ -26,33 +26,23 @@ import org.jspecify.annotations.Nullable;
 public final class RoleUpdateCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> id = own.string(
-            "id",
-            "",
-            "The ID of the role to update. It may be specified as a unique ID prefix but will error if the prefix"
-                    + " matches multiple role IDs");
-    private final Setting<String> name = own.string("name", "", "The role name.");
-    private final Setting<String> description = own.string("description", "", "A description of the role");
+    private final Setting<String> id = own.string("id", "", "ID of the role to update. A unique prefix is accepted.");
+    private final Setting<String> name = own.string("name", "", "New name of the role.");
+    private final Setting<String> description = own.string("description", "", "Description of the role.");
     private final LinkFlags policies = GrantFlags.links(own, "role", AclKind.POLICY);
     private final Setting<List<String>> services = GrantFlags.services(own, "role");
     private final Setting<List<String>> nodes = GrantFlags.nodes(own, "role");
     private final TemplateChanges templates = new TemplateChanges(
             own,
             new TemplateChanges.Usages(
-                    "The templated policy name to attach to the role's existing templated policies list. Use -var flag"
-                            + " to specify variables when required. The role retains existing templated policies.",
-                    "Path to a file containing templated policies and variables. Works like `-append-templated-policy`."
-                            + " The role retains existing templated policies.",
-                    "The templated policy name to replace the existing templated policies list with. Use -var flag to"
-                            + " specify variables when required. Overwrites the role's existing templated policies.",
-                    "Path to a file containing templated policies and variables. Works like"
-                            + " `-replace-templated-policy`. Overwrites the role's existing templated policies.",
-                    "-append-templated-policy or -replace-templated-policy flags",
+                    "Templated policy to add to the role's current ones. Set its variables with -var.",
+                    "Like `-append-templated-policy`, but reads the policies and their variables from a file.",
+                    "Templated policy that replaces the role's current ones. Set its variables with -var.",
+                    "Like `-replace-templated-policy`, but reads the policies and their variables from a file.",
+                    "-append-templated-policy or -replace-templated-policy flag",
                     ""));
     private final Setting<Boolean> replaces = own.bool(
-            "no-merge",
-            "Do not merge the current role information with what is provided to the command. Instead overwrite all"
-                    + " fields with the exception of the role ID which is immutable.");
+            "no-merge", "Replaces the whole role instead of merging. Omitted fields are cleared; the ID is kept.");
     private final AclOutput output = new AclOutput(own, RoleCreateCommand.META);
     private final AclSteps steps = new AclSteps(own);
 
@@ -70,36 +60,36 @@ public final class RoleUpdateCommand implements Command {
     private void update(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         templates.check();
-        String whole = AclKind.ROLE.complete(agent, id.get(), "Error determining role ID");
-        Target target = new Target("/v1/acl/role/", whole);
-        Map<String, @Nullable Object> present = agent.find(target, "Error when retrieving current role");
-        if (present == null) {
-            throw new AclFailure("Role not found with ID \"" + whole + "\"");
+        String fullId = AclKind.ROLE.complete(agent, id.get(), "Error determining role ID");
+        Target target = new Target("/v1/acl/role/", fullId);
+        Map<String, @Nullable Object> current = agent.find(target, "Error when retrieving current role");
+        if (current == null) {
+            throw new AclFailure("Role not found with ID \"" + fullId + "\"");
         }
-        Map<String, @Nullable Object> role = changed(replaces.get() ? Map.of() : present, agent);
-        role.put("ID", whole);
-        output.print(agent, agent.write(target, role, "Error updating role \"" + whole + "\""), new RoleView());
+        Map<String, @Nullable Object> role = changed(replaces.get() ? Map.of() : current, agent);
+        role.put("ID", fullId);
+        output.print(agent, agent.write(target, role, "Error updating role \"" + fullId + "\""), new RoleView());
     }
 
-    private Map<String, @Nullable Object> changed(Map<String, @Nullable Object> present, AclAgent agent)
+    private Map<String, @Nullable Object> changed(Map<String, @Nullable Object> current, AclAgent agent)
             throws AclFailure {
-        Map<String, @Nullable Object> role = new LinkedHashMap<>(present);
+        Map<String, @Nullable Object> role = new LinkedHashMap<>(current);
         if (!name.get().isEmpty()) {
             role.put("Name", name.get());
         }
         if (!description.get().isEmpty()) {
             role.put("Description", description.get());
         }
-        role.put("ServiceIdentities", withServices(present));
-        role.put("NodeIdentities", joined(present, "NodeIdentities", Identities.nodes(nodes.get())));
-        role.put("TemplatedPolicies", templates.apply(Fields.objects(present.get("TemplatedPolicies")), agent));
-        role.put("Policies", joined(present, "Policies", policies.links(agent)));
+        role.put("ServiceIdentities", withServices(current));
+        role.put("NodeIdentities", joined(current, "NodeIdentities", Identities.nodes(nodes.get())));
+        role.put("TemplatedPolicies", templates.apply(Fields.objects(current.get("TemplatedPolicies")), agent));
+        role.put("Policies", joined(current, "Policies", policies.links(agent)));
         return role;
     }
 
-    /** A service identity that is given takes the place of the one for the same service. */
-    private List<Map<String, @Nullable Object>> withServices(Map<String, @Nullable Object> present) throws AclFailure {
-        List<Map<String, @Nullable Object>> all = new ArrayList<>(Fields.objects(present.get("ServiceIdentities")));
+    /** Merges service identities. A new identity replaces an existing one for the same service. */
+    private List<Map<String, @Nullable Object>> withServices(Map<String, @Nullable Object> current) throws AclFailure {
+        List<Map<String, @Nullable Object>> all = new ArrayList<>(Fields.objects(current.get("ServiceIdentities")));
         for (Map<String, @Nullable Object> given : Identities.services(services.get())) {
             int same = 0;
             while (same < all.size()
@@ -115,10 +105,10 @@ public final class RoleUpdateCommand implements Command {
         return all;
     }
 
-    /** The server leaves out what comes twice. */
+    /** Concatenates the current and new values. The server removes duplicates. */
     private static List<Map<String, @Nullable Object>> joined(
-            Map<String, @Nullable Object> present, String field, List<Map<String, @Nullable Object>> given) {
-        List<Map<String, @Nullable Object>> all = new ArrayList<>(Fields.objects(present.get(field)));
+            Map<String, @Nullable Object> current, String field, List<Map<String, @Nullable Object>> given) {
+        List<Map<String, @Nullable Object>> all = new ArrayList<>(Fields.objects(current.get(field)));
         all.addAll(given);
         return all;
     }
@@ -128,8 +118,8 @@ public final class RoleUpdateCommand implements Command {
         return steps.help("""
             Usage: praetor acl role update [options]
 
-              Changes the role that -id names. Policies and identities are added to those that
-              it has; with -no-merge they are all that it has afterwards.
+              Updates the role selected by -id. The given policies and identities are added
+              to the role's current ones, or replace them if you pass -no-merge.
 
                   $ praetor acl role update -id=aa9fbf39 -policy-name=app-write
                   $ praetor acl role update -id=aa9fbf39 -no-merge -name=developers \\

@@ -1,4 +1,4 @@
-/** The commands on roles. */
+/** The {@code acl role} commands. */
 @NullMarked
 package dev.praetor.cli.command.acl.role;
 

@@ -12,7 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The flag {@code -format} of the commands that show templates, whose error is another than everywhere else. */
+/**
+ * The {@code -format} flag of the templated policy commands, whose error message differs from that of the other ACL
+ * commands.
+ */
 final class TemplateOutput {
 
     private static final JsonForm FORM = JsonForm.ofTexts("TemplateName", "Schema", "Template", "Description");
@@ -23,12 +26,12 @@ final class TemplateOutput {
         format = flags.string("format", "pretty", "Output format {pretty|json}");
     }
 
-    /** A template with the fields that are shown. */
+    /** Returns the fields of a template that are printed. */
     static Map<String, @Nullable Object> formed(@Nullable Object template) {
         return FORM.of(Fields.object(template));
     }
 
-    /** Prints one of both. */
+    /** Prints {@code tree} as JSON or {@code text} as is, depending on the format. */
     void print(AclAgent agent, Map<String, @Nullable Object> tree, String text) throws AclFailure {
         switch (format.get()) {
             case "pretty" -> agent.terminal().out().println(text);

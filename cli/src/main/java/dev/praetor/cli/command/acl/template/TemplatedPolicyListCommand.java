@@ -36,8 +36,8 @@ public final class TemplatedPolicyListCommand implements Command {
         return steps.help("""
             Usage: praetor acl templated-policy list [options]
 
-              Lists the templated policies: policies that are there for common cases and need
-              nothing but a name.\
+              Lists the templated policies: built-in policies for common cases that take a
+              variable, such as a service name.\
             """);
     }
 }

@@ -23,9 +23,9 @@ public final class TemplatedPolicyPreviewCommand implements Command {
 
     private final FlagSet own = new FlagSet();
     private final Setting<String> name =
-            own.string("name", "", "The templated policy name.  Use -var flag to specify variables when required.");
+            own.string("name", "", "Templated policy to render. Set its variables with -var.");
     private final Setting<String> file =
-            own.string("file", "", "Path to a file containing templated policies and variables.");
+            own.string("file", "", "HCL or JSON file that contains one templated policy and its variables.");
     private final Setting<List<String>> variables = GrantFlags.variables(own, "-name flag");
     private final AclOutput output = new AclOutput(own);
     private final AclSteps steps = new AclSteps(own);
@@ -68,7 +68,7 @@ public final class TemplatedPolicyPreviewCommand implements Command {
         return steps.help("""
             Usage: praetor acl templated-policy preview [options]
 
-              Shows the policy that a templated policy becomes for a name.
+              Shows the policy that a templated policy generates for the given variables.
 
                   $ praetor acl templated-policy preview -name=builtin/service -var=name:web\
             """);

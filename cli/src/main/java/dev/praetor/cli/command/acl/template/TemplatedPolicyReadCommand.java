@@ -17,11 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class TemplatedPolicyReadCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "The name of the templated policy to read.");
-    private final Setting<Boolean> meta = own.bool(
-            "meta",
-            "Indicates that templated policy metadata such as the schema and template code should be shown for each"
-                    + " entry.");
+    private final Setting<String> name = own.string("name", "", "Name of the templated policy to show.");
+    private final Setting<Boolean> meta = own.bool("meta", "Also shows the variable schema and the raw template.");
     private final TemplateOutput output = new TemplateOutput(own);
     private final AclSteps steps = new AclSteps(own);
 
@@ -67,7 +64,7 @@ public final class TemplatedPolicyReadCommand implements Command {
         return out.toString();
     }
 
-    /** Tells what the name is for and returns the flag that sets it in the example. */
+    /** Appends the description of the {@code name} variable and returns the flag that sets it in the example. */
     private static String variable(StringBuilder out, String meaning, String example) {
         out.append("\n\tName: String - Required - ").append(meaning).append('\n');
         return " -var name:" + example;
@@ -78,7 +75,8 @@ public final class TemplatedPolicyReadCommand implements Command {
         return steps.help("""
             Usage: praetor acl templated-policy read [options] TEMPLATED_POLICY
 
-              Tells what a templated policy, named by -name, is for and how it is used.
+              Shows the description, variables and a usage example of the templated policy
+              selected by -name.
 
                   $ praetor acl templated-policy read -name=builtin/service\
             """);

@@ -1,4 +1,4 @@
-/** The commands on templated policies. */
+/** The {@code acl templated-policy} commands. */
 @NullMarked
 package dev.praetor.cli.command.acl.template;
 

@@ -8,57 +8,53 @@ import dev.praetor.cli.command.acl.AclKind;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 
-/** The flag {@code -accessor-id} that names a token, and {@code -id}, its former name. */
+/** The {@code -accessor-id} flag and its deprecated alias {@code -id}. */
 final class AccessorFlags {
 
     private static final String ANONYMOUS = "00000000-0000-0000-0000-000000000002";
 
     private final Setting<String> accessor;
-    private final Setting<String> former;
+    private final Setting<String> deprecatedId;
 
     /**
-     * Adds the flags to those of a command.
+     * Declares the flags in {@code flags}.
      *
-     * @param verb what the command does with the token
-     * @param usageEnd what is said of the flag besides
+     * @param verb the command's action, for the help text
+     * @param usageEnd appended to the flag description
      */
     AccessorFlags(FlagSet flags, String verb, String usageEnd) {
         accessor = flags.string(
-                "accessor-id",
-                "",
-                "The Accessor ID of the token to " + verb + ". It may be specified as a unique ID prefix but will error"
-                        + " if the prefix matches multiple token Accessor IDs" + usageEnd);
-        former = flags.string("id", "", "DEPRECATED. Use -accessor-id instead.");
+                "accessor-id", "", "Accessor ID of the token to " + verb + ". A unique prefix is accepted." + usageEnd);
+        deprecatedId = flags.string("id", "", "Deprecated alias of -accessor-id.");
         flags.outdated("id");
     }
 
     /**
-     * Refuses that neither is given.
+     * Requires one of the two flags.
      *
-     * @param failure what is said then
-     * @param advice what is said when the former flag names the token
+     * @param failure the error message if both are missing
+     * @param advice the warning to print if only {@code -id} is set
      */
     void requireOne(Terminal terminal, String failure, String advice) throws AclFailure {
         if (!accessor.get().isEmpty()) {
             return;
         }
-        if (former.get().isEmpty()) {
+        if (deprecatedId.get().isEmpty()) {
             throw new AclFailure(failure);
         }
         terminal.error().println(advice);
     }
 
     /**
-     * The ID of the token.
+     * Resolves the flags to a full accessor ID.
      *
-     * @param failure what is said in front of the reason when there is none
+     * @param failure the error message prefix
      */
     String id(AclAgent agent, String failure) throws AclFailure {
-        String given = accessor.get().isEmpty() ? former.get() : accessor.get();
+        String given = accessor.get().isEmpty() ? deprecatedId.get() : accessor.get();
         return given.equals("anonymous") ? ANONYMOUS : AclKind.TOKEN.complete(agent, given, failure);
     }
 
-    /** The path of a token. */
     static Target target(String id) {
         return new Target("/v1/acl/token/", id);
     }

@@ -10,12 +10,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags that give a token other service identities or further ones; the same for node identities. Without them it loses those that it has: that is
- * Consul's way, and scripts count on it (cli.md section 2.3).
+ * The flags that replace or append to a token's service or node identities. Without either flag, the token loses its
+ * identities. Consul behaves this way and scripts rely on it (cli.md section 2.3).
  */
 final class IdentityChanges {
 
-    /** Reads identities as the flags give them. */
+    /** Parses the values of an identity flag. */
     @FunctionalInterface
     interface Parser {
         List<Map<String, @Nullable Object>> parse(List<String> given) throws AclFailure;
@@ -28,10 +28,10 @@ final class IdentityChanges {
     private final Setting<Boolean> merges;
 
     /**
-     * Adds the flags to those of the command.
+     * Declares the flags in {@code flags}.
      *
      * @param noun {@code service} or {@code node}
-     * @param appendEnd how the usage of the flag that adds one ends
+     * @param appendEnd the end of the append flag's description
      */
     IdentityChanges(FlagSet flags, String noun, Parser parser, Setting<List<String>> replacing, String appendEnd) {
         this.noun = noun;
@@ -39,13 +39,12 @@ final class IdentityChanges {
         this.replacing = replacing;
         added = flags.list(
                 "append-" + noun + "-identity",
-                "Name of a " + noun + " identity to use for this token. This token retains existing " + noun
-                        + " identities. " + appendEnd);
-        merges = flags.bool("merge-" + noun + "-identities", "DEPRECATED. Use -append-" + noun + "-identity instead.");
+                "Adds a " + noun + " identity and keeps the token's current " + noun + " identities. " + appendEnd);
+        merges = flags.bool("merge-" + noun + "-identities", "Deprecated. Use -append-" + noun + "-identity instead.");
         flags.outdated("merge-" + noun + "-identities");
     }
 
-    /** Refuses flags of both kinds at once. */
+    /** Rejects a combination of replace and append flags. */
     void check() throws AclFailure {
         if (replacing.isGiven() && added.isGiven()) {
             throw new AclFailure("Cannot combine the use of " + noun + "-identity flag with append-" + noun
@@ -54,7 +53,7 @@ final class IdentityChanges {
         }
     }
 
-    /** Changes a field of the token. */
+    /** Applies the flags to a field of the token. */
     void apply(Map<String, @Nullable Object> token, String field) throws AclFailure {
         boolean keeps = merges.get() || added.isGiven();
         List<Map<String, @Nullable Object>> identities =

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The flags that give a token other policies or further ones; the same for roles. Without them it keeps what it has. */
+/** The flags that replace or append to a token's policies or roles. Without them, the token keeps its current ones. */
 final class LinkChanges {
 
     private final String noun;
@@ -22,25 +22,24 @@ final class LinkChanges {
     private final Setting<Boolean> merges;
 
     /**
-     * Adds the flags to those of the command.
+     * Declares the flags in {@code flags}.
      *
-     * @param addedId how the usage of the flag that adds one by its ID begins
+     * @param addedId the start of the description of the flag that appends by ID
      */
     LinkChanges(FlagSet flags, AclKind kind, String plural, String addedId) {
         this.noun = kind.noun();
         this.plural = plural;
-        String replaces = " of a " + noun + " to use for this token. Overwrites existing " + plural
-                + ". May be specified multiple times";
-        String retains = ". The token retains existing " + plural + ". May be specified multiple times";
+        String replaces = " of a " + noun + " that replaces the token's current " + plural + ". May be repeated.";
+        String retains = ", keeping its current " + plural + ". May be repeated.";
         replacing = new LinkFlags(flags, kind, "", "ID" + replaces, "Name" + replaces);
         added = new LinkFlags(
-                flags, kind, "append-", addedId + retains, "Name of a " + noun + " to add to this token" + retains);
+                flags, kind, "append-", addedId + retains, "Name of a " + noun + " to add to the token" + retains);
         merges = flags.bool(
-                "merge-" + plural, "DEPRECATED. Use -append-" + noun + "-id or -append-" + noun + "-name instead.");
+                "merge-" + plural, "Deprecated. Use -append-" + noun + "-id or -append-" + noun + "-name instead.");
         flags.outdated("merge-" + plural);
     }
 
-    /** Refuses flags of both kinds at once. */
+    /** Rejects a combination of replace and append flags. */
     void check() throws AclFailure {
         if (replacing.isGiven() && added.isGiven()) {
             throw new AclFailure("Cannot combine the use of " + noun + "-id/" + noun + "-name flags with append-"
@@ -50,7 +49,7 @@ final class LinkChanges {
         }
     }
 
-    /** Changes a field of the token. */
+    /** Applies the flags to a field of the token. */
     void apply(Map<String, @Nullable Object> token, String field, AclAgent agent) throws AclFailure {
         if (merges.get()) {
             agent.terminal()

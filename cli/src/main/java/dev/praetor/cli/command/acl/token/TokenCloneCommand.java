@@ -17,11 +17,8 @@ import java.util.Map;
 public final class TokenCloneCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final AccessorFlags accessor = new AccessorFlags(
-            own,
-            "clone",
-            ". The special value of 'anonymous' may be provided instead of the anonymous tokens accessor ID");
-    private final Setting<String> description = own.string("description", "", "A description of the new cloned token");
+    private final AccessorFlags accessor = new AccessorFlags(own, "clone", " Use 'anonymous' for the anonymous token.");
+    private final Setting<String> description = own.string("description", "", "Description of the new token.");
     private final AclOutput output = new AclOutput(own);
     private final AclSteps steps = new AclSteps(own);
 
@@ -54,7 +51,8 @@ public final class TokenCloneCommand implements Command {
         return steps.help("""
             Usage: praetor acl token clone [options]
 
-              Creates a token with a secret of its own that may do what another one may.
+              Creates a token with the same permissions as an existing one, but with a new
+              accessor ID and secret.
 
                   $ praetor acl token clone -accessor-id=4be56c77 -description="second rack"\
             """);

@@ -38,7 +38,7 @@ public final class TokenDeleteCommand implements Command {
         return steps.help("""
             Usage: praetor acl token delete [options] -accessor-id TOKEN
 
-              Deletes a token: whoever uses it is nobody from then on.\
+              Deletes an ACL token. Requests that use it are rejected from then on.\
             """);
     }
 }

@@ -18,16 +18,11 @@ public final class TokenReadCommand implements Command {
 
     private final FlagSet own = new FlagSet();
     private final AccessorFlags accessor = new AccessorFlags(own, "read", "");
-    private final Setting<Boolean> self = own.bool(
-            "self",
-            "Indicates that the current HTTP token should be read by secret ID instead of expecting a -accessor-id"
-                    + " option");
-    private final Setting<Boolean> expanded = own.bool(
-            "expanded",
-            "Indicates that the contents of the  policies and roles affecting the token should also be shown.");
-    private final AclOutput output = new AclOutput(
-            own,
-            "Indicates that token metadata such as the content hash and Raft indices should be shown for each entry");
+    private final Setting<Boolean> self =
+            own.bool("self", "Shows the token that this command authenticates with. Replaces -accessor-id.");
+    private final Setting<Boolean> expanded =
+            own.bool("expanded", "Also shows the rules of the token's policies, roles and identities.");
+    private final AclOutput output = new AclOutput(own, "Also shows the token's hash and Raft indexes.");
     private final AclSteps steps = new AclSteps(own);
 
     @Override
@@ -70,10 +65,10 @@ public final class TokenReadCommand implements Command {
         return steps.help("""
             Usage: praetor acl token read [options] -accessor-id TOKENID
 
-              Shows a token with its secret. The beginning of the accessor ID is enough, and
-              "anonymous" stands for the token of requests without one. With -expanded the
-              rules of all that the token has are shown too, with -self the token that the
-              command itself uses.
+              Shows an ACL token, including its secret. The accessor ID can be a unique
+              prefix, or "anonymous" for the token that applies to unauthenticated requests.
+              Use -expanded to see all rules that apply to the token, and -self to show the
+              token that the command itself uses.
 
                   $ praetor acl token read -accessor-id=4be56c77 -expanded
                   $ praetor acl token read -self -token-file=token\

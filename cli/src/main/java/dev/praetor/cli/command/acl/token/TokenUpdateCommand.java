@@ -24,30 +24,22 @@ public final class TokenUpdateCommand implements Command {
 
     private final FlagSet own = new FlagSet();
     private final AccessorFlags accessor = new AccessorFlags(own, "update", "");
-    private final Setting<String> description = own.string("description", "", "A description of the token");
+    private final Setting<String> description = own.string("description", "", "Description of the token.");
     private final LinkChanges policies =
-            new LinkChanges(own, AclKind.POLICY, "policies", "ID of a policy to use for this token");
-    private final LinkChanges roles = new LinkChanges(own, AclKind.ROLE, "roles", "ID of a role to add to this token");
+            new LinkChanges(own, AclKind.POLICY, "policies", "ID of a policy to add to the token");
+    private final LinkChanges roles = new LinkChanges(own, AclKind.ROLE, "roles", "ID of a role to add to the token");
     private final IdentityChanges services = new IdentityChanges(
-            own,
-            "service",
-            Identities::services,
-            GrantFlags.services(own, "token"),
-            Identities.SERVICE_USAGE.replace("specified multiple", "specifiedmultiple"));
+            own, "service", Identities::services, GrantFlags.services(own, "token"), Identities.SERVICE_USAGE);
     private final IdentityChanges nodes =
             new IdentityChanges(own, "node", Identities::nodes, GrantFlags.nodes(own, "token"), Identities.NODE_USAGE);
     private final TemplateChanges templates = new TemplateChanges(
             own,
             new TemplateChanges.Usages(
-                    "The templated policy name to attach to the token's existing templated policies.Use -var flag to"
-                            + " specify variables when required. Token retains existing templated policies.",
-                    "Path to a file containing templated policy names and variables. Works similarly to"
-                            + " `-append-templated-policy`. The token retains existing templated policies.",
-                    "The templated policy name to use replace token's existing templated policies. Use -var flag to"
-                            + " specify variables when required. Overwrites token's existing templated policies.",
-                    "Path to a file containing templated policy names and variables. Works similarly to"
-                            + " `-replace-templated-policy`. Overwrites the token's existing templated policies.",
-                    "-replace-templated-policy or -append-templated-policy flags",
+                    "Templated policy to add to the token's current ones. Set its variables with -var.",
+                    "Like `-append-templated-policy`, but reads the policies and their variables from a file.",
+                    "Templated policy that replaces the token's current ones. Set its variables with -var.",
+                    "Like `-replace-templated-policy`, but reads the policies and their variables from a file.",
+                    "-append-templated-policy or -replace-templated-policy flag",
                     "-"));
     private final AclOutput output = new AclOutput(own, TokenCreateCommand.META);
     private final AclSteps steps = new AclSteps(own);
@@ -91,10 +83,12 @@ public final class TokenUpdateCommand implements Command {
         return steps.help("""
             Usage: praetor acl token update [options]
 
-              Changes what a token may do. Flags that begin with -append add to what it has,
-              the others take its place. A token keeps policies, roles and templated policies
-              that no flag speaks of, but loses its service and node identities: name them
-              again, or use -append-service-identity and -append-node-identity.
+              Updates an ACL token. The -append flags add to the token's current grants, and
+              the other flags replace them.
+
+              Policies, roles and templated policies are kept unless a flag replaces them.
+              Service and node identities are removed unless you list them again or use
+              -append-service-identity and -append-node-identity.
 
                   $ praetor acl token update -accessor-id=4be56c77 -append-policy-name=app-write\
             """);

@@ -1,4 +1,4 @@
-/** The commands on tokens. */
+/** The {@code acl token} commands. */
 @NullMarked
 package dev.praetor.cli.command.acl.token;
 
