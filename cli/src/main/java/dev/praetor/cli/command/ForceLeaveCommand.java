@@ -61,8 +61,8 @@ public final class ForceLeaveCommand implements Command {
               Marks a failed member as left. Use this for nodes that will not return. A
               member that is still running rejoins automatically.
 
-              Use -prune to remove the member from the member list immediately, and -wan to
-              apply the change to the WAN pool only.\
+              -prune    Removes the member from the member list immediately
+              -wan      Applies the change to the WAN pool only\
             """, client.flags(), own.and(scope.tenants()));
     }
 }

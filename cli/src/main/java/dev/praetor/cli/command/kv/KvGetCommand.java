@@ -166,9 +166,9 @@ public final class KvGetCommand implements Command {
 
                   $ praetor kv get config/port
 
-              -detailed also prints the key's indexes, flags and session. -recurse prints
-              all keys that start with the prefix. -keys prints only key names, up to the
-              next separator; combine it with -recurse to list the names at all levels.\
+              Use -detailed to also print the key's indexes, flags and session, and -recurse
+              to print all keys that start with the prefix. With -keys, only key names are
+              printed, up to the next separator. Add -recurse to list names at all levels.\
             """);
     }
 }

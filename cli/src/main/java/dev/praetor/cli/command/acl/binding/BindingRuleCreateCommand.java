@@ -60,8 +60,9 @@ public final class BindingRuleCreateCommand implements Command {
             Usage: praetor acl binding-rule create [options]
 
               Creates a binding rule for an auth method. Logins that match the selector
-              receive the service identity, role or other grant specified by -bind-type and
-              -bind-name. The name can refer to identity attributes with ${...}.
+              receive the service identity, role or other grant that you specify with the
+              flags -bind-type and -bind-name. The name can refer to identity attributes
+              with ${...}.
 
                   $ praetor acl binding-rule create -method=minikube \\
                         -bind-name='k8s-${serviceaccount.name}' \\

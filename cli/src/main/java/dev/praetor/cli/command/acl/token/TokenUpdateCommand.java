@@ -87,8 +87,8 @@ public final class TokenUpdateCommand implements Command {
               the other flags replace them.
 
               Policies, roles and templated policies are kept unless a flag replaces them.
-              Service and node identities are removed unless you list them again or use
-              -append-service-identity and -append-node-identity.
+              Service and node identities are removed unless you list them again or
+              use -append-service-identity and -append-node-identity.
 
                   $ praetor acl token update -accessor-id=4be56c77 -append-policy-name=app-write\
             """);
