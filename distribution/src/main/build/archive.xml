@@ -23,7 +23,7 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
-      <!-- Takes the place of the mark of an older release's cache when the archive is unpacked over it: the JVM does not notice that the classes are others. -->
+      <!-- Invalidates an older release's cache if the archive is unpacked over it. The JVM would not notice that the classes changed. -->
       <source>src/main/build/no-cache</source>
       <outputDirectory>cache</outputDirectory>
       <destName>jdk</destName>

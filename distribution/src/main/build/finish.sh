@@ -1,6 +1,7 @@
 #!/bin/sh
-# The last step of packaging: finish.sh FOLDER VERSION. Removes jars that are no longer on the class path, gives every jar the same time as in the
-# archive (the ahead-of-time cache remembers the times), records the version and commit, makes the cache and marks the build as done.
+# finish.sh DIRECTORY VERSION: the last packaging step. Removes jars that are no longer on the class path, gives the
+# others the timestamp they have in the archive (the ahead-of-time cache checks it), records the version and commit,
+# creates the cache and marks the build as complete.
 set -e
 home=$1
 for jar in "$home"/lib/*.jar; do
@@ -18,5 +19,5 @@ if [ -e "$root/.git" ]; then
 fi
 echo "$2 $commit" >"$home/lib/release"
 chmod 755 "$home/praetor"
-"$home/praetor" --make-cache || echo "praetor: the program starts without an ahead-of-time cache, that is slower" >&2
+"$home/praetor" --make-cache || echo "praetor: continuing without a startup cache; starts will be slower" >&2
 : >"$home/built"

@@ -1,9 +1,10 @@
 #!/bin/sh
-# bundle.sh PROGRAM FOLDER PLATFORM JMODS NATIVES: makes FOLDER, the program for one platform with a Java runtime of its own.
-#   PROGRAM   the unpacked program for all platforms that have a Java
-#   PLATFORM  x64 or arm64
-#   JMODS     the modules of a JDK 25 for that platform; empty for the JDK that builds
-#   NATIVES   the folder with the jars of Netty's native parts
+# bundle.sh DISTRIBUTION OUTPUT PLATFORM JMODS NATIVES: bundles Praetor with a Java runtime for one platform.
+#   DISTRIBUTION  the unpacked platform-independent distribution
+#   OUTPUT        the directory to create
+#   PLATFORM      x64 or arm64
+#   JMODS         the jmods directory of a JDK 25 for that platform; empty to use the build JDK
+#   NATIVES       the directory with Netty's native jars
 set -e
 program=$1 folder=$2 platform=$3 jmods=$4 natives=$5
 case $platform in
@@ -15,13 +16,13 @@ jdk=$("$program/praetor" --jdk)
 rm -rf "$folder"
 mkdir -p "$folder/cache" "$folder/parts"
 (cd "$program" && tar -cf - --exclude ./built --exclude ./cache --exclude ./lib/native .) | tar -C "$folder" -xf -
-# An empty mark: the cache for quick starts is another machine's or none.
+# An empty marker tells the launcher that there is no valid startup cache.
 : >"$folder/cache/jdk"
 
-# Native libraries lie beside the jars, only those of this platform. Jars that had nothing else go.
+# Extract this platform's native libraries next to the jars, and remove the jars that contain nothing else.
 native=$folder/lib/native
 mkdir "$native"
-for name in "$folder"/lib/rocksdbjni-*.jar "$folder"/lib/netty-tcnative-boringssl-static-*-linux-$netty.jar "$natives"/*-linux-$netty.jar; do
+for name in "$folder"/lib/rocksdbjni-*.jar "$folder"/lib/netty-tcnative-boringssl-static-*-linux-"$netty".jar "$natives"/*-linux-"$netty".jar; do
     (cd "$folder/parts" && "$jdk/bin/jar" --extract --file "$name")
 done
 cp "$folder/parts/librocksdbjni-$rocksdb.so" "$folder/parts/META-INF/native/"*"_$netty.so" "$native/"
@@ -34,7 +35,7 @@ tr : '\n' <"$program/lib/classpath" | while read -r jar; do
     [ ! -f "$folder/$jar" ] || printf '%s:' "$jar"
 done | sed 's/:$//' >"$folder/lib/classpath"
 
-# What the program and its libraries use of Java. The directory services in java.naming are for certificates' revocation lists.
+# The JDK modules that Praetor and its libraries use. java.naming is needed for certificate revocation lists.
 modules=java.base,java.logging,java.naming,java.net.http,java.sql,jdk.jfr,jdk.management,jdk.unsupported
 "$jdk/bin/jlink" ${jmods:+--module-path "$jmods"} --add-modules "$modules" --no-header-files --no-man-pages --output "$folder/runtime"
 find "$folder/runtime" -name '*.debuginfo' -delete

@@ -1,12 +1,13 @@
 #!/bin/sh
-# debian-files.sh ARCHITECTURE FOLDER PACKAGE...: unpacks packages of Debian 13 into FOLDER, on a Debian system of any kind, from the mirror that it has; installs
-# nothing and needs no root.
+# debian-files.sh ARCHITECTURE DIRECTORY PACKAGE...: downloads Debian 13 packages from the system's configured mirror
+# and unpacks them into DIRECTORY. Works on any Debian release, installs nothing and does not need root.
 set -e
 architecture=$1 folder=$2
 shift 2
+# shellcheck disable=SC2016 # apt-get expands the format.
 mirror=$(apt-get indextargets --format '$(REPO_URI) $(SUITE)' 'Created-By: Packages' | sed -n '/security/d; s/ .*//; /debian\/$/p' | head -n 1)
 if [ -z "$mirror" ]; then
-    echo 'debian-files: no mirror of Debian among the sources of apt' >&2
+    echo 'debian-files: no Debian mirror found in the apt sources' >&2
     exit 1
 fi
 

@@ -1,12 +1,12 @@
 #!/bin/sh
-# debian.sh BUNDLE TARGET VERSION ARCHITECTURE: makes the Debian package of a program with its own Java runtime.
+# debian.sh BUNDLE TARGET VERSION ARCHITECTURE: builds the Debian package from a bundle (see bundle.sh).
 set -e
 bundle=$1 target=$2 architecture=$4
-# A snapshot is older than its release.
+# The tilde makes a snapshot version sort before its release.
 version=$(echo "$3" | sed 's/-SNAPSHOT/~snapshot/')
 sources=${0%/*}/../debian
 root=$target/debian-$architecture
-# Whoever distributes the package sets DEBEMAIL. The default is in a reserved domain and reaches nobody.
+# Distributors should set DEBEMAIL. The default address is in a reserved domain and is undeliverable.
 maintainer="${DEBFULLNAME:-Praetor maintainers} <${DEBEMAIL:-maintainers@praetor.invalid}>"
 
 put() {

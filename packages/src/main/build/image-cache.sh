@@ -1,7 +1,8 @@
 #!/bin/sh
-# image-cache.sh WORK ARCHITECTURE: makes the caches for quick starts of the image whose layers lie in WORK/system and WORK/program, and puts them into
-# WORK/cache, a layer of their own. Java accepts them only for jars at the same paths, so they are made in the image's own file system, in namespaces that
-# need no root. Where the machine does not allow those or is of another architecture, the image does without.
+# image-cache.sh WORK ARCHITECTURE: creates the startup caches for the image layers in WORK/system and WORK/program, as
+# a separate layer in WORK/cache. The JVM accepts a cache only if the jars are at the same paths, so training runs
+# inside the image's file system, in unprivileged namespaces. If those are unavailable or the architecture differs, the
+# image has no cache.
 work=$1
 case $(uname -m):$2 in
     x86_64:amd64 | aarch64:arm64) ;;
@@ -15,11 +16,11 @@ cp -a "$work/system/." "$work/program/." "$root"
 if unshare --map-root-user --mount --net --pid --fork sh -c '
     mount -t proc proc "$1/proc" && mount --rbind /dev "$1/dev" &&
         PATH=/usr/bin:/usr/sbin exec chroot "$1" /bin/sh -c "ip link set lo up && praetor --make-cache"' sh "$root" >"$work/cache.log" 2>&1; then
-    # It would add a tenth to the image; development agents take the cache of servers then.
+    # This cache would add 10% to the image size. Development agents use the server cache instead.
     rm -f "$root/usr/lib/praetor/cache/dev.aot"
     mkdir -p "$work/cache/usr/lib/praetor"
     mv "$root/usr/lib/praetor/cache" "$work/cache/usr/lib/praetor"
 else
-    echo "packages: the image for $2 starts more slowly, as the cache for quick starts could not be made: $(tail -n 1 "$work/cache.log")"
+    echo "packages: could not create the startup cache, so the $2 image will start more slowly: $(tail -n 1 "$work/cache.log")"
 fi
 rm -rf "$root"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# image.sh BUNDLE TARGET VERSION ARCHITECTURE: makes the image for containers of a program with its own Java runtime, as one file in the layout of OCI. Needs no
-# daemon and no root.
+# image.sh BUNDLE TARGET VERSION ARCHITECTURE: builds the container image from a bundle (see bundle.sh), as an OCI
+# archive. Needs neither a container daemon nor root.
 set -e
 umask 022
 bundle=$1 target=$2 version=$3 architecture=$4
@@ -10,30 +10,30 @@ image=$target/praetor-$version-image-$architecture.tar
 
 for needed in apt-get dpkg-deb; do
     if ! command -v $needed >/dev/null 2>&1; then
-        echo "packages: no image for $architecture: the program $needed is missing"
+        echo "packages: skipping the $architecture image: $needed is not installed"
         exit
     fi
 done
 
-# --- the files, in a folder for each layer -------------------------------------------------------------------------------------------------
+# --- Collect the files, one directory per layer -----------------------------------------------------------------------
 work=$target/image-$architecture
 system=$work/system program=$work/program
 rm -rf "$work"
 mkdir -p "$system/usr/lib/praetor" "$program/usr/lib/praetor" "$program/usr/bin" "$program/usr/local/bin" "$work/image/blobs/sha256"
 if ! "$here/image-system.sh" "$system" "$architecture"; then
-    echo "packages: no image for $architecture: Debian's packages for it could not be had"
+    echo "packages: skipping the $architecture image: could not download its Debian packages"
     rm -rf "$work"
     exit
 fi
 
-# copy FOLDER FILE...: copies files of the program, with their folders.
+# copy DIRECTORY FILE...: copies files from the bundle, keeping their relative paths.
 copy() {
     to=$1
     shift
     (cd "$bundle" && tar -cf - "$@") | tar -C "$to/usr/lib/praetor" -xf -
 }
 
-# Java and the libraries seldom change, the program's own files do with each release.
+# The runtime and libraries rarely change, so they go in a different layer from Praetor's own files.
 # shellcheck disable=SC2046
 copy "$system" runtime lib/native $(cd "$bundle" && find lib -name '*.jar' ! -name 'praetor-*')
 # shellcheck disable=SC2046
@@ -41,12 +41,12 @@ copy "$program" praetor $(cd "$bundle" && find lib -maxdepth 1 -type f \( -name 
 ln -s ../lib/praetor/praetor "$program/usr/bin/praetor"
 ln -s praetor "$program/usr/bin/consul"
 install -m 755 "$here/../image/entrypoint.sh" "$program/usr/local/bin/docker-entrypoint.sh"
-# Before the cache for quick starts is made, as it remembers the times of the jars.
+# Set the timestamps before creating the startup cache, which records those of the jars.
 find "$system" "$program" -exec touch -h -d "$date" {} +
 "$here/image-cache.sh" "$work" "$architecture"
 
-# --- the image -------------------------------------------------------------------------------------------------------------------------------
-# Equal sources give equal archives, but for the layer with the cache.
+# --- Assemble the image -----------------------------------------------------------------------------------------------
+# The archive is reproducible, except for the cache layer.
 pack() {
     tar --sort=name --mtime="$date" --numeric-owner "$@"
 }
@@ -55,7 +55,7 @@ digest_of() {
     sha256sum <"$1" | cut -d ' ' -f 1
 }
 
-# Moves a file to its place in the image and describes it: kind, digest, size.
+# Moves a file into the image's blob store and sets `described` to its descriptor: media type, digest and size.
 add() {
     blob=blobs/sha256/$(digest_of "$2")
     described="{\"mediaType\":\"application/vnd.oci.image.$1\",\"digest\":\"sha256:${blob##*/}\",\"size\":$(stat -c %s "$2")}"
@@ -66,7 +66,7 @@ layers='' contents='' blobs=''
 for layer in system program cache; do
     [ -d "$work/$layer" ] || continue
     pack --owner=0 --group=0 --exclude=./consul -C "$work/$layer" -cf "$work/layer" .
-    # The folders of the user `consul`.
+    # These directories belong to the `consul` user.
     [ ! -d "$work/$layer/consul" ] || pack --owner=100 --group=1000 -C "$work/$layer" -rf "$work/layer" ./consul
     contents=$contents${contents:+,}\"sha256:$(digest_of "$work/layer")\"
     gzip -n "$work/layer"
@@ -86,7 +86,7 @@ cat >"$work/config" <<END
 END
 add config.v1+json "$work/config"
 config=$described
-# An older `docker load` reads this list.
+# Older versions of `docker load` need this manifest.
 printf '[{"Config":"%s","RepoTags":["localhost/praetor:%s"],"Layers":[%s]}]\n' "$blob" "$version" "$blobs" >"$work/image/manifest.json"
 
 printf '{"schemaVersion":2,"mediaType":"application/vnd.oci.image.manifest.v1+json","config":%s,"layers":[%s]}\n' "$config" "$layers" >"$work/manifest"

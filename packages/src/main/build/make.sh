@@ -1,6 +1,7 @@
 #!/bin/sh
-# make.sh PROGRAM TARGET VERSION: makes in TARGET the archives and Debian packages that need no Java on the machine, for x86-64 and arm64. Those for arm64 need a
-# JDK 25 of that platform with its folder `jmods`, named by PRAETOR_JDK_ARM64 or installed beside this one; without it they are left out, with a word.
+# make.sh DISTRIBUTION TARGET VERSION: builds the archives, Debian packages and container images with a bundled Java
+# runtime into TARGET, for x86-64 and arm64. arm64 needs a JDK 25 for that platform with a `jmods` directory, either in
+# PRAETOR_JDK_ARM64 or under /usr/lib/jvm. Without one, arm64 is skipped with a notice.
 set -e
 program=$1 target=$2 version=$3
 here=${0%/*}
@@ -9,7 +10,7 @@ say() {
     echo "packages: $*"
 }
 
-# Equal sources give equal archives.
+# Creates a reproducible archive.
 pack() {
     tar -C "$1" --sort=name --mtime=2026-01-01T00:00:00Z --owner=0 --group=0 --numeric-owner -cf - "$2" | gzip -n >"$3"
     say "$3"
@@ -27,7 +28,7 @@ make() {
     if command -v dpkg-deb >/dev/null 2>&1; then
         "$here/debian.sh" "$work/$name" "$target" "$version" "$architecture"
     else
-        say "no Debian package for $architecture: the program dpkg-deb is missing"
+        say "skipping the $architecture Debian package: dpkg-deb is not installed"
     fi
     wait "$archive"
     wait "$image"
@@ -40,4 +41,4 @@ for jdk in "${PRAETOR_JDK_ARM64:-/nowhere}" /usr/lib/jvm/*-25-*arm64; do
         exit
     fi
 done
-say 'nothing for arm64: PRAETOR_JDK_ARM64 names no JDK 25 of that platform with a folder jmods'
+say 'skipping arm64: set PRAETOR_JDK_ARM64 to an arm64 JDK 25 that has a jmods directory'

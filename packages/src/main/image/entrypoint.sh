@@ -1,11 +1,12 @@
 #!/bin/sh
-# The first program of a container. Its arguments are flags for an agent, a command of Praetor, or another program, each with its own arguments. The
-# environment variables are those of Consul's image.
+# The container's entry point. The arguments are agent flags, a Praetor command, or any other program with its
+# arguments. Supports the same environment variables as Consul's image.
 set -e
 data=${CONSUL_DATA_DIR:-/consul/data}
 config=${CONSUL_CONFIG_DIR:-/consul/config}
 
-# flag NAME FLAG INTERFACE: prints the agent's flag `-NAME=ADDRESS`. FLAG is that flag or an address; without it the address is the first one of the interface.
+# flag NAME VALUE INTERFACE: prints the agent flag `-NAME=ADDRESS`. VALUE is an address or the whole flag. If it is
+# empty, the interface's first IPv4 address is used.
 flag() {
     address=${2#-"$1"=}
     if [ -z "$address" ] && [ -n "$3" ]; then
@@ -43,10 +44,10 @@ if [ "$(id -u)" != 0 ] || [ -n "${CONSUL_DISABLE_PERM_MGMT+set}" ]; then
 fi
 
 user=${CONSUL_UID:-100} group=${CONSUL_GID:-1000}
-# A folder that is mounted to be read only stays as it is. The agent names what it cannot use.
+# chown fails on read-only mounts. The agent reports any directory that it cannot use.
 chown "$user:$group" "$data" "$config" 2>/dev/null || true
 if [ -n "${CONSUL_ALLOW_PRIVILEGED_PORTS+set}" ]; then
     set -- --inh-caps=+net_bind_service --ambient-caps=+net_bind_service "$@"
 fi
-# With its path, as the shell has a smaller tool of that name built in.
+# Use the full path, because BusyBox's shell has a more limited built-in setpriv.
 exec /usr/bin/setpriv --reuid="$user" --regid="$group" --clear-groups "$@"

@@ -1,8 +1,8 @@
-# Makes the ahead-of-time caches of the JVM, for `praetor --make-cache`: the launcher reads this file into itself and calls `train`. Variables that are not
-# set here are the launcher's.
+# Creates the JVM's ahead-of-time caches for `praetor --make-cache`. The launcher sources this file and calls `train`.
+# Variables that are not set here come from the launcher.
 # shellcheck shell=sh disable=SC2154
 
-# Without these the caches hold machine code for this very processor: Java 25 does not check that, and crashes when the machine gets an older one.
+# Keep CPU-specific machine code out of the caches. Java 25 does not validate it and crashes on an older CPU.
 any_processor='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching'
 
 # Runs a command and waits for it. Unlike a foreground command, `wait` lets the shell handle a signal immediately.
@@ -14,7 +14,8 @@ interruptible() {
     return $status
 }
 
-# Kills the processes of an unfinished training and deletes its files. A JVM that is writing its cache has a child process.
+# Kills the processes of an unfinished training run and deletes its files. A JVM that is writing its cache has a child
+# process.
 abort_training() {
     for process in $step $server $peer $dev $client; do
         # shellcheck disable=SC2046
@@ -24,13 +25,13 @@ abort_training() {
     rm -rf "$cache.new"
 }
 
-# Creates the working directory, which is also the lock against a second training.
+# Creates the working directory, which doubles as a lock against concurrent training runs.
 lock_training() {
     if ! [ -w "$home" ]; then
         say "cannot create the startup cache: $home is not writable. Run --make-cache as the owner of that directory."
         return 1
     fi
-    # Left behind by a training that was killed.
+    # Remove the leftovers of a training run that was killed.
     [ -z "$(find "$cache.new" -prune -mmin +5 2>/dev/null)" ] || rm -rf "$cache.new"
     error=$(mkdir "$cache.new" 2>&1) && return
     [ ! -d "$cache.new" ] || error="another process is creating it. If none is running, delete $cache.new"
@@ -38,8 +39,8 @@ lock_training() {
     return 1
 }
 
-# Starts an agent for the training; the arguments are its name, its address and its own options. It records which classes and methods it needs, and makes
-# the cache of its name when it ends. Only `peer` records nothing: it is the second server of the cluster.
+# start_trained NAME ADDRESS [FLAG...]: starts an agent that records the classes and methods it uses and writes NAME.aot
+# when it exits. The exception is `peer`, the cluster's second server, which records nothing.
 start_trained() {
     name=$1 address=$2
     shift 2
@@ -53,7 +54,7 @@ start_trained() {
         "$@" >"$cache.new/$name.log" 2>&1 </dev/null &
 }
 
-# Uses an agent as clients do; the arguments are its name, its process ID, its address and, for a server, the file of its certificate's authority.
+# use_trained NAME PID ADDRESS [CA_FILE]: sends typical client traffic to an agent. Servers need CA_FILE.
 use_trained() {
     name=$1 agent=$2 address=$3
     shift 3
@@ -62,8 +63,8 @@ use_trained() {
         "$name" "$agent" "$address" $port "$@" >>"$cache.new/$name.log" 2>&1
 }
 
-# Makes the ahead-of-time caches by running two servers and a development agent under load, a client agent and some commands, on loopback addresses of
-# their own. They are valid for one JDK build.
+# Creates the caches by running two servers and a development agent under load, a client agent and some commands. Each
+# agent has its own loopback address. The caches are valid for one JDK build.
 train() {
     cache=$home/cache
     lock_training || return 1
@@ -73,13 +74,13 @@ train() {
     own=$(($$ / 250 % 250 + 1)).$(($$ % 250 + 1))
     server_address=127.$((64 + $$ / 62500 % 64)).$own client_address=127.$((128 + $$ / 62500 % 64)).$own peer_address=127.$((192 + $$ / 62500 % 63)).$own
     dev_address=127.$((1 + $$ / 62500 % 63)).$own
-    # No usual ones: an agent of this machine may listen on them on all addresses.
+    # Avoid the default ports: another agent on this machine may be listening on them on all addresses.
     port=$((20000 + $$ % 1500 * 8))
     for arguments in 'ca create' 'cert create -server'; do
         # shellcheck disable=SC2086
         (cd "$cache.new" && "$jdk/bin/java" $flags $collector $command_flags $command_sizes -cp "$classpath" $main tls $arguments >/dev/null 2>&1)
     done
-    # A server with a data directory: whoever restarts one wants it quick from the first request.
+    # Train with a data directory, so that a restarted server is fast from its first request.
     sizes=$agent_sizes
     start_trained agent $server_address -data-dir "$cache.new/agent" -server -bootstrap-expect 2 -ui \
         -hcl "tls { https { cert_file = \"$cache.new/dc1-server-consul-0.pem\"  key_file = \"$cache.new/dc1-server-consul-0-key.pem\" } }"
@@ -102,7 +103,7 @@ train() {
     interruptible env CONSUL_HTTP_ADDR="$server_address:$port" "$jdk/bin/java" $flags $collector $command_flags $command_sizes $any_processor \
         -XX:AOTCacheOutput="$cache.new/command.aot" "$libraries" -cp "$classpath" dev.praetor.cli.training.CommandTraining >/dev/null 2>&1
     use_trained client $client $client_address
-    # The client first, as it says farewell to the server. Each trained agent writes its cache when it ends.
+    # Stop the client first, because it leaves the cluster through the server. Each agent writes its cache on exit.
     kill $client $server $peer 2>/dev/null
     use_trained dev $dev $dev_address
     kill $dev 2>/dev/null
@@ -114,9 +115,9 @@ train() {
     mv "$cache.new" "$cache"
 }
 
-# Trains only while the agent with the given process ID runs, so that no process outlives that agent.
+# Trains only while the agent with the given process ID is running, so that no process outlives it.
 train_during() {
-    # An agent that serves a single test exits long before a training could finish.
+    # An agent started for a single test exits long before training could finish.
     for _ in 1 2 3; do
         sleep 1
         kill -0 "$1" 2>/dev/null || return

@@ -46,7 +46,7 @@ final class JavaOptionsTest {
     void openQuoteIsNamed() throws IOException, InterruptedException {
         Process process = command("-Dname='x");
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .isEqualTo("praetor: PRAETOR_JAVA_OPTIONS has a ' without its end: -Dname='x\n");
+                .isEqualTo("praetor: PRAETOR_JAVA_OPTIONS has an unmatched ': -Dname='x\n");
         assertThat(process.waitFor()).isEqualTo(1);
     }
 
