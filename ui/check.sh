@@ -3,7 +3,9 @@
 # The Maven profile `page` runs this script in this directory.
 set -e
 if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
-    echo 'ui: Node and npm are not installed; skipping the web UI checks' >&2
+    echo 'ui: cannot check the web UI because Node or npm is not installed' >&2
+    # CI must not pass without these checks.
+    [ "${CI-}" != true ] || exit 1
     exit 0
 fi
 npm ci --no-audit --no-fund

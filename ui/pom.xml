@@ -20,7 +20,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- Checks the web UI sources and verifies that dist matches them. Skipped with a warning if Node is missing. -->
+      <!-- Checks the web UI sources and verifies that dist matches them. Without Node, it fails in CI and only warns elsewhere. -->
       <id>page</id>
       <build>
         <plugins>
