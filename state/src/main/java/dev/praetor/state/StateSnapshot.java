@@ -8,7 +8,7 @@ import dev.praetor.state.table.TableVersion;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The whole state after one command, immutable. Any thread may hold and read one for as long as it likes. */
+/** An immutable view of the whole state after one command. Any thread may hold and read it indefinitely. */
 public final class StateSnapshot implements StateReader {
 
     private final @Unsigned long index;
@@ -36,51 +36,51 @@ public final class StateSnapshot implements StateReader {
     }
 
     /**
-     * A state made of its parts, by a restore.
+     * Assembles a restored state.
      *
-     * @param tables a version of each table in the order of their positions
+     * @param tables a version of each table, in position order
      */
     public static StateSnapshot of(
             @Unsigned long index, @Unsigned long offset, @Unsigned long floor, List<TableVersion<?>> tables) {
         return new StateSnapshot(index, offset, floor, tables, null);
     }
 
-    /** The same state with a restore that is under way. */
-    public StateSnapshot with(@Nullable Staging underWay) {
-        return new StateSnapshot(index, offset, floor, tables, underWay);
+    /** Returns a copy with the given restore in progress. */
+    public StateSnapshot with(@Nullable Staging inProgress) {
+        return new StateSnapshot(index, offset, floor, tables, inProgress);
     }
 
-    /** A restore that is under way, null as a rule. No query sees it. */
+    /** Returns the restore in progress, usually null. Queries do not see it. */
     public @Nullable Staging staging() {
         return staging;
     }
 
-    /** The index, as clients see it, of the newest command it contains. */
+    /** Returns the client-visible index of the last applied command. */
     public @Unsigned long index() {
         return index;
     }
 
-    /** How far indexes are ahead of the log's own: the index of a command is its place in the log plus this. */
+    /** Returns the offset that is added to a Raft index to get the client-visible index. */
     public @Unsigned long offset() {
         return offset;
     }
 
     /**
-     * The index of the last restore by a user, 0 for none: no answer has a lower one, so none goes backwards by a
-     * restore.
+     * Returns the index of the last user restore, or 0. No result has a lower index, so a restore never moves an index
+     * backward.
      */
     public @Unsigned long floor() {
         return floor;
     }
 
-    /** What a query of this snapshot found, with the index of that raised to the {@link #floor}. */
-    public <T extends @Nullable Object> Indexed<T> indexed(@Unsigned long answerIndex, T value) {
-        return new Indexed<>(Math.max(answerIndex, floor), value);
+    /** Wraps a query result, raising its index to the {@link #floor}. */
+    public <T extends @Nullable Object> Indexed<T> indexed(@Unsigned long resultIndex, T value) {
+        return new Indexed<>(Math.max(resultIndex, floor), value);
     }
 
-    /** That a query of this snapshot found nothing, likewise. */
-    public <T extends @Nullable Object> Indexed<T> absent(@Unsigned long answerIndex) {
-        return Indexed.none(Math.max(answerIndex, floor));
+    /** Returns an empty query result, raising its index to the {@link #floor}. */
+    public <T extends @Nullable Object> Indexed<T> absent(@Unsigned long resultIndex) {
+        return Indexed.none(Math.max(resultIndex, floor));
     }
 
     /** The tables in the order of their positions. */
@@ -89,7 +89,7 @@ public final class StateSnapshot implements StateReader {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // versions stand at the position of their table
+    @SuppressWarnings("unchecked") // each version is stored at its table's position
     public <R> TableVersion<R> table(Table<R> table) {
         return (TableVersion<R>) tables.get(table.position());
     }

@@ -68,7 +68,7 @@ public final class Tables {
 
     public static final Table<ConfigEntry> CONFIG_ENTRIES = ConfigTables.ENTRIES;
 
-    /** All of them in the order of their positions. */
+    /** All tables, in position order. */
     public static final List<Table<?>> ALL = List.of(
             KEYS,
             TOMBSTONES,

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same commands give the same state, on every member and through every restore (ARCHITECTURE.md section 3). */
+/** The same commands produce the same state on every server and across restores (ARCHITECTURE.md section 3). */
 class DeterminismTest {
 
     @ParameterizedTest
@@ -40,7 +40,7 @@ class DeterminismTest {
 
     @ParameterizedTest
     @ValueSource(longs = {21, 22, 23, 24})
-    void restoredMemberGoesOnLikeOneThatNeverStopped(long seed) throws IOException {
+    void restoredServerMatchesOneThatNeverStopped(long seed) throws IOException {
         RandomCommands commands = new RandomCommands(seed);
         StateMachine original = new StateMachine();
         StateMachine restored = new StateMachine();
@@ -68,7 +68,7 @@ class DeterminismTest {
 
     @ParameterizedTest
     @ValueSource(longs = {31, 32, 33, 34})
-    void refusedCommandChangesNothingAndHeldSnapshotsNeverChange(long seed) throws IOException {
+    void rejectedCommandChangesNothingAndSnapshotsAreImmutable(long seed) throws IOException {
         RandomCommands commands = new RandomCommands(seed);
         StateMachine machine = new StateMachine();
         StateSnapshot held = machine.snapshot();

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A state machine for tests that counts the log's indexes itself and speaks in short commands. */
+/** A test wrapper for the state machine that assigns log indexes and has shorthands for commands. */
 public final class Machine {
 
     private static final WriteRequest NO_TOKEN = new WriteRequest("");
@@ -106,7 +106,7 @@ public final class Machine {
         return new HealthCheckBuilder().checkId(id).name(id).status(status);
     }
 
-    /** Registers; the text of the refusal, empty when there was none. */
+    /** Applies a registration and returns the error message, or an empty string. */
     public String register(RegisterRequest request) {
         return apply(MessageType.REGISTER, request) instanceof ApplyError error ? error.message() : "";
     }

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The promises of ARCHITECTURE.md sections 3 and 4 about indexes and wake-ups, for every query over random commands
- * of all kinds.
+ * Checks the index and wake-up guarantees of ARCHITECTURE.md sections 3 and 4, for every query over random commands.
  */
 class QueryIndexTest {
 

@@ -59,7 +59,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Commands of all kinds over few names, so that they meet. The same seed gives the same commands. */
+/** Generates commands of all kinds over a few names, so that they collide. Deterministic for a given seed. */
 public final class RandomCommands {
 
     public static final List<String> NODES = List.of("alpha", "Beta", "beta", "gamma");

@@ -8,12 +8,12 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A restore by a user lets no index go backwards (ARCHITECTURE.md section 3). */
+/** A user restore never moves an index backward (ARCHITECTURE.md section 3). */
 class RestoreTest {
 
     @ParameterizedTest
     @CsvSource({"1, 300, 100", "2, 100, 300", "3, 200, 0"})
-    void noAnswerGoesBackwards(long seed, int before, int restored) {
+    void noIndexGoesBackward(long seed, int before, int restored) {
         StateMachine source = new StateMachine();
         apply(new RandomCommands(seed + 100), source, 1, restored);
         StateMachine machine = new StateMachine();

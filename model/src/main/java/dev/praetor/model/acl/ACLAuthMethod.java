@@ -12,12 +12,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A way to log in with the credentials of another system.
+ * An auth method, which lets clients log in with credentials from another system.
  *
  * @param type {@code jwt}, {@code kubernetes} or {@code aws-iam}
- * @param maxTokenTtl how long its tokens live; zero for ever
- * @param tokenLocality {@code local} or {@code global}; empty for local
- * @param config of its type, as it was written
+ * @param maxTokenTtl the lifetime of its tokens; zero for no expiry
+ * @param tokenLocality {@code local} or {@code global}; empty means local
+ * @param config the type-specific configuration, as written
  */
 @GoStruct(value = "ACLAuthMethod", ownDecoder = true)
 public record ACLAuthMethod(

@@ -4,6 +4,6 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log command that removes auth methods. */
+/** The Raft command that deletes auth methods. */
 @GoStruct("ACLAuthMethodBatchDeleteRequest")
 public record ACLAuthMethodBatchDeleteRequest(@Nullable List<String> authMethodNames) {}

@@ -4,6 +4,6 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log command that writes auth methods. */
+/** The Raft command that writes auth methods. */
 @GoStruct("ACLAuthMethodBatchSetRequest")
 public record ACLAuthMethodBatchSetRequest(@Nullable List<ACLAuthMethod> authMethods) {}

@@ -9,7 +9,7 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 import java.time.Duration;
 
-/** An auth method as lists have it: without its configuration. */
+/** An auth method in a list response, without its configuration. */
 @GoStruct("ACLAuthMethodListStub")
 public record ACLAuthMethodListStub(
         String name,

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
-/** An auth method, if there is one. */
+/** The response to an auth method lookup. */
 @GoStruct("ACLAuthMethodResponse")
 public record ACLAuthMethodResponse(
         @Nullable ACLAuthMethod authMethod, @Inline QueryMeta meta) {}

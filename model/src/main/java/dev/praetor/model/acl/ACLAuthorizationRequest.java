@@ -5,9 +5,9 @@ import dev.praetor.model.wire.GoType;
 import dev.praetor.model.wire.OmitEmpty;
 
 /**
- * Asks whether something is allowed.
+ * A request to check one permission.
  *
- * @param segment the name of what is meant
+ * @param segment the resource name
  * @param access {@code read}, {@code list} or {@code write}
  */
 @GoStruct("ACLAuthorizationRequest")

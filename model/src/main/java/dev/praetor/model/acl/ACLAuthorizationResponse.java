@@ -3,6 +3,6 @@ package dev.praetor.model.acl;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
-/** Whether something is allowed. */
+/** The result of a permission check. */
 @GoStruct("ACLAuthorizationResponse")
 public record ACLAuthorizationResponse(@Inline ACLAuthorizationRequest request, boolean allow) {}

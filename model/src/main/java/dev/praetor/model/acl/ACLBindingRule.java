@@ -8,12 +8,12 @@ import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a login by an auth method gives (semantics.md 11.11).
+ * Determines which permissions a login through an auth method receives (semantics.md 11.11).
  *
- * @param selector a filter expression over the verified identity; empty for all
+ * @param selector a filter expression over the verified identity; empty matches all
  * @param bindType {@code service}, {@code node}, {@code policy}, {@code role} or {@code templated-policy}
- * @param bindName of what is given; may hold <code>${…}</code> of the identity
- * @param bindVars variables of a templated policy, likewise
+ * @param bindName the name to bind to; may interpolate identity fields with <code>${…}</code>
+ * @param bindVars the variables of a templated policy, interpolated in the same way
  */
 @GoStruct("ACLBindingRule")
 public record ACLBindingRule(

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log command that removes binding rules. */
+/** The Raft command that deletes binding rules. */
 @GoStruct("ACLBindingRuleBatchDeleteRequest")
 public record ACLBindingRuleBatchDeleteRequest(
         @Key("BindingRuleIDs") @Nullable List<String> bindingRuleIds) {}

@@ -4,6 +4,6 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log command that writes binding rules. */
+/** The Raft command that writes binding rules. */
 @GoStruct("ACLBindingRuleBatchSetRequest")
 public record ACLBindingRuleBatchSetRequest(@Nullable List<ACLBindingRule> bindingRules) {}

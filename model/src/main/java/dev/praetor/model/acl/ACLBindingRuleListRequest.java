@@ -8,7 +8,7 @@ import dev.praetor.model.wire.Inline;
 /**
  * Lists binding rules.
  *
- * @param authMethod whose; empty for all
+ * @param authMethod restricts the list to this auth method; empty for all
  */
 @GoStruct("ACLBindingRuleListRequest")
 public record ACLBindingRuleListRequest(

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Binding rules. */
+/** A list of binding rules. */
 @GoStruct("ACLBindingRuleListResponse")
 public record ACLBindingRuleListResponse(
         @Nullable List<ACLBindingRule> bindingRules, @Inline QueryMeta meta) {}

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
-/** A binding rule, if there is one. */
+/** The response to a binding rule lookup. */
 @GoStruct("ACLBindingRuleResponse")
 public record ACLBindingRuleResponse(
         @Nullable ACLBindingRule bindingRule, @Inline QueryMeta meta) {}

@@ -5,15 +5,15 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
 /**
- * Asks for the first token with all rights.
+ * Requests the initial management token.
  *
- * @param bootstrapSecret its secret; empty for a random one
+ * @param bootstrapSecret the token's secret; empty to generate one
  */
 @GoStruct("ACLInitialTokenBootstrapRequest")
 public record ACLInitialTokenBootstrapRequest(
         String bootstrapSecret, String datacenter, @Inline QueryOptions options) {
 
-    /** Never shows the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "ACLInitialTokenBootstrapRequest[datacenter=" + datacenter + "]";

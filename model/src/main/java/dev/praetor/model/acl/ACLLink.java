@@ -4,10 +4,10 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 
 /**
- * What a token or role is linked to: a policy or a role.
+ * A link from a token or role to a policy or role.
  *
- * @param id empty in a request that names it
- * @param name as it is now; what is stored keeps the one of the time it was written
+ * @param id empty if a request links by name
+ * @param name the current name in responses; stored links keep the name from when they were written
  */
 @GoStruct("ACLTokenPolicyLink")
 public record ACLLink(@Key("ID") String id, String name) {}

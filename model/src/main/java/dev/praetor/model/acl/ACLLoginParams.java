@@ -6,10 +6,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody logs in with.
+ * The parameters of a login.
  *
- * @param bearerToken the credential; appears in no log and no error
- * @param meta goes into the description of the new token
+ * @param bearerToken the credential; never appears in logs or errors
+ * @param meta added to the description of the new token
  */
 @GoStruct("ACLLoginParams")
 public record ACLLoginParams(
@@ -17,7 +17,7 @@ public record ACLLoginParams(
         String bearerToken,
         @OmitEmpty @Nullable Map<String, String> meta) {
 
-    /** Never shows the credential. */
+    /** Omits the credential. */
     @Override
     public String toString() {
         return "ACLLoginParams[authMethod=" + authMethod + "]";

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
-/** Asks for a token by an auth method. */
+/** Requests a token from an auth method. */
 @GoStruct("ACLLoginRequest")
 public record ACLLoginRequest(
         @Nullable ACLLoginParams auth,

@@ -4,6 +4,6 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
-/** Removes the token that it carries. */
+/** Deletes the token that the request carries. */
 @GoStruct("ACLLogoutRequest")
 public record ACLLogoutRequest(String datacenter, @Inline WriteRequest writeRequest) {}

@@ -2,6 +2,6 @@ package dev.praetor.model.acl;
 
 import dev.praetor.model.wire.GoStruct;
 
-/** The rights that an agent needs for its node, in one datacenter. */
+/** Grants the permissions that an agent needs for its node, in one datacenter. */
 @GoStruct("ACLNodeIdentity")
 public record ACLNodeIdentity(String nodeName, String datacenter) {}

@@ -10,11 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of rules under a name.
+ * A named set of ACL rules.
  *
- * @param rules in the rule language, as they were written
- * @param datacenters where it counts; everywhere when empty
- * @param hash of all that can change
+ * @param rules the rule source, as written
+ * @param datacenters where the policy applies; empty means everywhere
+ * @param hash covers all mutable fields
  */
 @GoStruct(value = "ACLPolicy", ownDecoder = true)
 public record ACLPolicy(

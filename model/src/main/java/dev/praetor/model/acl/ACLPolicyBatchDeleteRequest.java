@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log command that removes policies. */
+/** The Raft command that deletes policies. */
 @GoStruct("ACLPolicyBatchDeleteRequest")
 public record ACLPolicyBatchDeleteRequest(
         @Key("PolicyIDs") @Nullable List<String> policyIds) {}

@@ -8,7 +8,7 @@ import dev.praetor.model.wire.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads policies by their IDs. Who asks to learn the rights of its own token gets only those that the token has. */
+/** Reads policies by ID. A caller that is resolving its own token receives only the policies linked to that token. */
 @GoStruct("ACLPolicyBatchGetRequest")
 public record ACLPolicyBatchGetRequest(
         @Key("PolicyIDs") @Nullable List<String> policyIds,

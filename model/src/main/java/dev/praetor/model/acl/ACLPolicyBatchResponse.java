@@ -6,7 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Policies. */
+/** The response to a batch read of policies. */
 @GoStruct("ACLPolicyBatchResponse")
 public record ACLPolicyBatchResponse(
         @Nullable List<ACLPolicy> policies, @Inline QueryMeta meta) {}

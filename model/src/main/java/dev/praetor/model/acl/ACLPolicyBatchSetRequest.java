@@ -4,6 +4,6 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log command that writes policies. */
+/** The Raft command that writes policies. */
 @GoStruct("ACLPolicyBatchSetRequest")
 public record ACLPolicyBatchSetRequest(@Nullable List<ACLPolicy> policies) {}

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
-/** Reads a policy, by its ID or by its name. */
+/** Reads a policy by ID or name. */
 @GoStruct("ACLPolicyGetRequest")
 public record ACLPolicyGetRequest(
         @Key("PolicyID") String policyId,

@@ -8,7 +8,7 @@ import dev.praetor.model.wire.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A policy as lists have it: without its rules. */
+/** A policy in a list response, without its rules. */
 @GoStruct("ACLPolicyListStub")
 public record ACLPolicyListStub(
         @Key("ID") String id,

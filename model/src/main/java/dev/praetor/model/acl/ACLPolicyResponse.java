@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
-/** A policy, if there is one. */
+/** The response to a policy lookup. */
 @GoStruct("ACLPolicyResponse")
 public record ACLPolicyResponse(
         @Nullable ACLPolicy policy, @Inline QueryMeta meta) {}

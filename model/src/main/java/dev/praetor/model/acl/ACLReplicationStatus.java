@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoType;
 import dev.praetor.model.wire.Unsigned;
 import java.time.Instant;
 
-/** How the copying of tokens and policies from the primary datacenter goes. */
+/** The status of ACL replication from the primary datacenter. */
 @GoStruct("ACLReplicationStatus")
 public record ACLReplicationStatus(
         boolean enabled,

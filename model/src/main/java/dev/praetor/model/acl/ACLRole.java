@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Policies and identities under a name, for tokens to share.
+ * A named set of policies and identities that tokens can share.
  *
- * @param hash of all that can change
+ * @param hash covers all mutable fields
  */
 @GoStruct(value = "ACLRole", ownDecoder = true)
 public record ACLRole(

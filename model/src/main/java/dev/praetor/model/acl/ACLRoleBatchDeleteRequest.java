@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log command that removes roles. */
+/** The Raft command that deletes roles. */
 @GoStruct("ACLRoleBatchDeleteRequest")
 public record ACLRoleBatchDeleteRequest(
         @Key("RoleIDs") @Nullable List<String> roleIds) {}

@@ -8,7 +8,7 @@ import dev.praetor.model.wire.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads roles by their IDs. Who asks to learn the rights of its own token gets only those that the token has. */
+/** Reads roles by ID. A caller that is resolving its own token receives only the roles linked to that token. */
 @GoStruct("ACLRoleBatchGetRequest")
 public record ACLRoleBatchGetRequest(
         @Key("RoleIDs") @Nullable List<String> roleIds,

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Roles. */
+/** The response to a batch read of roles. */
 @GoStruct("ACLRoleBatchResponse")
 public record ACLRoleBatchResponse(
         @Nullable List<ACLRole> roles, @Inline QueryMeta meta) {}

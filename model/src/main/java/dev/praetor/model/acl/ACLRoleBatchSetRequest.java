@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log command that writes roles.
+ * The Raft command that writes roles.
  *
- * @param allowMissingLinks whether policies that do not exist are taken, as they may come later
+ * @param allowMissingLinks whether to accept links to policies that do not exist yet
  */
 @GoStruct("ACLRoleBatchSetRequest")
 public record ACLRoleBatchSetRequest(@Nullable List<ACLRole> roles, boolean allowMissingLinks) {}

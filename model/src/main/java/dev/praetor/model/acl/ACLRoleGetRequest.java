@@ -6,7 +6,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
-/** Reads a role, by its ID or by its name. */
+/** Reads a role by ID or name. */
 @GoStruct("ACLRoleGetRequest")
 public record ACLRoleGetRequest(
         @Key("RoleID") String roleId,

@@ -8,7 +8,7 @@ import dev.praetor.model.wire.Inline;
 /**
  * Lists roles.
  *
- * @param policy the ID of a policy that they must have; empty for any
+ * @param policy restricts the list to roles linked to this policy ID; empty for all
  */
 @GoStruct("ACLRoleListRequest")
 public record ACLRoleListRequest(

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Roles. */
+/** A list of roles. */
 @GoStruct("ACLRoleListResponse")
 public record ACLRoleListResponse(
         @Nullable List<ACLRole> roles, @Inline QueryMeta meta) {}

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
-/** A role, if there is one. */
+/** The response to a role lookup. */
 @GoStruct("ACLRoleResponse")
 public record ACLRoleResponse(
         @Nullable ACLRole role, @Inline QueryMeta meta) {}

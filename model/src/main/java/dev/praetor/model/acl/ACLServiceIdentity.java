@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rights that a service needs to run, without a policy of its own.
+ * Grants the permissions that a service needs, without a dedicated policy.
  *
- * @param datacenters where it counts; everywhere when empty
+ * @param datacenters where the identity applies; empty means everywhere
  */
 @GoStruct("ACLServiceIdentity")
 public record ACLServiceIdentity(

@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A use of one of the built-in policies that take variables.
+ * An instance of a built-in policy template.
  *
- * @param templateId that of the name, given by the server
- * @param datacenters where it counts; everywhere when empty
+ * @param templateId set by the server from the template name
+ * @param datacenters where the policy applies; empty means everywhere
  */
 @GoStruct("ACLTemplatedPolicy")
 public record ACLTemplatedPolicy(

@@ -3,7 +3,7 @@ package dev.praetor.model.acl;
 import dev.praetor.model.acl.rule.PolicyTemplate;
 import dev.praetor.model.wire.GoStruct;
 
-/** How a template is shown, see {@link PolicyTemplate}. */
+/** The API representation of a {@link PolicyTemplate}. */
 @GoStruct("ACLTemplatedPolicyResponse")
 public record ACLTemplatedPolicyResponse(String templateName, String schema, String template, String description) {
 

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.JsonName;
 import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 
-/** What is put into a templated policy. */
+/** The variables of a templated policy. */
 @GoStruct("ACLTemplatedPolicyVariables")
 public record ACLTemplatedPolicyVariables(
         @Key("Name") @JsonName("name") @OmitEmpty String name) {}

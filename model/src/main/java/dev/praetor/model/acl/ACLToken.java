@@ -12,17 +12,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token: a secret that carries rights (semantics.md 11.4).
+ * An ACL token (semantics.md 11.4).
  *
- * @param accessorId a UUID that names it without giving rights
+ * @param accessorId a UUID that identifies the token without granting its permissions
  * @param secretId the UUID that requests carry
- * @param policies whose rules it has
- * @param roles whose policies and identities it has
- * @param local whether it counts in its own datacenter only
- * @param authMethod the method whose login made it; else empty
- * @param expirationTime from when on it counts no longer; {@code null} for never
- * @param expirationTtl asks for an expiration time; zero in what is stored
- * @param hash of all that can change
+ * @param local whether the token is valid only in its own datacenter
+ * @param authMethod the auth method that issued the token, or empty
+ * @param expirationTime when the token expires; {@code null} for never
+ * @param expirationTtl sets the expiration time in a request; zero in stored tokens
+ * @param hash covers all mutable fields
  */
 @GoStruct(value = "ACLToken", ownDecoder = true)
 public record ACLToken(
@@ -42,7 +40,7 @@ public record ACLToken(
         @Nullable Bytes hash,
         @Inline RaftIndex raftIndex) {
 
-    /** Never shows the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "ACLToken[accessorId=" + accessorId + "]";

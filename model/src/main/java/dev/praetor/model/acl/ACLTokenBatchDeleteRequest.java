@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log command that removes tokens, by their accessors. */
+/** The Raft command that deletes tokens by accessor ID. */
 @GoStruct("ACLTokenBatchDeleteRequest")
 public record ACLTokenBatchDeleteRequest(
         @Key("TokenIDs") @Nullable List<String> tokenIds) {}

@@ -8,7 +8,7 @@ import dev.praetor.model.wire.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads tokens by their accessors, for replication. */
+/** Reads tokens by accessor ID, for replication. */
 @GoStruct("ACLTokenBatchGetRequest")
 public record ACLTokenBatchGetRequest(
         @Key("AccessorIDs") @Nullable List<String> accessorIds,

@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens, for replication.
+ * A batch of tokens, for replication.
  *
- * @param redacted whether secrets were taken out for the asker
- * @param removed whether tokens were left out
+ * @param redacted whether secrets were hidden from the caller
+ * @param removed whether tokens were filtered out
  */
 @GoStruct("ACLTokenBatchResponse")
 public record ACLTokenBatchResponse(

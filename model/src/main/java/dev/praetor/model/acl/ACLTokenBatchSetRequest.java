@@ -6,12 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log command that writes tokens.
+ * The Raft command that writes tokens.
  *
- * @param cas whether each replaces the very version whose index it has
- * @param allowMissingLinks whether policies and roles that do not exist are taken, as they may come later
- * @param prohibitUnprivileged whether a token without any right is refused, as that of a login
- * @param fromReplication whether they come from the primary datacenter
+ * @param cas whether each token's index must match the stored version
+ * @param allowMissingLinks whether to accept links to policies and roles that do not exist yet
+ * @param prohibitUnprivileged whether to reject a token without permissions, as a login does
+ * @param fromReplication whether the tokens come from the primary datacenter
  */
 @GoStruct("ACLTokenBatchSetRequest")
 public record ACLTokenBatchSetRequest(

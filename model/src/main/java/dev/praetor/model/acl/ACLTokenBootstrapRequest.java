@@ -4,9 +4,9 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Unsigned;
 
 /**
- * The log command that makes the first token.
+ * The Raft command that creates the initial management token.
  *
- * @param resetIndex that of the refusal which allows it again; 0 for the first time
+ * @param resetIndex the reset index from the rejected bootstrap attempt; 0 for the first bootstrap
  */
 @GoStruct("ACLTokenBootstrapRequest")
 public record ACLTokenBootstrapRequest(

@@ -5,9 +5,9 @@ import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
 /**
- * The first token, as the HTTP API shows it once.
+ * The HTTP response to an ACL bootstrap.
  *
- * @param id the secret, under the name that it had in old versions
+ * @param id the secret, under its legacy field name
  */
 @GoStruct("aclBootstrapResponse")
 public record ACLTokenBootstrapped(

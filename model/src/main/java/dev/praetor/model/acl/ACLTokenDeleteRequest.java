@@ -6,7 +6,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
-/** Removes a token, by its accessor. */
+/** Deletes a token by accessor ID. */
 @GoStruct("ACLTokenDeleteRequest")
 public record ACLTokenDeleteRequest(
         @Key("TokenID") String tokenId,

@@ -10,7 +10,7 @@ import dev.praetor.model.wire.Key;
  * Reads a token.
  *
  * @param tokenIdType {@code secret} or {@code accessor}
- * @param expanded whether the policies and roles that count for it come along
+ * @param expanded whether to include the token's effective policies and roles
  */
 @GoStruct("ACLTokenGetRequest")
 public record ACLTokenGetRequest(
@@ -24,7 +24,7 @@ public record ACLTokenGetRequest(
     public static final String SECRET = "secret";
     public static final String ACCESSOR = "accessor";
 
-    /** Never shows the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "ACLTokenGetRequest[tokenIdType=" + tokenIdType + "]";

@@ -6,10 +6,10 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
 /**
- * Lists tokens.
+ * Lists tokens. An empty filter field matches all tokens.
  *
- * @param policy the ID of a policy that they must have; empty for any, as all below
- * @param serviceName of a service identity
+ * @param policy the ID of a linked policy
+ * @param serviceName the name of a service identity
  */
 @GoStruct("ACLTokenListRequest")
 public record ACLTokenListRequest(

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tokens without their secrets' rights to be read: an asker without {@code acl:write} gets none. */
+/** A list of tokens. A caller without {@code acl:write} cannot see their secrets. */
 @GoStruct("ACLTokenListResponse")
 public record ACLTokenListResponse(
         @Nullable List<ACLTokenListStub> tokens, @Inline QueryMeta meta) {}

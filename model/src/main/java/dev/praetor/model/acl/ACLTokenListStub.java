@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A token as lists have it. */
+/** A token in a list response. */
 @GoStruct("ACLTokenListStub")
 public record ACLTokenListStub(
         @Key("AccessorID") String accessorId,
@@ -28,7 +28,7 @@ public record ACLTokenListStub(
         @Nullable Bytes hash,
         @Inline RaftIndex raftIndex) {
 
-    /** Never shows the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "ACLTokenListStub[accessorId=" + accessorId + "]";

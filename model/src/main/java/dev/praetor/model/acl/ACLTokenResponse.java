@@ -6,11 +6,11 @@ import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token, if there is one.
+ * The response to a token lookup.
  *
- * @param redacted whether its secret was taken out for the asker
- * @param sourceDatacenter where it was read
- * @param expanded what the token grants; only when asked for
+ * @param redacted whether the secret was hidden from the caller
+ * @param sourceDatacenter the datacenter that served the read
+ * @param expanded the effective policies and roles, if requested
  */
 @GoStruct("ACLTokenResponse")
 public record ACLTokenResponse(

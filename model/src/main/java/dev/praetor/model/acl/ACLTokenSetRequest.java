@@ -7,9 +7,9 @@ import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
 /**
- * Creates or replaces a token, or clones one.
+ * Creates, replaces or clones a token.
  *
- * @param create whether it must be new
+ * @param create whether the token must be new
  */
 @GoStruct("ACLTokenSetRequest")
 public record ACLTokenSetRequest(

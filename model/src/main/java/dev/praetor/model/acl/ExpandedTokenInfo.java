@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What counts for a token besides itself.
+ * The effective policies, roles and defaults of a token.
  *
- * @param expandedPolicies its own, those of its roles, and those that its identities stand for
- * @param agentAclDefaultPolicy {@code allow} or {@code deny}, of the server that answered
+ * @param expandedPolicies the policies of the token and its roles, and the synthetic policies of its identities
+ * @param agentAclDefaultPolicy the responding server's default policy, {@code allow} or {@code deny}
  * @param resolvedByAgent the name of that server
  */
 @GoStruct("ExpandedTokenInfo")

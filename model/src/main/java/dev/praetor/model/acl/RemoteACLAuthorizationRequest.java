@@ -7,7 +7,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks whether things are allowed. */
+/** A request to check several permissions. */
 @GoStruct("RemoteACLAuthorizationRequest")
 public record RemoteACLAuthorizationRequest(
         String datacenter,

@@ -1,4 +1,4 @@
-/** Tokens, policies and what else access control consists of, as records (http-api.md 3.7). */
+/** Records for ACL tokens, policies, roles, auth methods and binding rules (http-api.md 3.7). */
 @NullMarked
 package dev.praetor.model.acl;
 

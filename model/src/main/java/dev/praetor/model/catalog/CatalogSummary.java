@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole catalog in numbers: nodes in one sum, services and checks in one for each name, sorted by it.
+ * Health counts for the whole catalog: one total for nodes, and one per service name and check name, sorted by name.
  */
 @GoStruct("CatalogSummary")
 public record CatalogSummary(

@@ -8,9 +8,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A service fronted by a gateway.
- */
+/** A service fronted by a gateway. */
 @GoStruct("GatewayService")
 public record GatewayService(
         ServiceName gateway,

@@ -12,16 +12,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One check of a node, or of a service on it (http-api.md 3.5).
+ * A node or service health check (http-api.md 3.5).
  *
- * @param checkId unique on its node
- * @param status {@code passing}, {@code warning} or {@code critical}; the catalog takes any text
- * @param output the last output of whatever checked, free text
- * @param serviceId empty for a check of the node
- * @param serviceTags printed as null when null: {@code catalog} and {@code health} show an empty list instead
- * @param interval a Go duration for people to read, as is the timeout; nothing runs by them
- * @param exposedPort the port of the proxy through which the check runs, 0 for none
- * @param definition how external monitors are to run it; empty for checks that agents run
+ * @param checkId unique within the node
+ * @param status {@code passing}, {@code warning} or {@code critical}; the catalog accepts any string
+ * @param output the latest output, as free text
+ * @param serviceId empty for a node check
+ * @param serviceTags null is encoded as null, but {@code catalog} and {@code health} return an empty list instead
+ * @param interval a Go duration; informational only, like the timeout
+ * @param exposedPort the proxy port through which the check runs, or 0
+ * @param definition how external monitors should run the check; empty for checks that agents run
  */
 @Filterable
 @GoStruct("HealthCheck")

@@ -13,15 +13,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a check is run, kept for external monitors (http-api.md 3.5). In JSON its first four parts come first, durations
- * as Go strings except the
- * time to live, which is in nanoseconds; zero is left out everywhere.
+ * Describes how external monitors should run a check (http-api.md 3.5). In JSON, the {@code JsonFirst} fields come
+ * first, durations are Go strings except for the TTL, which is in nanoseconds, and zero values are omitted.
  *
  * @param outputMaxSize in bytes; 0 for the agent's default
- * @param interval between two runs
- * @param timeout of one run
- * @param deregisterCriticalServiceAfter how long the service may be critical before it is removed; 0 for ever
- * @param ttl how long a status lasts that was set
+ * @param interval the time between runs
+ * @param timeout the limit for one run
+ * @param deregisterCriticalServiceAfter how long the service may stay critical before it is deregistered; 0 for no
+ *     limit
+ * @param ttl how long a reported status stays valid
  */
 @GoStruct(
         value = "HealthCheckDefinition",

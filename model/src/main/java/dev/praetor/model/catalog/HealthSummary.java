@@ -4,9 +4,9 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 
 /**
- * How many of something are there and how they are.
+ * Counts by health status.
  *
- * @param name of the service or check that is counted; empty for nodes
+ * @param name the service or check name; empty for nodes
  */
 @GoStruct("HealthSummary")
 public record HealthSummary(@OmitEmpty String name, int total, int passing, int warning, int critical) {}

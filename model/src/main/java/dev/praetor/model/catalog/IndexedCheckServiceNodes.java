@@ -7,9 +7,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Service instances with node and checks, with the index of the answer.
- */
+/** A response listing service instances with their nodes and checks. */
 @GoStruct("IndexedCheckServiceNodes")
 public record IndexedCheckServiceNodes(
         @Nullable List<CheckServiceNode> nodes, @Inline QueryMeta meta) implements CatalogAnswer {}

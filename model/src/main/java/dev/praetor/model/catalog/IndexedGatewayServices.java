@@ -6,9 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The services of a gateway, with the index of the answer.
- */
+/** A response listing the services of a gateway. */
 @GoStruct("IndexedGatewayServices")
 public record IndexedGatewayServices(
         @Nullable List<GatewayService> services, @Inline QueryMeta meta) {}

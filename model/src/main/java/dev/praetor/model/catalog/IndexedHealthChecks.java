@@ -7,9 +7,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks, with the index of the answer.
- */
+/** A response listing health checks. */
 @GoStruct("IndexedHealthChecks")
 public record IndexedHealthChecks(
         @Nullable List<HealthCheck> healthChecks, @Inline QueryMeta meta) implements CatalogAnswer {}

@@ -6,9 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Nodes with all that stands on them, with the index of the answer; those of peers apart.
- */
+/** A response listing nodes with their services and checks. Nodes imported from peers are listed separately. */
 @GoStruct("IndexedNodeDump")
 public record IndexedNodeDump(
         @Nullable List<NodeInfo> importedDump,

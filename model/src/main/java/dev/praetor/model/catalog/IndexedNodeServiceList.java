@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services of a node as a list, with the index of the answer.
+ * A response listing the services of a node.
  *
- * @param removals what the node's agent is to take out of its own registrations; {@code null} for nothing
+ * @param removals the registrations that the node's agent should remove locally, or {@code null}
  */
 @GoStruct("IndexedNodeServiceList")
 public record IndexedNodeServiceList(

@@ -6,9 +6,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The services of a node, with the index of the answer.
- */
+/** A response with the services of a node, keyed by ID. */
 @GoStruct("IndexedNodeServices")
 public record IndexedNodeServices(
         @Nullable NodeServices nodeServices, @Inline QueryMeta meta) implements CatalogAnswer {}

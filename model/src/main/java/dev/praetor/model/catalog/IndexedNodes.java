@@ -7,9 +7,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Nodes, with the index of the answer.
- */
+/** A response listing nodes. */
 @GoStruct("IndexedNodes")
 public record IndexedNodes(
         @Nullable List<Node> nodes, @Inline QueryMeta meta) implements CatalogAnswer {}

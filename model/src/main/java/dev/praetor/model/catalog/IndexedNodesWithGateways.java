@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All service instances and what gateways lead to, with the index of the answer; those of peers apart.
+ * A response listing all service instances and gateway services. Instances imported from peers are listed separately.
  */
 @GoStruct("IndexedNodesWithGateways")
 public record IndexedNodesWithGateways(

@@ -6,9 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Service names, with the index of the answer.
- */
+/** A response listing service names. */
 @GoStruct("IndexedServiceList")
 public record IndexedServiceList(
         @Nullable List<ServiceName> services, @Inline QueryMeta meta) {}

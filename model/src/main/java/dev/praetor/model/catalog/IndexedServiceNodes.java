@@ -7,9 +7,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Service instances, with the index of the answer.
- */
+/** A response listing service instances. */
 @GoStruct("IndexedServiceNodes")
 public record IndexedServiceNodes(
         @Nullable List<ServiceNode> serviceNodes, @Inline QueryMeta meta) implements CatalogAnswer {}

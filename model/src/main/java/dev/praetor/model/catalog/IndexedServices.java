@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Service names with the union of their tags, with the index of the answer.
- */
+/** A response that maps each service name to the union of its tags. */
 @GoStruct("IndexedServices")
 public record IndexedServices(
         @Nullable Map<String, List<String>> services,

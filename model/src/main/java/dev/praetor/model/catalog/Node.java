@@ -11,9 +11,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A machine of the catalog.
- */
+/** A node in the catalog. */
 @Filterable
 @GoStruct("Node")
 public record Node(

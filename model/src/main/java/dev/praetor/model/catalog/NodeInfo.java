@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A node with all that stands on it, as the web UI reads it.
- */
+/** A node with its services and checks, for the web UI. */
 @Filterable
 @GoStruct("NodeInfo")
 public record NodeInfo(

@@ -14,14 +14,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One instance of a service on a node, keyed by its ID (http-api.md 3.3).
+ * A service instance on a node (http-api.md 3.3).
  *
- * @param kind empty for a typical service, else {@code connect-proxy} or one of the gateways
- * @param id unique on its node; takes the name when a registration gives none
- * @param tags printed as null when null: {@code catalog} and {@code health} show an empty list instead
- * @param port not checked; 0 is left out of JSON
- * @param weights null means 1 while passing and 1 while warning
- * @param peerName the peer that it was imported from, empty for our own
+ * @param kind empty for a typical service, otherwise {@code connect-proxy} or a gateway kind
+ * @param id unique within the node; defaults to the service name
+ * @param tags null is encoded as null, but {@code catalog} and {@code health} return an empty list instead
+ * @param port not validated; 0 is omitted from JSON
+ * @param weights null means 1 for both passing and warning
+ * @param peerName the peer it was imported from; empty for a local service
  */
 @Filterable
 @GoStruct("NodeService")

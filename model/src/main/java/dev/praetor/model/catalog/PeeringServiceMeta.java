@@ -6,9 +6,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What an imported service needs to be dialled.
- */
+/** The information needed to dial an imported service. */
 @GoStruct("PeeringServiceMeta")
 public record PeeringServiceMeta(
         @Key("SNI") @OmitEmpty @Nullable List<String> sni,

@@ -13,10 +13,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service instance joined with its node, as {@code catalog/service} shows it (http-api.md 3.4).
+ * A service instance joined with its node, as returned by {@code catalog/service} (http-api.md 3.4).
  *
- * @param serviceTags never null where it is shown, as is the service's meta
- * @param serviceLocality printed as null when null
+ * @param serviceTags never null in responses, like the service metadata
+ * @param serviceLocality null is encoded as null
  */
 @Filterable
 @GoStruct("ServiceNode")

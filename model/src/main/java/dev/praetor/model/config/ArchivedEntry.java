@@ -6,7 +6,10 @@ import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 
-/** The form of an entry in archives: that of a write without operation, datacenter and token (wire-rpc.md section 8.2). */
+/**
+ * The snapshot encoding of a config entry: a write request without operation, datacenter or token (wire-rpc.md section
+ * 8.2).
+ */
 public final class ArchivedEntry {
 
     private static final WriteRequest NO_TOKEN = new WriteRequest("");
@@ -18,9 +21,9 @@ public final class ArchivedEntry {
     }
 
     /**
-     * What {@link #write} wrote. Consul's archives have no hash: it gets one.
+     * Reads an entry, and computes its hash if it has none, as in Consul's snapshots.
      *
-     * @throws MsgpackException when the input is no entry
+     * @throws MsgpackException if the input is not a config entry
      */
     public static ConfigEntry read(MsgpackReader in) {
         ConfigEntry entry = ConfigEntryRequestCodec.INSTANCE.readMsgpack(in).entry();

@@ -3,9 +3,9 @@ package dev.praetor.model.config;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * What a deletion came to.
+ * The result of a deletion.
  *
- * @param deleted also true when there was nothing to delete; false when the entry's last change has another index than the request
+ * @param deleted false if the check-and-set index did not match; true otherwise, even if the entry did not exist
  */
 @GoStruct("ConfigEntryDeleteResponse")
 public record ConfigEntryDeleteResponse(boolean deleted) {}

@@ -7,7 +7,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A read of the entries of several kinds. */
+/** Lists the entries of several kinds. */
 @GoStruct("ConfigEntryListAllRequest")
 public record ConfigEntryListAllRequest(
         @Nullable List<String> kinds,

@@ -6,10 +6,10 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
 /**
- * A read of one entry, or of all entries of a kind.
+ * Reads one entry or lists the entries of a kind.
  *
- * @param kind empty for entries of all kinds, where several are read
- * @param name of the one entry; empty where several are read
+ * @param kind empty to list all kinds
+ * @param name empty when listing
  */
 @GoStruct("ConfigEntryQuery")
 public record ConfigEntryQuery(

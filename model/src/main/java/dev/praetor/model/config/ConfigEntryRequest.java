@@ -6,10 +6,10 @@ import dev.praetor.model.request.WriteRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes or deletes an entry. A record of an archive has this form too, with an empty operation.
+ * Writes or deletes an entry. Snapshot records use the same encoding, with an empty operation.
  *
- * @param op one of the constants; empty for a plain deletion by an agent
- * @param entry of one to delete only kind, name and, for {@link #DELETE_CAS}, the index of its last change count; {@code null} for none
+ * @param op one of the constants; empty for an agent's unconditional delete
+ * @param entry may be {@code null}; a delete uses only its kind, name and, for {@link #DELETE_CAS}, modify index
  */
 public record ConfigEntryRequest(
         String datacenter, String op, @Nullable ConfigEntry entry, WriteRequest writeRequest)
@@ -17,10 +17,10 @@ public record ConfigEntryRequest(
 
     public static final String UPSERT = "upsert";
 
-    /** Writes if the entry's last change has the index that the request carries; 0 when there must be no entry. */
+    /** Writes if the stored modify index matches the request's. Index 0 means that the entry must not exist. */
     public static final String UPSERT_CAS = "upsert-cas";
 
-    /** As {@link #UPSERT_CAS}, and takes over what a controller says about the entry. */
+    /** Like {@link #UPSERT_CAS}, but also writes the controller status. */
     public static final String UPSERT_WITH_STATUS_CAS = "upsert-with-status-cas";
 
     public static final String DELETE = "delete";

@@ -12,7 +12,7 @@ import dev.praetor.model.wire.MsgpackWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The form of a write: the entry's kind goes before the struct (wire-rpc.md section 5.1). */
+/** Encodes a config entry write. The kind precedes the struct (wire-rpc.md section 5.1). */
 public final class ConfigEntryRequestCodec implements Codec<ConfigEntryRequest> {
 
     public static final ConfigEntryRequestCodec INSTANCE = new ConfigEntryRequestCodec();

@@ -4,5 +4,5 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.QueryMeta;
 import org.jspecify.annotations.Nullable;
 
-/** One entry, {@code null} when there is none, with the index of the answer. */
+/** The response to a config entry lookup. The entry is {@code null} if it does not exist. */
 public record ConfigEntryResponse(@Nullable ConfigEntry entry, QueryMeta meta) {}

@@ -9,18 +9,18 @@ import dev.praetor.model.wire.NestedCodec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The forms of answers that hold entries (wire-rpc.md section 5.1). */
+/** Codecs for responses that contain config entries (wire-rpc.md section 5.1). */
 public final class EntryAnswers {
 
     /** One entry, or none. */
     public static final Codec<ConfigEntryResponse> ONE = new NestedCodec<>(
             new ConfigEntryResponse(null, QueryMetaCodec.ZERO),
             "structs.ConfigEntryResponse",
-            (answer, out) ->
-                    writeJson(answer.entry() == null ? List.of() : List.of(answer.entry()), answer.meta(), out),
-            (answer, out) -> {
-                EntryForm.writeOrNone(answer.entry(), out);
-                out.value(answer.meta(), QueryMetaCodec.INSTANCE);
+            (response, out) ->
+                    writeJson(response.entry() == null ? List.of() : List.of(response.entry()), response.meta(), out),
+            (response, out) -> {
+                EntryForm.writeOrNone(response.entry(), out);
+                out.value(response.meta(), QueryMetaCodec.INSTANCE);
             },
             in -> new ConfigEntryResponse(EntryForm.readOrNone(in), QueryMetaCodec.INSTANCE.readMsgpack(in)));
 
@@ -28,11 +28,11 @@ public final class EntryAnswers {
     public static final Codec<IndexedGenericConfigEntries> SEVERAL_KINDS = new NestedCodec<>(
             new IndexedGenericConfigEntries(List.of(), QueryMetaCodec.ZERO),
             "structs.IndexedGenericConfigEntries",
-            (answer, out) -> writeJson(answer.entries(), answer.meta(), out),
-            (answer, out) -> {
-                out.int64(answer.entries().size());
-                answer.entries().forEach(entry -> EntryForm.INSTANCE.writeMsgpack(entry, out));
-                out.value(answer.meta(), QueryMetaCodec.INSTANCE);
+            (response, out) -> writeJson(response.entries(), response.meta(), out),
+            (response, out) -> {
+                out.int64(response.entries().size());
+                response.entries().forEach(entry -> EntryForm.INSTANCE.writeMsgpack(entry, out));
+                out.value(response.meta(), QueryMetaCodec.INSTANCE);
             },
             in -> {
                 List<ConfigEntry> entries = new ArrayList<>();

@@ -11,7 +11,7 @@ import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.NestedCodec;
 import org.jspecify.annotations.Nullable;
 
-/** The form of entries of any kind. In msgpack the name of the kind goes before the entry (wire-rpc.md section 5.1). */
+/** Encodes config entries of any kind. In msgpack, the kind precedes the entry (wire-rpc.md section 5.1). */
 public final class EntryForm implements Codec<ConfigEntry> {
 
     public static final EntryForm INSTANCE = new EntryForm();
@@ -58,13 +58,16 @@ public final class EntryForm implements Codec<ConfigEntry> {
         }
     }
 
-    /** What {@link #writeOrNone} wrote. */
+    /** Reads the output of {@link #writeOrNone}. */
     static @Nullable ConfigEntry readOrNone(MsgpackReader in) {
         String kind = in.string();
         return kind.isEmpty() ? null : body(kind(kind)).readMsgpack(in);
     }
 
-    /** The form of an entry without its kind: as its struct, for {@code proxy-defaults} with a binary form of its own. */
+    /**
+     * Returns the codec for an entry without its kind prefix: the struct codec, or a nested binary encoding for
+     * {@code proxy-defaults}.
+     */
     static Codec<ConfigEntry> body(EntryKind kind) {
         Codec<ConfigEntry> codec = kind.codec();
         return kind == EntryKind.PROXY_DEFAULTS

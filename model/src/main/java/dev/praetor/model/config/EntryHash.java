@@ -10,8 +10,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The hash by which other datacenters see whether an entry changed: of all that whoever wrote it says. They compare it with the copy that they have, so it need not
- * be the one that a Consul computes.
+ * Hashes the user-supplied content of an entry, so that replication can detect changes. Secondary datacenters only
+ * compare it with their replica's hash, so it need not match Consul's.
  */
 public final class EntryHash {
 
@@ -19,7 +19,7 @@ public final class EntryHash {
 
     private EntryHash() {}
 
-    /** The entry with its hash. */
+    /** Returns the entry with its hash set. */
     public static ConfigEntry hashed(ConfigEntry entry) {
         return entry.stored(hash(entry), entry.raftIndex());
     }

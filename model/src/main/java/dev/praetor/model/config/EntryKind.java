@@ -45,7 +45,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of configuration entries, each with the form of its entries. */
+/** The config entry kinds and their codecs. */
 public enum EntryKind {
     SERVICE_DEFAULTS(ServiceConfigEntry.KIND, ServiceConfigEntryCodec.INSTANCE),
     PROXY_DEFAULTS(ProxyConfigEntry.KIND, ProxyConfigEntryCodec.INSTANCE),
@@ -80,12 +80,11 @@ public enum EntryKind {
         this.codec = (Codec<ConfigEntry>) codec;
     }
 
-    /** The kind of a name; {@code null} when there is none. */
+    /** Returns the kind with this name, or {@code null} if there is none. */
     public static @Nullable EntryKind of(String text) {
         return BY_NAME.get(text);
     }
 
-    /** The kind of an entry. */
     public static EntryKind of(ConfigEntry entry) {
         EntryKind kind = of(entry.kind());
         if (kind == null) {
@@ -94,17 +93,16 @@ public enum EntryKind {
         return kind;
     }
 
-    /** Their names. */
     public static List<String> names() {
         return Stream.of(values()).map(EntryKind::text).toList();
     }
 
-    /** Its name, such as {@code service-defaults}. */
+    /** Returns the name, such as {@code service-defaults}. */
     public String text() {
         return text;
     }
 
-    /** The form of an entry alone, which in msgpack does not say the kind: {@link EntryForm} does. */
+    /** Returns the codec for the bare entry. Unlike {@link EntryForm}, it writes no kind prefix in msgpack. */
     public Codec<ConfigEntry> codec() {
         return codec;
     }

@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads entries as people write them, in JSON or HCL (http-api.md row 136). */
+/** Reads user-written config entries, in JSON or HCL (http-api.md row 136). */
 public final class EntryReader {
 
-    /** What answers about an entry say besides, so that they can be sent back. */
+    /** Server-set fields, accepted so that a response can be written back unchanged. */
     private static final Set<String> INDEXES = Set.of("CreateIndex", "ModifyIndex", "Hash");
 
     private EntryReader() {}
 
     /**
-     * The entry that a value of texts, numbers, booleans, lists and maps by text says.
+     * Converts a tree of strings, numbers, booleans, lists and maps to an entry.
      *
-     * @throws JsonException in Consul's words when it says none, or more than an entry of its kind has
+     * @throws JsonException with Consul's message if it is not a valid entry or has unknown fields
      */
     public static ConfigEntry read(@Nullable Object value) {
         if (value != null && !(value instanceof Map<?, ?>)) {
@@ -50,9 +50,9 @@ public final class EntryReader {
     }
 
     /**
-     * An entry of which only the name is known. Of kinds with one entry that has no name the name does not count.
+     * Returns an entry with only its kind and name set. The name is ignored for unnamed singleton kinds.
      *
-     * @throws JsonException when there is no such kind
+     * @throws JsonException if the kind is unknown
      */
     public static ConfigEntry named(String kind, String name) {
         return read(kind.equals(MeshConfigEntry.KIND) ? Map.of("Kind", kind) : Map.of("Kind", kind, "Name", name));
@@ -63,14 +63,14 @@ public final class EntryReader {
     }
 
     private static void requireKnown(List<String> unknownKeys) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         for (String key : unknownKeys) {
             if (!INDEXES.contains(key)) {
-                faults.add("invalid config key " + GoQuote.quote(key) + reason(key));
+                errors.add("invalid config key " + GoQuote.quote(key) + reason(key));
             }
         }
-        if (!faults.isEmpty()) {
-            throw new JsonException(GoErrors.together(faults));
+        if (!errors.isEmpty()) {
+            throw new JsonException(GoErrors.together(errors));
         }
     }
 

@@ -5,8 +5,8 @@ import dev.praetor.model.request.QueryMeta;
 import java.util.List;
 
 /**
- * The entries of a kind by name, with the index of the answer.
+ * A response listing the entries of a kind, sorted by name.
  *
- * @param kind empty for entries of all kinds, which then stand together
+ * @param kind empty if the list contains all kinds
  */
 public record IndexedConfigEntries(String kind, List<ConfigEntry> entries, QueryMeta meta) {}

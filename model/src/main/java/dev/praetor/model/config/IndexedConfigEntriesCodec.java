@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The form of the entries of a kind: their number and the kind go before the struct (wire-rpc.md section 5.1). Where entries of all kinds stand together, each
- * comes with its own kind; Consul's client agents cannot read that, from a Consul neither.
+ * Encodes a list of entries. The count and kind precede the struct (wire-rpc.md section 5.1). In a list of all kinds,
+ * each entry carries its own kind; Consul's client agents cannot read such a list, even from a Consul server.
  */
 public final class IndexedConfigEntriesCodec {
 
     public static final Codec<IndexedConfigEntries> INSTANCE = new NestedCodec<>(
             new IndexedConfigEntries("", List.of(), QueryMetaCodec.ZERO),
             "structs.IndexedConfigEntries",
-            (answer, out) -> EntryAnswers.writeJson(answer.entries(), answer.meta(), out),
+            (response, out) -> EntryAnswers.writeJson(response.entries(), response.meta(), out),
             IndexedConfigEntriesCodec::write,
             IndexedConfigEntriesCodec::read);
 
@@ -47,21 +47,21 @@ public final class IndexedConfigEntriesCodec {
 
     private IndexedConfigEntriesCodec() {}
 
-    private static void write(IndexedConfigEntries answer, MsgpackWriter out) {
-        QueryMeta meta = answer.meta();
-        out.int64(answer.entries().size());
-        out.string(answer.kind());
+    private static void write(IndexedConfigEntries response, MsgpackWriter out) {
+        QueryMeta meta = response.meta();
+        out.int64(response.entries().size());
+        out.string(response.kind());
         out.mapHeader(NAMES.size());
         out.key("Backend");
         out.int64(meta.backend());
         out.key("ConsistencyLevel");
         out.string(meta.consistencyLevel());
         out.key("Entries");
-        out.list(answer.entries(), element(answer.kind()));
+        out.list(response.entries(), element(response.kind()));
         out.key("Index");
         out.uint64(meta.index());
         out.key("Kind");
-        out.string(answer.kind());
+        out.string(response.kind());
         out.key("KnownLeader");
         out.bool(meta.knownLeader());
         out.key("LastContact");

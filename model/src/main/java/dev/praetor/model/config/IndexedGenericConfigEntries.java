@@ -4,5 +4,5 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.QueryMeta;
 import java.util.List;
 
-/** Entries of several kinds, with the index of the answer. */
+/** A response listing entries of several kinds. */
 public record IndexedGenericConfigEntries(List<ConfigEntry> entries, QueryMeta meta) {}

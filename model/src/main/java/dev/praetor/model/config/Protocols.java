@@ -2,14 +2,14 @@ package dev.praetor.model.config;
 
 import java.util.Set;
 
-/** What services of the mesh speak. */
+/** Service mesh protocols. */
 public final class Protocols {
 
     private static final Set<String> HTTP = Set.of("http", "http2", "grpc");
 
     private Protocols() {}
 
-    /** Whether a protocol has requests that can be told apart. */
+    /** Returns whether a protocol is HTTP-based, so that requests can be routed individually. */
     public static boolean isHttp(String protocol) {
         return HTTP.contains(protocol);
     }

@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The services that an entry sends requests to. */
+/** Finds the services that a config entry routes to. */
 public final class ServiceLinks {
 
     private final String own;
@@ -26,7 +26,7 @@ public final class ServiceLinks {
         this.own = own;
     }
 
-    /** Their names, without that of the entry; none for kinds that send requests nowhere. */
+    /** Returns the target services, excluding the entry's own. Empty for kinds that do not route. */
     public static SortedSet<String> of(ConfigEntry entry) {
         ServiceLinks links = new ServiceLinks(entry.name());
         switch (entry) {

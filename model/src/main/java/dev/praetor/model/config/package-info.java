@@ -1,4 +1,4 @@
-/** Configuration entries: their kinds, and how they are read, sent and logged (http-api.md section 3.9). */
+/** Config entry kinds, parsing and encodings (http-api.md section 3.9). */
 @NullMarked
 package dev.praetor.model.config;
 

@@ -10,7 +10,7 @@ import dev.praetor.model.wire.MsgpackWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The form of a batch: that of its list. */
+/** Encodes a batch as a bare list. */
 public final class CoordinateBatchCodec implements Codec<CoordinateBatch> {
 
     public static final CoordinateBatchCodec INSTANCE = new CoordinateBatchCodec();

@@ -8,9 +8,9 @@ import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the coordinate of a node.
+ * Updates the coordinate of a node.
  *
- * @param segment of the network in which it holds; empty for the whole
+ * @param segment the network segment; empty for the default
  */
 @GoStruct("CoordinateUpdateRequest")
 public record CoordinateUpdateRequest(

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What can be told from Vivaldi coordinates, as serf has them (semantics.md 7.1, wire-gossip.md section 8). Pure. */
+/** Calculations on serf's Vivaldi coordinates (semantics.md 7.1, wire-gossip.md section 8). Pure. */
 public final class Coordinates {
 
     private static final int DIMENSIONS = 8;
@@ -18,12 +18,12 @@ public final class Coordinates {
 
     private Coordinates() {}
 
-    /** The coordinate of a node that has met no other one. */
+    /** Returns the initial coordinate of a node. */
     public static Coord origin() {
         return ORIGIN;
     }
 
-    /** Whether a coordinate has as many dimensions as all others. */
+    /** Returns whether a coordinate has the expected number of dimensions. */
     public static boolean isCompatible(@Nullable Coord coord) {
         if (coord == null) {
             return false;
@@ -33,8 +33,8 @@ public final class Coordinates {
     }
 
     /**
-     * The estimated time of a round trip in seconds, in whole nanoseconds; infinite when there is no estimate: a
-     * coordinate is missing, has another number of dimensions or is too far off to be one.
+     * Estimates the round-trip time in seconds, truncated to nanoseconds. Returns infinity if a coordinate is missing,
+     * incompatible or out of range.
      */
     public static double distance(@Nullable Coord from, @Nullable Coord to) {
         if (from == null || to == null || !isCompatible(from) || !isCompatible(to)) {

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The coordinates of the servers of a datacenter, as servers of all datacenters see each other.
+ * The WAN coordinates of a datacenter's servers.
  *
  * @param areaId {@code wan}
  */

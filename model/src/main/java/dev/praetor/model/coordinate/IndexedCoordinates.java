@@ -7,9 +7,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Coordinates of nodes, with the index of the answer.
- */
+/** A response listing node coordinates. */
 @GoStruct("IndexedCoordinates")
 public record IndexedCoordinates(
         @Nullable List<Coordinate> coordinates, @Inline QueryMeta meta) {}

@@ -1,4 +1,4 @@
-/** Network coordinates: where nodes are, in terms of the time that packets take between them. */
+/** Network coordinates, which estimate round-trip times between nodes. */
 @NullMarked
 package dev.praetor.model.coordinate;
 

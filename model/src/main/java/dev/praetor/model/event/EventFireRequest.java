@@ -8,10 +8,9 @@ import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a server to tell an event to all agents of its datacenter.
+ * Asks a server to broadcast an event to all agents in its datacenter.
  *
- * @param name the event's name
- * @param payload the whole event in its {@link UserEventForm}
+ * @param payload the whole event, encoded by {@link UserEventForm}
  */
 @GoStruct("EventFireRequest")
 public record EventFireRequest(

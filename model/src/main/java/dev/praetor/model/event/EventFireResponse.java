@@ -4,6 +4,6 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
-/** That an event is on its way. */
+/** Acknowledges that an event was fired. */
 @GoStruct("EventFireResponse")
 public record EventFireResponse(@Inline QueryMeta meta) {}

@@ -7,8 +7,8 @@ import dev.praetor.model.wire.MsgpackWriter;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A user event as agents send it to each other: a msgpack map with short keys, in the newer form of msgpack that has
- * str8 and bin, unlike all other messages (wire-gossip.md rows 1.7 and 9.1). Pure.
+ * The gossip encoding of a user event: a msgpack map with short keys. Unlike all other messages, it uses the newer str8
+ * and bin types (wire-gossip.md rows 1.7 and 9.1). Pure.
  */
 public final class UserEventForm {
 
@@ -18,7 +18,7 @@ public final class UserEventForm {
 
     private UserEventForm() {}
 
-    /** The bytes of an event; empty parts are left out, and so is its time. */
+    /** Encodes an event, omitting empty fields and the Lamport time. */
     public static byte[] encode(UserEvent event) {
         Bytes payload = event.payload();
         MsgpackWriter out = new MsgpackWriter();
@@ -67,7 +67,7 @@ public final class UserEventForm {
         out.verbatim(bytes);
     }
 
-    /** A length in one, two or four bytes behind the first, second or third of three types in a row. */
+    /** Writes a type byte and a length. The types for lengths of one, two and four bytes are consecutive. */
     private static void header(int length, int type, MsgpackWriter out) {
         if (length < BYTE) {
             out.rawByte(type);
@@ -84,9 +84,9 @@ public final class UserEventForm {
     }
 
     /**
-     * The event that these bytes mean, without a time. Texts and payload may be in the older form too.
+     * Decodes an event, with a Lamport time of 0. Also accepts the old raw type for strings and the payload.
      *
-     * @throws MsgpackException when they mean none
+     * @throws MsgpackException if the input is malformed
      */
     public static UserEvent decode(byte[] form) {
         return MsgpackReader.decode(form, UserEventCodec.INSTANCE).at(0);

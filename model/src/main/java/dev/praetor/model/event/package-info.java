@@ -1,4 +1,4 @@
-/** User events: small messages that reach every agent of a datacenter. */
+/** User events: small messages that are broadcast to every agent in a datacenter. */
 @NullMarked
 package dev.praetor.model.event;
 

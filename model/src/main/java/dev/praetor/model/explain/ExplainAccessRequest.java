@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks why a token may do things or not.
+ * Requests an explanation of a token's permissions.
  *
- * @param accessorId of the token; empty for the one that asks
+ * @param accessorId the token to explain; empty for the caller's
  */
 @GoStruct("ExplainAccessRequest")
 public record ExplainAccessRequest(

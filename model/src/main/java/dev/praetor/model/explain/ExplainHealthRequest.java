@@ -7,11 +7,11 @@ import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
 /**
- * Asks why a service or a node is not passing.
+ * Requests an explanation of why a service or node is not passing.
  *
- * @param service whose instances are meant; empty when a node is
- * @param node empty when a service is meant
- * @param serviceId of the only instance on that node that is meant; empty for all
+ * @param service empty when explaining a node
+ * @param node empty when explaining a service
+ * @param serviceId restricts the explanation to one instance on the node; empty for all
  */
 @GoStruct("ExplainHealthRequest")
 public record ExplainHealthRequest(

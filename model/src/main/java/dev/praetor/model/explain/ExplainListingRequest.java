@@ -7,9 +7,9 @@ import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
 /**
- * Asks why something is listed in the catalog.
+ * Requests an explanation of why a node or instance is in the catalog.
  *
- * @param serviceId of an instance on the node; empty for the node itself
+ * @param serviceId an instance on the node; empty for the node itself
  */
 @GoStruct("ExplainListingRequest")
 public record ExplainListingRequest(

@@ -3,13 +3,14 @@ package dev.praetor.model.explain;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * Why a token may do something or not.
+ * Explains one access decision.
  *
- * @param segment the name of what is meant
+ * @param segment the resource name
  * @param reason a sentence
- * @param policy whose rule decides; empty when none does
- * @param rule that rule as one would write it, empty likewise
- * @param missing the smallest rule that would allow it; empty when it is allowed or no further rule can allow it
+ * @param policy the policy with the deciding rule, or empty
+ * @param rule the deciding rule in policy syntax, or empty
+ * @param missing the narrowest rule that would allow the access; empty if it is allowed or no additional rule can allow
+ *     it
  */
 @GoStruct("ExplainedAccess")
 public record ExplainedAccess(

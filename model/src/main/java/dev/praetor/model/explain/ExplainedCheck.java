@@ -4,12 +4,12 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 
 /**
- * A check that does not pass, and why.
+ * Explains a check that is not passing.
  *
- * @param service empty for a check of the node
- * @param since when it came to this status (RFC 3339); empty when nobody knows
- * @param before a time before which it did, when {@code since} is empty; else empty
- * @param cure what makes it pass: a sentence
+ * @param service empty for a node check
+ * @param since when the check entered this status (RFC 3339); empty if unknown
+ * @param before an upper bound on that time if {@code since} is empty; otherwise empty
+ * @param cure a sentence on how to make the check pass
  */
 @GoStruct("ExplainedCheck")
 public record ExplainedCheck(

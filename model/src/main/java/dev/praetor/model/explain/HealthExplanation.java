@@ -4,6 +4,6 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Why something is not passing: by no check when it is. */
+/** The checks that keep a service or node from passing; empty if it is healthy. */
 @GoStruct("HealthExplanation")
 public record HealthExplanation(@Nullable List<ExplainedCheck> checks) {}

@@ -6,9 +6,9 @@ import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why something is listed, as servers say it.
+ * The RPC response for a listing explanation.
  *
- * @param listing {@code null} when it is not listed
+ * @param listing {@code null} if the node or instance is not in the catalog
  */
 @GoStruct("IndexedListingExplanation")
 public record IndexedListingExplanation(

@@ -4,13 +4,15 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 
 /**
- * Why something is listed in the catalog, and what takes it out for good.
+ * Explains why a node or instance is in the catalog, and how to remove it permanently.
  *
- * @param service the name of the instance's service; empty for a node, as is its ID
- * @param agent what the agent of the node is to the others, such as {@code alive} or {@code failed}; empty when there is none, as for what was registered from outside
- * @param reason one sentence or more
- * @param until when the servers take it out by themselves (RFC 3339); empty when they do not, or within a minute
- * @param deregisterAfter how long it may be critical before whoever checks it takes it out, a Go duration; empty when the catalog does not say so
+ * @param service the service name; empty for a node, like the service ID
+ * @param agent the gossip status of the node's agent, such as {@code alive} or {@code failed}; empty if there is no
+ *     agent, as for external registrations
+ * @param reason one or more sentences
+ * @param until when the servers will remove it (RFC 3339); empty if they will not, or will within a minute
+ * @param deregisterAfter how long it may stay critical before its checker deregisters it, as a Go duration; empty if
+ *     the catalog does not record this
  */
 @GoStruct("ListingExplanation")
 public record ListingExplanation(

@@ -3,21 +3,21 @@ package dev.praetor.model.explain;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * What truly takes something out of the catalog.
+ * How to remove a node or instance from the catalog permanently.
  *
- * @param by one of the constants; there may be others later
+ * @param by one of the constants; more may be added
  * @param how a sentence
- * @param command a line for a shell
+ * @param command a shell command
  */
 @GoStruct("Removal")
 public record Removal(String by, String how, String command) {
 
-    /** Its agent has to take it out. */
+    /** It must be deregistered on its agent. */
     public static final String AGENT = "agent";
 
-    /** Nobody brings it back once it is deregistered in the catalog. */
+    /** Deregistering it from the catalog is enough, because nothing will register it again. */
     public static final String CATALOG = "catalog";
 
-    /** The agent has to be taken for gone. */
+    /** The agent must be marked as left. */
     public static final String FORCE_LEAVE = "force-leave";
 }

@@ -1,4 +1,4 @@
-/** Why things are as they are, in words. */
+/** Requests and responses of the explain API. */
 @NullMarked
 package dev.praetor.model.explain;
 

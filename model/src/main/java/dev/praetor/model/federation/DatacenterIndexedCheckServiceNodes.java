@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Service instances by datacenter, with the index of the answer. */
+/** A response listing service instances by datacenter. */
 @GoStruct("DatacenterIndexedCheckServiceNodes")
 public record DatacenterIndexedCheckServiceNodes(
         @Nullable Map<String, List<CheckServiceNode>> datacenterNodes,

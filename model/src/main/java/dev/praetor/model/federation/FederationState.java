@@ -11,11 +11,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all datacenters know of one: how it is reached through its mesh gateways (semantics.md 13.4).
+ * Describes how to reach a datacenter through its mesh gateways (semantics.md 13.4).
  *
- * @param meshGateways with the addresses that others use
+ * @param meshGateways the gateways, with the addresses that other datacenters use
  * @param updatedAt when the datacenter wrote it
- * @param primaryModifyIndex the index that it was written at in the primary datacenter, on copies too
+ * @param primaryModifyIndex the modify index in the primary datacenter, also set on replicas
  */
 @GoStruct("FederationState")
 public record FederationState(

@@ -5,10 +5,10 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
 /**
- * Reads what is known of a datacenter.
+ * Reads the federation state of a datacenter.
  *
- * @param datacenter that is asked about, other than in all other requests
- * @param targetDatacenter whose servers are asked
+ * @param datacenter the datacenter to look up; unlike in other requests, not the routing target
+ * @param targetDatacenter the datacenter whose servers handle the request
  */
 @GoStruct("FederationStateQuery")
 public record FederationStateQuery(

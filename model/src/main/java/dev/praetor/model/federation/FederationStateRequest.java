@@ -7,10 +7,10 @@ import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes or removes what is known of a datacenter.
+ * Writes or deletes a federation state.
  *
  * @param op one of the constants
- * @param state of one to remove only its datacenter counts
+ * @param state a delete uses only its datacenter
  */
 @GoStruct("FederationStateRequest")
 public record FederationStateRequest(

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of a datacenter, with the index of the answer. */
+/** The response to a federation state lookup. */
 @GoStruct("FederationStateResponse")
 public record FederationStateResponse(
         @Nullable FederationState state, @Inline QueryMeta meta) {}

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of all datacenters, with the index of the answer. */
+/** A response listing the federation states of all datacenters. */
 @GoStruct("IndexedFederationStates")
 public record IndexedFederationStates(
         @Nullable List<FederationState> states, @Inline QueryMeta meta) {}

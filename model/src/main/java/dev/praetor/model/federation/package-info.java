@@ -1,4 +1,4 @@
-/** What datacenters tell each other of their mesh gateways. */
+/** Federation states, through which datacenters advertise their mesh gateways. */
 @NullMarked
 package dev.praetor.model.federation;
 

@@ -3,22 +3,22 @@ package dev.praetor.model.filter;
 import dev.praetor.base.go.GoQuote;
 import java.util.List;
 
-/** A parsed filter expression, not yet held against a record. */
+/** A parsed filter expression, not yet bound to a record type. */
 sealed interface Expression {
 
-    /** Whether all hold; at least two, so that long chains are no deeper than short ones. */
+    /** A conjunction of two or more parts, kept flat so that long chains do not nest deeply. */
     record And(List<Expression> parts) implements Expression {}
 
-    /** Whether any holds; at least two. */
+    /** A disjunction of two or more parts. */
     record Or(List<Expression> parts) implements Expression {}
 
     record Not(Expression part) implements Expression {}
 
     /**
-     * What is asked of one selected value.
+     * A test on one selected value.
      *
-     * @param selector the names that lead to it; at least one
-     * @param value what it is held against; empty for operators without a value
+     * @param selector the non-empty path to the value
+     * @param value the operand; empty for operators without one
      */
     record Match(List<String> selector, Operator operator, String value) implements Expression {
 

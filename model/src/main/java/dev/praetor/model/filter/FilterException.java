@@ -1,8 +1,8 @@
 package dev.praetor.model.filter;
 
 /**
- * A filter expression is refused; the message says why in Consul's words and is the client's mistake. Most endpoints
- * put {@link #PREFIX} before it (http-api.md section 1.2).
+ * Thrown for an invalid filter expression, which is a client error. The message is Consul's. Most endpoints prepend
+ * {@link #PREFIX} (http-api.md section 1.2).
  */
 public final class FilterException extends RuntimeException {
 
@@ -25,7 +25,7 @@ public final class FilterException extends RuntimeException {
         return new FilterException(message, false);
     }
 
-    /** Whether the expression cannot be parsed at all, rather than not fit the record. */
+    /** Returns whether this is a syntax error, as opposed to a mismatch with the record type. */
     public boolean isSyntax() {
         return syntax;
     }

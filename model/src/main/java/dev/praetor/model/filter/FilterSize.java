@@ -7,7 +7,7 @@ public final class FilterSize {
     private static final int CHARACTER_BYTES = 32;
     private static final int STATE_BYTES = 96;
 
-    /** What {@link RegexpBounds} lets one regular expression add to the states that its text shows. */
+    /** The most states that {@link RegexpBounds} lets repetitions add to one regular expression. */
     private static final long MAX_ADDED_STATES = 4000;
 
     /** {@link PatternBudget} allows a filter this many times as much. */

@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A record whose fields filter expressions may name: the build generates {@code <Name>Selectors} with one selector for
- * each component that is neither embedded nor marked {@link NotFilterable}, by its Go name.
+ * Marks a record that filter expressions can select from. The build generates {@code <Name>Selectors}, with a selector
+ * under the Go name of each component that is neither embedded nor {@link NotFilterable}.
  */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)

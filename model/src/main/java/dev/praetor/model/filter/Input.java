@@ -8,9 +8,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The text of an expression while it is parsed: where the parser stands, and what it would have taken at the farthest
- * place that it failed at, which is what a syntax error lists. Matching methods move on when they match and stay when
- * not. One thread.
+ * The parser's cursor over an expression. Tracks the tokens expected at the farthest failure, which a syntax error
+ * lists. Matching methods advance only on success. Not thread-safe.
  */
 final class Input {
 
@@ -69,7 +68,7 @@ final class Input {
     boolean space() {
         int start = at;
         while (next(at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0, "[ \\t\\r\\n]")) {
-            // As many as there are.
+            // Consume all whitespace.
         }
         return at > start;
     }
@@ -82,7 +81,7 @@ final class Input {
         return false;
     }
 
-    /** Moves behind the next such character; to the end when there is none. */
+    /** Advances past the next {@code closing}, or to the end if there is none. */
     boolean behind(char closing) {
         int found = text.indexOf(closing, at);
         at = found < 0 ? text.length() : found + 1;
@@ -117,7 +116,7 @@ final class Input {
         expected.add(wanted);
     }
 
-    /** Notes an error that a rule of the grammar names; parsing goes on, and fails in the end. */
+    /** Records an error from a grammar rule. Parsing continues, but fails at the end. */
     void error(int position, String rule, String message) {
         errors.add(position(position) + ": rule \"" + rule + "\": " + message);
     }
@@ -126,7 +125,7 @@ final class Input {
         return !errors.isEmpty();
     }
 
-    /** What is wrong with the text: the errors that were named, or else what would have had to follow. */
+    /** Returns the recorded errors, or else an error that lists the expected tokens. */
     FilterException failure() {
         if (hasErrors()) {
             return FilterException.syntax(String.join("\n", errors));

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A list: of scalars, which can be looked for, or of structs, of which any may meet a condition on its fields. */
+/** A list of scalars, which supports membership tests, or of structs, where a condition matches if any element does. */
 final class ListShape<E> extends Shape<List<E>> {
 
     private final Shape<E> element;

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A map by text: its keys can be looked for, and name its values in selectors. */
+/** A map with string keys, which supports key membership tests and selectors on its values. */
 final class MapShape<E> extends Shape<Map<String, E>> {
 
     private final Shape<E> element;

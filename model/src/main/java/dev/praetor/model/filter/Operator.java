@@ -1,6 +1,6 @@
 package dev.praetor.model.filter;
 
-/** What is asked of a selected value. */
+/** The operator of a match expression. */
 enum Operator {
     EQUAL("Equal", false),
     NOT_EQUAL("Not Equal", true),
@@ -8,7 +8,7 @@ enum Operator {
     NOT_IN("Not In", true),
     IS_EMPTY("Is Empty", true),
     IS_NOT_EMPTY("Is Not Empty", false),
-    /** Of a key that is missing this is true, as in Consul. */
+    /** True for a missing key, as in Consul. */
     MATCHES("Matches", true),
     NOT_MATCHES("Not Matches", true);
 

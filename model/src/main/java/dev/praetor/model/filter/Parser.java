@@ -9,14 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses filter expressions. Each method is one rule of the grammar in semantics.md 15.1 to 15.4: it answers what it
- * read, or null and stands where it stood. One text, one thread.
+ * Parses filter expressions. Each method implements one grammar rule of semantics.md 15.1 to 15.4, and returns its
+ * result, or null without advancing. Each instance parses one expression on one thread.
  *
- * <p>Texts and places of errors are those of Consul's parser, which tries the alternatives of a rule in order and
- * reports what it missed at the farthest place, so the methods try in the same order. Unlike that parser they read no
- * part more than a fixed number of times: its time doubles with every parenthesis. Long chains of {@code and},
- * {@code or} and {@code not} are loops; only parentheses recurse, up to {@link #MOST_NESTED}. What is kept of an
- * expression is bounded by {@link #LONGEST}.
+ * <p>Error messages and positions match Consul's parser, which tries alternatives in order and reports the farthest
+ * failure, so the methods use the same order. That parser's running time doubles with every parenthesis; this one reads
+ * each part a bounded number of times. Chains of {@code and}, {@code or} and {@code not} are loops. Only parentheses
+ * recurse, up to {@link #MOST_NESTED}. {@link #LONGEST} bounds the size of the result.
  */
 final class Parser {
 
@@ -37,9 +36,9 @@ final class Parser {
     }
 
     /**
-     * The expression that a text spells.
+     * Parses an expression.
      *
-     * @throws FilterException when it spells none
+     * @throws FilterException on a syntax error
      */
     static Expression parse(String text) {
         if (text.length() > LONGEST) {
@@ -101,7 +100,7 @@ final class Parser {
         return input.space() && input.literal(word) && input.space();
     }
 
-    /** Any number of {@code not}, of which the last ones may turn out to be names or values. */
+    /** Parses any number of {@code not}. The last ones may turn out to be selectors or values. */
     private @Nullable Expression not() {
         Deque<Integer> starts = new ArrayDeque<>();
         int start = input.at();
@@ -155,21 +154,21 @@ final class Parser {
         int start = input.at();
         List<String> selector = selector();
         if (selector != null) {
-            Expression match = asked(selector);
+            Expression match = matchAfterSelector(selector);
             if (match != null) {
                 return match;
             }
         }
         input.back(start);
-        Expression match = lookedFor();
+        Expression match = membership();
         if (match == null) {
             input.back(start);
         }
         return match;
     }
 
-    /** The rest of a match behind its selector. */
-    private @Nullable Expression asked(List<String> selector) {
+    /** Parses the operator and value that follow a selector. */
+    private @Nullable Expression matchAfterSelector(List<String> selector) {
         int start = input.at();
         Operator operator = operatorWithValue();
         if (operator != null) {
@@ -236,8 +235,8 @@ final class Parser {
         return true;
     }
 
-    /** A value that is looked for in what a selector selects. */
-    private @Nullable Expression lookedFor() {
+    /** Parses {@code value in selector} or {@code value not in selector}. */
+    private @Nullable Expression membership() {
         String value = value();
         if (value == null) {
             return null;
@@ -283,7 +282,7 @@ final class Parser {
             return null;
         }
         while (input.letterOrDigit()) {
-            // As many as there are.
+            // Consume the rest of the identifier.
         }
         return input.since(start);
     }
@@ -348,7 +347,7 @@ final class Parser {
             return false;
         }
         while (input.digit()) {
-            // As many as there are.
+            // Consume the remaining digits.
         }
         return true;
     }
@@ -358,12 +357,12 @@ final class Parser {
             return false;
         }
         while (input.digit()) {
-            // As many as there are.
+            // Consume the remaining digits.
         }
         return true;
     }
 
-    /** A text in quotes; escapes do not hide a closing quote from the parser. */
+    /** Parses a quoted string. Even an escaped quote ends it. */
     private @Nullable String string() {
         int start = input.at();
         char quote = input.literal("`") ? '`' : '"';

@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value without parts.
+ * The shape of a string, boolean or number.
  *
  * @param <V> the Java type of the values
  */
@@ -14,9 +14,9 @@ public abstract sealed class Scalar<V> extends Shape<V> permits TextShape, BoolS
     Scalar() {}
 
     /**
-     * Whether a value is the one that a text spells.
+     * Returns a test for equality with a literal.
      *
-     * @throws GoParseException when the text spells none
+     * @throws GoParseException if the literal is invalid for this type
      */
     abstract Predicate<@Nullable V> equalTo(String text);
 

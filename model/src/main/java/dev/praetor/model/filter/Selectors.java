@@ -17,7 +17,7 @@ public final class Selectors<T> extends Shape<T> {
 
     private final Consumer<Builder<T>> collector;
 
-    /** Collected when a filter first names one: most programs filter few kinds of records. Threads that do so at once collect the same. */
+    /** Built on first use, because most processes filter few record types. Racing threads build the same map. */
     private volatile @Nullable Map<String, Field<T, ?>> fields;
 
     private Selectors(Consumer<Builder<T>> collector) {
@@ -33,15 +33,15 @@ public final class Selectors<T> extends Shape<T> {
     }
 
     /**
-     * Those of a record.
+     * Creates the selectors of a record.
      *
-     * @param collector adds the fields, always the same ones
+     * @param collector adds the fields; must be deterministic
      */
     public static <T> Selectors<T> of(Consumer<Builder<T>> collector) {
         return new Selectors<>(collector);
     }
 
-    /** Collects the fields of a record. One thread. */
+    /** Collects the fields of a record. Not thread-safe. */
     public static final class Builder<T> {
 
         private final Map<String, Field<T, ?>> fields = new HashMap<>();

@@ -4,8 +4,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The type of a field as filters see it, which decides the operators that may be asked (semantics.md 15.5). A value
- * that is null counts as the zero value of its type. Immutable.
+ * The type of a field in filters, which determines the valid operators (semantics.md 15.5). Null is treated as the
+ * type's zero value. Immutable.
  *
  * @param <V> the Java type of the values
  */
@@ -14,10 +14,10 @@ public abstract sealed class Shape<V> permits Scalar, ListShape, MapShape, Selec
     Shape() {}
 
     /**
-     * The condition on a value of this shape.
+     * Compiles a match into a predicate on values of this shape.
      *
-     * @param at how many names of the match's selector led here
-     * @throws FilterException when the rest of the selector leads nowhere, or the operator or its value does not fit
+     * @param at the number of selector segments already consumed
+     * @throws FilterException if the rest of the selector, the operator or the operand is invalid for this shape
      */
     abstract Predicate<@Nullable V> condition(Expression.Match match, int at);
 }

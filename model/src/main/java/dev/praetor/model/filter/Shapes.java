@@ -21,7 +21,7 @@ public final class Shapes {
         return new ListShape<>(element);
     }
 
-    /** A map by text. */
+    /** A map with string keys. */
     public static <E> Shape<Map<String, E>> map(Shape<E> element) {
         return new MapShape<>(element);
     }

@@ -4,7 +4,7 @@ import dev.praetor.base.go.GoNumbers;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A Go uint of some bits, whose Java value has the same bits. */
+/** A Go unsigned integer of a given width. */
 final class UnsignedShape<V extends Number> extends Scalar<V> {
 
     private final V zero;

@@ -4,7 +4,7 @@ import dev.praetor.base.go.GoNumbers;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A Go int or int64, both of 64 bits, whatever the Java type. */
+/** A Go int or int64. Both have 64 bits, regardless of the Java type. */
 final class WholeShape<V extends Number> extends Scalar<V> {
 
     private final V zero;

@@ -8,23 +8,23 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration entry of a service's intentions after one of them changed. What comes out is still to be checked. */
+/** Applies a change to one intention to its {@code service-intentions} entry. The caller must validate the result. */
 public final class ChangedEntry {
 
     private ChangedEntry() {}
 
     /**
-     * The entry with one more source.
+     * Returns the entry with a source added.
      *
-     * @param present {@code null} when the service has no entry yet
-     * @param destination the name of the service
+     * @param present {@code null} if the service has no entry yet
+     * @param destination the service name
      */
     public static ServiceIntentionsConfigEntry adding(
             @Nullable ServiceIntentionsConfigEntry present, String destination, SourceIntention source) {
         return replacing(present, destination, _ -> false, source);
     }
 
-    /** The same, but that the new source takes the place of the first that is like it, if there is one. */
+    /** Replaces the first matching source, or adds the source if none matches. */
     public static ServiceIntentionsConfigEntry replacing(
             @Nullable ServiceIntentionsConfigEntry present,
             String destination,
@@ -48,7 +48,7 @@ public final class ChangedEntry {
                 .build();
     }
 
-    /** The entry without the first source that is like one; without any source there is none left, and it has to go. */
+    /** Removes the first matching source. The caller must delete an entry that has no sources left. */
     public static ServiceIntentionsConfigEntry without(
             ServiceIntentionsConfigEntry present, Predicate<SourceIntention> like) {
         List<SourceIntention> sources = sources(present);

@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The intentions that are about services, with the index of the answer.
+ * The response to an intention match.
  *
- * @param matches a list for each service in the order of the question, {@code null} for one that none is about
+ * @param matches one list per service, in request order; {@code null} for a service without matches
  */
 @GoStruct("IndexedIntentionMatches")
 public record IndexedIntentionMatches(

@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Intentions, with the index of the answer.
+ * A response listing intentions.
  *
- * @param dataOrigin {@link #FROM_ENTRIES}, by which servers of other datacenters know that configuration entries are to be copied instead
+ * @param dataOrigin {@link #FROM_ENTRIES}, which tells other datacenters to replicate config entries instead
  */
 @GoStruct("IndexedIntentions")
 public record IndexedIntentions(

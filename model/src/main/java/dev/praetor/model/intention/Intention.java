@@ -17,18 +17,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether one service, the source, may connect to another, the destination.
+ * Controls whether a source service may connect to a destination service.
  *
- * @param id by which old clients name it; empty for one that was written by names
- * @param sourceNamespace {@code default}: others exist in Consul Enterprise only
+ * @param id the legacy ID; empty if the intention was written by name
+ * @param sourceNamespace always {@code default} outside Consul Enterprise
  * @param sourceName {@code *} for all services
  * @param destinationName {@code *} for all services
- * @param sourcePeer the cluster that the source is in; empty for this one
- * @param sourceType {@code consul}, the only one there is
- * @param action {@code allow} or {@code deny}; empty when there are permissions
- * @param permissions decide about each request instead
- * @param precedence the highest of those that fit decides
- * @param createdAt and the two after it are known only of one with an ID
+ * @param sourcePeer the source's cluster; empty for the local one
+ * @param sourceType always {@code consul}
+ * @param action {@code allow} or {@code deny}; empty if there are permissions
+ * @param permissions per-request rules that replace the action
+ * @param precedence the matching intention with the highest value wins
+ * @param createdAt set only for intentions with an ID, like the update time and hash
  */
 @Filterable
 @GoStruct("Intention")

@@ -9,7 +9,7 @@ import dev.praetor.model.wire.JsonSkip;
 /**
  * Lists intentions.
  *
- * @param legacy whether only those are wanted that a server before Consul 1.9 left in a table of their own: there are none
+ * @param legacy whether to list only the table used before Consul 1.9, which is always empty here
  */
 @GoStruct("IntentionListRequest")
 public record IntentionListRequest(

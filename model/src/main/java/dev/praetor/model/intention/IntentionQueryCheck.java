@@ -4,7 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 
-/** Asks whether a service, the source, may connect to another. */
+/** Checks whether a source service may connect to a destination. */
 @GoStruct("IntentionQueryCheck")
 public record IntentionQueryCheck(
         @Key("SourceNS") String sourceNamespace,

@@ -4,7 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 
-/** Names an intention by its two services. */
+/** Identifies an intention by source and destination. */
 @GoStruct("IntentionQueryExact")
 public record IntentionQueryExact(
         @Key("SourceNS") String sourceNamespace,

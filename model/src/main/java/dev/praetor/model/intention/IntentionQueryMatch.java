@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for the intentions that are about services.
+ * Requests the intentions that match some services.
  *
- * @param type {@link #SOURCE} for connections that they begin, {@link #DESTINATION} for those to them
- * @param withSamenessGroups without effect: groups exist in Consul Enterprise only
+ * @param type whether to match them as {@link #SOURCE} or {@link #DESTINATION}
+ * @param withSamenessGroups ignored; sameness groups exist only in Consul Enterprise
  */
 @GoStruct("IntentionQueryMatch")
 public record IntentionQueryMatch(

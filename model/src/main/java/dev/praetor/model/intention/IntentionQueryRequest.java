@@ -8,12 +8,10 @@ import dev.praetor.model.wire.Key;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question about intentions. Each method of the RPC looks at its own part only.
+ * An intention query. Each RPC method reads only its own field.
  *
- * @param intentionId of the one to read
- * @param match which ones are about a service
- * @param check whether a service may connect to another
- * @param exact the one to read by the names of its services, if there is no ID
+ * @param intentionId the intention to read
+ * @param exact the intention to read if there is no ID
  */
 @GoStruct("IntentionQueryRequest")
 public record IntentionQueryRequest(

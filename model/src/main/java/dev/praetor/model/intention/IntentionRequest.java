@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Writes or deletes an intention.
  *
  * @param op one of the constants
- * @param intention of one to delete only its ID counts or, without one, the names of its services
+ * @param intention a delete uses only its ID or, if that is empty, its service names
  */
 @GoStruct(value = "IntentionRequest", nilFields = "Mutation")
 public record IntentionRequest(
@@ -19,13 +19,13 @@ public record IntentionRequest(
         @Nullable Intention intention,
         @Inline WriteRequest writeRequest) implements AddressedWrite {
 
-    /** Writes a new one, which gets an ID. */
+    /** Creates an intention and assigns it an ID. */
     public static final String CREATE = "create";
 
-    /** Replaces the one with an ID. */
+    /** Replaces an intention by ID. */
     public static final String UPDATE = "update";
 
-    /** Writes the one between two services. */
+    /** Writes an intention by source and destination. */
     public static final String UPSERT = "upsert";
 
     public static final String DELETE = "delete";

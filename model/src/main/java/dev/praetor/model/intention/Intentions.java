@@ -8,13 +8,13 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What configuration entries say about who may connect to whom (semantics.md rows 12.6 and 12.7). */
+/** Derives intentions and connection decisions from config entries (semantics.md rows 12.6 and 12.7). */
 public final class Intentions {
 
-    /** Stands for all services. */
+    /** The wildcard service name. */
     public static final String ALL = "*";
 
-    /** The order in which they decide: first those that name both services, last those that name none. */
+    /** Evaluation order: exact names first, wildcards last. */
     public static final Comparator<Intention> ORDER = Comparator.comparingInt(Intention::precedence)
             .reversed()
             .thenComparing(Intention::sourcePeer)
@@ -23,7 +23,7 @@ public final class Intentions {
 
     private Intentions() {}
 
-    /** Those of an entry. */
+    /** Returns the intentions in an entry. */
     public static List<Intention> of(ServiceIntentionsConfigEntry entry) {
         return entry.sources() == null
                 ? List.of()
@@ -63,11 +63,12 @@ public final class Intentions {
     }
 
     /**
-     * Whether a service of this cluster may connect to another. Permissions decide about requests, not about connections: nobody can promise one because of them.
+     * Returns whether a local service may connect to a destination. An intention with per-request permissions does not
+     * allow the connection as a whole.
      *
-     * @param toDestination all intentions about connections to the other service, in their {@link #ORDER}
-     * @param source the name of the service
-     * @param byDefault whether it may when none of them is about it
+     * @param toDestination all intentions that match the destination, in {@link #ORDER}
+     * @param source the source service name
+     * @param byDefault the result if none matches
      */
     public static boolean allow(List<Intention> toDestination, String source, boolean byDefault) {
         for (Intention intention : toDestination) {
@@ -78,7 +79,7 @@ public final class Intentions {
         return byDefault;
     }
 
-    /** Whether what an intention says for a service's name stands for a service. */
+    /** Returns whether a name or wildcard in an intention matches a service. */
     public static boolean names(String written, String service) {
         return written.equals(ALL) || written.equals(service);
     }

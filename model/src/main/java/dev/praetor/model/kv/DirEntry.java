@@ -9,13 +9,13 @@ import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key of the key/value store (http-api.md 3.1). A null value and an empty one print alike.
+ * An entry in the KV store (http-api.md 3.1). Null and empty values have the same JSON encoding.
  *
- * @param lockIndex how often the key was locked
- * @param key any bytes; not empty for a single operation
- * @param flags all 64 bits are the client's
- * @param value at most 512 KiB over HTTP, unless the agent is set otherwise
- * @param session the session that holds the lock, empty when none does
+ * @param lockIndex the number of times the key has been locked
+ * @param key arbitrary bytes; non-empty for single-key operations
+ * @param flags 64 client-defined bits
+ * @param value at most 512 KiB over HTTP by default
+ * @param session the session that holds the lock, or empty
  */
 @GoStruct("DirEntry")
 public record DirEntry(

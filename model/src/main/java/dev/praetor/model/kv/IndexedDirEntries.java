@@ -6,9 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keys with values, with the index of the answer.
- */
+/** A response listing KV entries. */
 @GoStruct("IndexedDirEntries")
 public record IndexedDirEntries(
         @Nullable List<DirEntry> entries, @Inline QueryMeta meta) {}

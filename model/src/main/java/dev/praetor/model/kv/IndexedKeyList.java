@@ -7,9 +7,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keys, with the index of the answer.
- */
+/** A response listing keys. */
 @GoStruct("IndexedKeyList")
 public record IndexedKeyList(
         @Nullable List<Bytes> keys, @Inline QueryMeta meta) {}

@@ -9,14 +9,13 @@ import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 
 /**
- * How the servers are looked after (http-api.md row 119). The last three settings do nothing: their features are of
- * Consul Enterprise.
+ * Autopilot settings (http-api.md row 119). The last three control Consul Enterprise features and have no effect.
  *
  * @param cleanupDeadServers whether failed servers are removed
- * @param lastContactThreshold how long a healthy server may have heard nothing of the leader
- * @param maxTrailingLogs how many entries a healthy server may be behind the leader
- * @param minQuorum how many servers are kept at least, failed ones too; 0 for no such bound
- * @param serverStabilizationTime how long a new server must have been healthy before it votes
+ * @param lastContactThreshold how long a healthy server may go without contact from the leader
+ * @param maxTrailingLogs how many entries a healthy server may trail the leader
+ * @param minQuorum the minimum number of servers to keep, including failed ones; 0 for no minimum
+ * @param serverStabilizationTime how long a new server must be healthy before it becomes a voter
  */
 @GoStruct("api.AutopilotConfiguration")
 public record AutopilotConfig(
@@ -30,11 +29,11 @@ public record AutopilotConfig(
         String upgradeVersionTag,
         @Inline(inGo = false) RaftIndex raftIndex) {
 
-    /** What holds until somebody says otherwise (config.md, autopilot). */
+    /** The default settings (config.md, autopilot). */
     public static final AutopilotConfig DEFAULT = new AutopilotConfig(
             true, Duration.ofMillis(200), 250, 0, Duration.ofSeconds(10), "", false, "", new RaftIndex(0, 0));
 
-    /** The same settings, written at an index. */
+    /** Returns a copy with the given indexes. */
     public AutopilotConfig at(RaftIndex written) {
         return new AutopilotConfig(
                 cleanupDeadServers,

@@ -4,9 +4,9 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * How a server is.
+ * The health of a server.
  *
- * @param stableSince since when, as {@link dev.praetor.model.wire.GoTime}
+ * @param stableSince when it last changed, encoded by {@link dev.praetor.model.wire.GoTime}
  */
 @GoStruct("autopilot.ServerHealth")
 public record AutopilotHealth(boolean healthy, Bytes stableSince) {}

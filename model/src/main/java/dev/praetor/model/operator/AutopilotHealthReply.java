@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the servers are together.
+ * The health of the cluster.
  *
- * @param healthy whether each of them is healthy
- * @param failureTolerance how many may fail at the same time without the loss of the quorum
+ * @param healthy whether all servers are healthy
+ * @param failureTolerance how many servers can fail without losing quorum
  * @param raftClusters the Raft clusters in the LAN pool if there are several, otherwise {@code null}
  */
 @GoStruct("AutopilotHealthReply")

@@ -6,11 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a server is.
+ * The identity of a server.
  *
- * @param nodeStatus its status in gossip by name
- * @param meta the metadata of its node
- * @param nodeType what it is to become: {@code voter}
+ * @param nodeStatus the name of its gossip status
+ * @param meta its node metadata
+ * @param nodeType its desired role, always {@code voter}
  */
 @GoStruct(value = "autopilot.Server", nilFields = "Ext")
 public record AutopilotServer(

@@ -7,11 +7,11 @@ import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 
 /**
- * How a server is.
+ * The health of a server.
  *
- * @param serfStatus the number of its status in gossip
- * @param lastContact since it heard from the leader
- * @param stableSince since when it is as healthy as it is now, as {@link dev.praetor.model.wire.GoTime}
+ * @param serfStatus the numeric gossip status
+ * @param lastContact the time since contact with the leader
+ * @param stableSince when its health last changed, encoded by {@link dev.praetor.model.wire.GoTime}
  */
 @GoStruct("AutopilotServerHealth")
 public record AutopilotServerHealth(

@@ -3,9 +3,9 @@ package dev.praetor.model.operator;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * What autopilot knows of a server.
+ * Autopilot's view of a server.
  *
- * @param state what it is to the Raft group: {@code leader}, {@code voter}, {@code non-voter} or {@code none}
+ * @param state its Raft role: {@code leader}, {@code voter}, {@code non-voter} or {@code none}
  */
 @GoStruct("autopilot.ServerState")
 public record AutopilotServerState(

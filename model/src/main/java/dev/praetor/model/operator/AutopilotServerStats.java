@@ -4,7 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 
-/** How far the log of a server is. */
+/** The replication progress of a server. */
 @GoStruct("autopilot.ServerStats")
 public record AutopilotServerStats(
         Duration lastContact,

@@ -7,10 +7,9 @@ import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
 /**
- * Replaces the settings of autopilot.
+ * Replaces the autopilot settings.
  *
- * @param config its modify index is the one that must stand there with {@code cas}
- * @param cas whether they are replaced only at that index
+ * @param cas whether the modify index in {@code config} must match the stored one
  */
 @GoStruct("AutopilotSetConfigRequest")
 public record AutopilotSetConfigRequest(

@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What autopilot knows of the servers.
+ * Autopilot's view of the cluster.
  *
- * @param servers by ID
- * @param leader the ID of the leader, empty when there is none
- * @param voters the IDs of those that vote
+ * @param servers keyed by ID
+ * @param leader the leader's ID, or empty
+ * @param voters the IDs of the voters
  * @param raftClusters the Raft clusters in the LAN pool if there are several, otherwise {@code null}
  */
 @GoStruct(value = "autopilot.State", nilFields = "Ext")

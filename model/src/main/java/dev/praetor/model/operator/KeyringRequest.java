@@ -12,9 +12,9 @@ import dev.praetor.model.wire.Unsigned;
  *
  * @param operation {@code list}, {@code install}, {@code use} or {@code remove}
  * @param key in Base64
- * @param forwarded whether a server of another datacenter sends it, so that it goes no further
- * @param relayFactor over how many members each answer also comes
- * @param localOnly whether only this datacenter's own pool is asked
+ * @param forwarded whether it came from another datacenter and must not be forwarded again
+ * @param relayFactor the number of extra members that relay each response
+ * @param localOnly whether to query only the local LAN pool
  */
 @GoStruct("KeyringRequest")
 public record KeyringRequest(

@@ -7,13 +7,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the members of a pool answered.
+ * The keyring responses from one gossip pool.
  *
- * @param messages by the member's name
- * @param keys how many members have a key
- * @param primaryKeys how many encrypt with a key
- * @param numNodes how many were asked
- * @param error empty when all is well
+ * @param messages keyed by member name
+ * @param keys the number of members that have each key
+ * @param primaryKeys the number of members that encrypt with each key
+ * @param numNodes the number of members queried
+ * @param error empty on success
  */
 @GoStruct("KeyringResponse")
 public record KeyringResponse(

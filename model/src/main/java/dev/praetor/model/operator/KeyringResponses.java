@@ -6,7 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the members of the pools answered, the wide pool's first. */
+/** The keyring responses from all pools, the WAN pool first. */
 @GoStruct("KeyringResponses")
 public record KeyringResponses(
         @Nullable List<KeyringResponse> responses, @Inline QueryMeta meta) {}

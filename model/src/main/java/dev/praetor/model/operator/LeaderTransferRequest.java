@@ -7,9 +7,9 @@ import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
 /**
- * Has another server lead. Our own: Consul does it over gRPC.
+ * Transfers leadership. Specific to Praetor; Consul uses gRPC for this.
  *
- * @param id which one; empty for the best one
+ * @param id the target server; empty to pick the best one
  */
 @GoStruct("LeaderTransferRequest")
 public record LeaderTransferRequest(

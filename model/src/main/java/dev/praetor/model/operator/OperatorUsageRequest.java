@@ -7,9 +7,9 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
 /**
- * Asks how much is in the catalog.
+ * Requests catalog usage counts.
  *
- * @param global whether of all datacenters
+ * @param global whether to include all datacenters
  */
 @GoStruct("OperatorUsageRequest")
 public record OperatorUsageRequest(@Inline DCSpecificRequest request, boolean global) implements AddressedRead {

@@ -6,9 +6,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
-/**
- * Removes a server from the Raft group, by its ID or by its address as the method says.
- */
+/** Removes a Raft peer by ID or by address, depending on the RPC method. */
 @GoStruct("RaftRemovePeerRequest")
 public record RaftRemovePeerRequest(
         String datacenter,

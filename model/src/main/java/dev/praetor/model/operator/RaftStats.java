@@ -4,9 +4,9 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Unsigned;
 
 /**
- * What a server says of its log (wire-rpc.md section 6).
+ * A server's Raft status (wire-rpc.md section 6).
  *
- * @param lastContact since it heard from the leader, as a Go duration; {@code never} before that
+ * @param lastContact the time since contact with the leader, as a Go duration, or {@code never}
  */
 @GoStruct("RaftStats")
 public record RaftStats(

@@ -5,11 +5,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much is in the catalog of a datacenter.
+ * The catalog usage of a datacenter.
  *
- * @param services how many names
- * @param connectServiceInstances how many instances of the mesh by their kind, each kind named
- * @param billableServiceInstances those that are neither of the mesh nor the servers' own
+ * @param services the number of service names
+ * @param connectServiceInstances mesh instances by kind, with every kind present
+ * @param billableServiceInstances instances other than mesh components and the servers' own service
  */
 @GoStruct("ServiceUsage")
 public record ServiceUsage(

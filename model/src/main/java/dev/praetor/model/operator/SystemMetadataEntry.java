@@ -4,7 +4,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
-/** A fact about the whole cluster by name. */
+/** A named, cluster-wide value. */
 @GoStruct("SystemMetadataEntry")
 public record SystemMetadataEntry(
         String key, String value, @Inline RaftIndex raftIndex) {}

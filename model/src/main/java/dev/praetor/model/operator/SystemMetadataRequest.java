@@ -5,10 +5,10 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
 /**
- * Writes or removes a fact about the whole cluster.
+ * Writes or deletes a system metadata entry.
  *
  * @param op {@link #UPSERT} or {@link #DELETE}
- * @param entry with {@code DELETE} its modify index is the one that must stand there; 0 for any
+ * @param entry for {@code DELETE}, its modify index must match the stored one unless it is 0
  */
 @GoStruct("SystemMetadataRequest")
 public record SystemMetadataRequest(

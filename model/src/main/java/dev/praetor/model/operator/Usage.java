@@ -6,7 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How much is in the catalog, by datacenter. */
+/** Catalog usage by datacenter. */
 @GoStruct("Usage")
 public record Usage(
         @Nullable Map<String, ServiceUsage> usage, @Inline QueryMeta meta) {}

@@ -1,4 +1,4 @@
-/** What operators read. */
+/** Requests and responses of the operator API. */
 @NullMarked
 package dev.praetor.model.operator;
 

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Queries, with the index of the answer. */
+/** A response listing prepared queries. */
 @GoStruct("IndexedPreparedQueries")
 public record IndexedPreparedQueries(
         @Nullable List<PreparedQuery> queries, @Inline QueryMeta meta) {}

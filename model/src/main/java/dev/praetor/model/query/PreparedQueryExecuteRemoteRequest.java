@@ -6,11 +6,11 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
 /**
- * Executes a query in another datacenter than the one that has it.
+ * Executes a query in a remote datacenter.
  *
- * @param query as it stands there, templates filled in
- * @param limit the most instances to answer; 0 or less for all
- * @param connect whether to find what takes connections in the mesh, whatever the query says
+ * @param query the query, with templates already rendered
+ * @param limit the maximum number of instances; 0 or less for all
+ * @param connect whether to return mesh-capable instances, regardless of the query
  */
 @GoStruct("PreparedQueryExecuteRemoteRequest")
 public record PreparedQueryExecuteRemoteRequest(

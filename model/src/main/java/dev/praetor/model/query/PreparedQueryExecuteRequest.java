@@ -10,11 +10,11 @@ import dev.praetor.model.wire.Key;
 /**
  * Executes or explains a query.
  *
- * @param queryIdOrName looked up as an ID first, then as a name, then as a name that a template answers to
- * @param limit the most instances to answer; 0 or less for all
- * @param connect whether to find what takes connections in the mesh, whatever the query says
- * @param source whose neighbours come first, where whoever asks wants another order than the query
- * @param agent that passed the question on
+ * @param queryIdOrName looked up as an ID, then as a name, then against templates
+ * @param limit the maximum number of instances; 0 or less for all
+ * @param connect whether to return mesh-capable instances, regardless of the query
+ * @param source the node to sort by proximity to, overriding the query's setting
+ * @param agent the agent that forwarded the request
  */
 @GoStruct("PreparedQueryExecuteRequest")
 public record PreparedQueryExecuteRequest(

@@ -9,14 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a query found.
+ * The result of a prepared query.
  *
- * @param service that was searched for
- * @param nodes its instances with nodes and checks
- * @param dns as the query has it
- * @param datacenter that they are in; empty for those of a peer
- * @param peerName the peer that they are imported from; else empty
- * @param failovers how many other places were asked
+ * @param nodes the instances, with their nodes and checks
+ * @param dns the query's DNS settings
+ * @param datacenter the datacenter of the instances; empty if they come from a peer
+ * @param peerName the peer they were imported from, or empty
+ * @param failovers the number of failover targets tried
  */
 @GoStruct("PreparedQueryExecuteResponse")
 public record PreparedQueryExecuteResponse(

@@ -5,9 +5,9 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
 /**
- * The query that a name leads to.
+ * The query that a name resolves to.
  *
- * @param query of a template what it comes to for that name
+ * @param query rendered for that name if it is a template
  */
 @GoStruct("PreparedQueryExplainResponse")
 public record PreparedQueryExplainResponse(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Creates, replaces or deletes a query.
  *
  * @param op one of the constants
- * @param query of one to delete only its ID counts
+ * @param query a delete uses only its ID
  */
 @GoStruct("PreparedQueryRequest")
 public record PreparedQueryRequest(

@@ -4,9 +4,9 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 
 /**
- * How answers by DNS look.
+ * Settings for DNS responses.
  *
- * @param ttl how long they may be kept, as a Go duration; empty for what holds for the service
+ * @param ttl a Go duration; empty for the service's TTL
  */
 @GoStruct("QueryDNSOptions")
 public record QueryDNSOptions(@Key("TTL") String ttl) {}

@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where to search for a service that has no instance in this datacenter.
+ * Where to fail over if the service has no local instances.
  *
- * @param nearestN so many of the other datacenters, the nearest first
- * @param datacenters then these, in this order
- * @param targets datacenters and peers in this order; never together with the other two
+ * @param nearestN the number of other datacenters to try, nearest first
+ * @param datacenters tried next, in order
+ * @param targets datacenters and peers to try in order; excludes the other two fields
  */
 @GoStruct("QueryFailoverOptions")
 public record QueryFailoverOptions(

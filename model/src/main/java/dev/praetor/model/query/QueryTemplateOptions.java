@@ -3,15 +3,15 @@ package dev.praetor.model.query;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * What makes a query a template.
+ * The template settings of a query.
  *
- * @param type {@link #NAME_PREFIX_MATCH}, or empty for a query that is none
- * @param regexp taken apart by it, a name gives the parts that {@code match(N)} stands for; empty for none
- * @param removeEmptyTags whether tags that come out empty are left out
+ * @param type {@link #NAME_PREFIX_MATCH}, or empty for a plain query
+ * @param regexp matched against the name to supply the groups for {@code match(N)}; may be empty
+ * @param removeEmptyTags whether to drop tags that render as empty
  */
 @GoStruct("QueryTemplateOptions")
 public record QueryTemplateOptions(String type, String regexp, boolean removeEmptyTags) {
 
-    /** The only type: the query answers to names that begin with its own. */
+    /** The only type: the query matches names that start with its name. */
     public static final String NAME_PREFIX_MATCH = "name_prefix_match";
 }

@@ -8,19 +8,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which instances a query finds.
+ * Selects the instances that a query returns.
  *
- * @param service the name of the service
- * @param samenessGroup of Consul Enterprise: always empty in what is stored
- * @param failover where to search when this datacenter has none
- * @param onlyPassing whether instances with a warning are left out too; critical ones always are
- * @param ignoreCheckIds checks that do not count
- * @param near the node whose neighbours come first; {@code _agent} for that of whoever asks, {@code _ip} for the one with its address; empty for random order
- * @param tags all of them must be there, and none of those after a {@code !}
- * @param nodeMeta all pairs must be in the metadata of the node
- * @param serviceMeta all pairs must be in the metadata of the instance
- * @param connect whether to find what takes connections for the service in the mesh
- * @param peer the cluster that the service was imported from; empty for our own
+ * @param samenessGroup a Consul Enterprise feature; always empty when stored
+ * @param failover where to look if there are no local instances
+ * @param onlyPassing whether to exclude instances with warnings as well as critical ones
+ * @param near the node to sort by proximity to; {@code _agent} for the caller's agent, {@code _ip} for the node with
+ *     the caller's address, empty for random order
+ * @param tags required tags, or excluded ones if prefixed with {@code !}
+ * @param nodeMeta required node metadata
+ * @param serviceMeta required service metadata
+ * @param connect whether to return mesh-capable instances
+ * @param peer the peer that the service was imported from; empty for a local service
  */
 @GoStruct("ServiceQuery")
 public record ServiceQuery(

@@ -1,4 +1,4 @@
-/** Prepared queries: searches for instances that are kept under a name (semantics.md section 9). */
+/** Prepared queries (semantics.md section 9). */
 @NullMarked
 package dev.praetor.model.query;
 

@@ -6,10 +6,10 @@ import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 
 /**
- * A removal as the service's agent is told of it.
+ * Tells an agent that one of its services was removed.
  *
- * @param age how long ago it was when this was answered
- * @param index tells it from a later removal of the same service
+ * @param age the time since the removal, as of this response
+ * @param index distinguishes it from later removals of the same service
  */
 @GoStruct("PendingRemoval")
 public record PendingRemoval(

@@ -8,7 +8,7 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.Unsigned;
 
 /**
- * An agent has dealt with a removal, which the servers may forget.
+ * Acknowledges a removal, so that the servers can discard it.
  *
  * @param index as in {@link PendingRemoval}
  */

@@ -5,9 +5,9 @@ import dev.praetor.model.wire.Key;
 import java.time.Instant;
 
 /**
- * What servers remember of a removal until the service's agent has heard of it.
+ * Records a removal until the service's agent acknowledges it.
  *
- * @param time when it was removed, by the clock of the server that led
+ * @param time the time of the removal, by the leader's clock
  */
 @GoStruct("RemovalMark")
 public record RemovalMark(@Key("ServiceID") String serviceId, Instant time) {}

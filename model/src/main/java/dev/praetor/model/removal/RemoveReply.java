@@ -4,12 +4,12 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.JsonSkip;
 
 /**
- * What became of a {@link RemoveRequest}.
+ * The result of a {@link RemoveRequest}.
  *
- * @param by what it took: {@link #CATALOG}, {@link #AGENT} or {@link #FORCE_LEAVE}; empty when nothing was removed
- * @param note what the caller should know beyond that: a sentence, or empty
- * @param refusal why nothing was removed, and what to do instead; empty when something was
- * @param unknown whether the reason is that there is nothing of that name
+ * @param by the method used: {@link #CATALOG}, {@link #AGENT} or {@link #FORCE_LEAVE}; empty if nothing was removed
+ * @param note an additional sentence for the caller, or empty
+ * @param refusal why nothing was removed and what to do instead; empty on success
+ * @param unknown whether the target does not exist
  */
 @GoStruct("RemoveReply")
 public record RemoveReply(
@@ -19,13 +19,13 @@ public record RemoveReply(
         @JsonSkip String refusal,
         @JsonSkip boolean unknown) {
 
-    /** The entry in the catalog went. */
+    /** The catalog entry was removed. */
     public static final String CATALOG = "catalog";
 
-    /** It went, and the agent is told to take the service out of its own registrations. */
+    /** The catalog entry was removed, and the agent will deregister the service. */
     public static final String AGENT = "agent";
 
-    /** The node went from the catalog, and from the members that others wait for. */
+    /** The node was removed from the catalog and marked as left. */
     public static final String FORCE_LEAVE = "force-leave";
 
     public static RemoveReply removed(String by, String note) {

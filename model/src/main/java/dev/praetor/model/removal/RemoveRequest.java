@@ -7,10 +7,10 @@ import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
 /**
- * Takes an instance of a service or a whole node out for good.
+ * Permanently removes a service instance or a node.
  *
  * @param serviceId empty for the whole node
- * @param force whether the catalog's entry goes although an agent will register it again that cannot be told
+ * @param force whether to remove the catalog entry even if its agent cannot be notified and will register it again
  */
 @GoStruct("RemoveRequest")
 public record RemoveRequest(

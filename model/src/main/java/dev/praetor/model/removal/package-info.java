@@ -1,4 +1,4 @@
-/** Taking an instance or a node out for good. All of it is Praetor's own. */
+/** Permanent removal of instances and nodes, a Praetor extension. */
 @NullMarked
 package dev.praetor.model.removal;
 

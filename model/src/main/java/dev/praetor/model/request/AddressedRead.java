@@ -1,11 +1,11 @@
 package dev.praetor.model.request;
 
-/** A request to read, and the datacenter that it is for. */
+/** A read request addressed to a datacenter. */
 public interface AddressedRead {
 
-    /** The datacenter's name; empty for the one of the asked server. */
+    /** Returns the datacenter; empty for that of the receiving server. */
     String datacenter();
 
-    /** How current the answer must be, and the token. */
+    /** Returns the token and consistency options. */
     QueryOptions options();
 }

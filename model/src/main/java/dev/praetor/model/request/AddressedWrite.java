@@ -1,11 +1,11 @@
 package dev.praetor.model.request;
 
-/** A request to change something, and the datacenter that it is for. */
+/** A write request addressed to a datacenter. */
 public interface AddressedWrite {
 
-    /** The datacenter's name; empty for the one of the asked server. */
+    /** Returns the datacenter; empty for that of the receiving server. */
     String datacenter();
 
-    /** What carries the token. */
+    /** Returns the part that carries the token. */
     WriteRequest writeRequest();
 }

@@ -1,8 +1,7 @@
 package dev.praetor.model.request;
 
-/** What many clients ask for again and again: as long as the catalog stays the same, so does each byte of it. */
+/** A frequently requested response whose encoding stays the same until the catalog changes. */
 public interface CatalogAnswer {
 
-    /** What it says besides its data. */
     QueryMeta meta();
 }

@@ -6,14 +6,14 @@ import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 
 /**
- * What every read answers besides its data (wire-rpc.md section 4).
+ * The metadata of every read response (wire-rpc.md section 4).
  *
- * @param index the index of the result, at least 1 where it is shown
- * @param lastContact how long ago the server heard from the leader; zero on the leader itself
+ * @param index the index of the result; clients see at least 1
+ * @param lastContact the time since the server heard from the leader; zero on the leader
  * @param consistencyLevel empty on the wire
- * @param notModified the data was left out because it did not change
+ * @param notModified whether the data was omitted because it is unchanged
  * @param backend 0 for a blocking query, 1 for streaming
- * @param resultsFilteredByAcls rows were left out that the caller may not see
+ * @param resultsFilteredByAcls whether ACLs hid some rows
  */
 @GoStruct("QueryMeta")
 public record QueryMeta(
@@ -25,14 +25,14 @@ public record QueryMeta(
         int backend,
         @Key("ResultsFilteredByACLs") boolean resultsFilteredByAcls) {
 
-    /** The same with whether rows were left out. */
+    /** Returns a copy with the ACL filter flag set. */
     public QueryMeta filteredByAcls(boolean filtered) {
         return filtered == resultsFilteredByAcls
                 ? this
                 : new QueryMeta(index, lastContact, knownLeader, consistencyLevel, notModified, backend, filtered);
     }
 
-    /** The same for an answer that no leader was asked for. */
+    /** Returns a copy for a response that did not involve the leader. */
     public QueryMeta withoutLeader() {
         return new QueryMeta(index, lastContact, false, consistencyLevel, notModified, backend, resultsFilteredByAcls);
     }

@@ -6,19 +6,19 @@ import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 
 /**
- * The options every read carries (wire-rpc.md section 4): token, blocking bounds and consistency.
+ * The options of every read (wire-rpc.md section 4).
  *
- * @param token the secret of the caller, empty for the anonymous token
- * @param minQueryIndex above 0 the read waits until the result's index is above it
- * @param maxQueryTime how long it may wait; 0 or less for the server's default of 300 s, at most 600 s
- * @param allowStale any server may answer from its own state
- * @param requireConsistent the leader makes sure that it still leads before it answers
- * @param useCache the agent may answer from its cache; servers ignore it, as they do the four below it
- * @param maxStaleDuration how old a stale answer may be before the agent asks the leader
- * @param maxAge how old a cached answer may be
- * @param staleIfError how much older it may be when the server cannot be asked
- * @param filter a bexpr expression, empty for all
- * @param allowNotModifiedResponse a blocking read may answer that nothing changed, without the data
+ * @param token the caller's secret; empty for the anonymous token
+ * @param minQueryIndex if above 0, the query blocks until the result's index exceeds it
+ * @param maxQueryTime how long to block; 0 or less for the default of 300 s; at most 600 s
+ * @param allowStale whether any server may respond from its own state
+ * @param requireConsistent whether the leader confirms its leadership first
+ * @param useCache whether the agent may respond from its cache; servers ignore this and the next four fields
+ * @param maxStaleDuration how stale a response may be before the agent retries on the leader
+ * @param maxAge the maximum age of a cached response
+ * @param staleIfError how much older it may be if the servers are unreachable
+ * @param filter a bexpr expression; empty for all
+ * @param allowNotModifiedResponse whether a blocking query may omit unchanged data
  */
 @GoStruct("QueryOptions")
 public record QueryOptions(
@@ -35,7 +35,7 @@ public record QueryOptions(
         String filter,
         boolean allowNotModifiedResponse) {
 
-    /** Never shows the secret. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "QueryOptions[minQueryIndex=" + Long.toUnsignedString(minQueryIndex) + ", filter=" + filter + "]";

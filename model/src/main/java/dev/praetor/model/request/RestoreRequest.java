@@ -7,14 +7,14 @@ import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a restore by a user: the state of an archive travels through the log in pieces and takes effect with the
- * last one. Praetor's own; Consul has no such command.
+ * One step of a snapshot restore. The snapshot is replicated through the log in chunks and takes effect with the last
+ * one. Consul has no such command.
  *
- * @param id names the restore, new for each one
+ * @param id unique to each restore
  * @param op {@link #BEGIN}, {@link #RECORDS}, {@link #PART}, {@link #COMMIT} or {@link #ABORT}
- * @param sequence counts the steps of a restore from 0, so that none is missed or comes twice
- * @param data the state's header with {@code BEGIN}; whole records with {@code RECORDS}; the next bytes of a record too
- *     long for one step with {@code PART}, whose rest comes with {@code RECORDS}; else null
+ * @param sequence numbers the steps from 0, to detect gaps and duplicates
+ * @param data the state header for {@code BEGIN}; whole records for {@code RECORDS}; for {@code PART}, a fragment of an
+ *     oversized record that a later {@code RECORDS} completes; otherwise null
  */
 @GoStruct("RestoreRequest")
 public record RestoreRequest(

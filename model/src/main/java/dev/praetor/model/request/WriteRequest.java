@@ -3,13 +3,11 @@ package dev.praetor.model.request;
 import dev.praetor.model.wire.CallerToken;
 import dev.praetor.model.wire.GoStruct;
 
-/**
- * What every write carries: the token of the caller.
- */
+/** The common part of every write: the caller's token. */
 @GoStruct("WriteRequest")
 public record WriteRequest(@CallerToken String token) {
 
-    /** Never shows the secret. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "WriteRequest[]";

@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one request found.
+ * One page of search results.
  *
- * @param matches the best first
- * @param next what the request that goes on has to name; empty when everything was looked through
- * @param searched how many rows were looked at that no request before had looked at
+ * @param matches best first
+ * @param next the cursor for the next request; empty if the search is complete
+ * @param searched the number of rows that this request examined for the first time
  */
 @GoStruct("SearchAnswer")
 public record SearchAnswer(@Nullable List<SearchMatch> matches, String next, long searched) {}

@@ -4,14 +4,14 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 
 /**
- * Something that has the text which was looked for.
+ * A search hit.
  *
  * @param kind {@code service}, {@code node}, {@code instance}, {@code session}, {@code key} or {@code value}
- * @param name of the service or node; of an instance, that of its service; of a value, its key
- * @param node where the instance or session is; else empty
- * @param id of the node, instance or session; else empty
- * @param text the part of a value around the place, the tag of a service that has the text, the address of a node, the address and port of an instance;
- *     else empty
+ * @param name the service or node name; for an instance, its service; for a value, its key
+ * @param node the node of an instance or session, otherwise empty
+ * @param id the ID of a node, instance or session, otherwise empty
+ * @param text an excerpt of a value, a service's matching tag, a node's address, or an instance's address and port;
+ *     otherwise empty
  */
 @GoStruct("SearchMatch")
 public record SearchMatch(

@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a text in what the servers hold.
+ * Searches the state for a string.
  *
- * @param text any part of a name or value; ASCII letters count in any case
- * @param in what to look through, such as {@code keys}; everything when there is none
- * @param limit how many matches an answer has at most
- * @param after what the answer before said in {@link SearchAnswer#next}; empty for the first one
+ * @param text a substring of a name or value; ASCII letters match in any case
+ * @param in the categories to search, such as {@code keys}; empty for all
+ * @param limit the maximum number of matches per response
+ * @param after the {@link SearchAnswer#next} cursor of the previous response; empty at first
  */
 @GoStruct("SearchRequest")
 public record SearchRequest(

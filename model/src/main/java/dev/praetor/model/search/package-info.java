@@ -1,4 +1,4 @@
-/** Searches: what is looked for, and what was found. */
+/** Search requests and responses. */
 @NullMarked
 package dev.praetor.model.search;
 

@@ -6,9 +6,7 @@ import dev.praetor.model.wire.Inline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sessions, with the index of the answer.
- */
+/** A response listing sessions. */
 @GoStruct("IndexedSessions")
 public record IndexedSessions(
         @Nullable List<Session> sessions, @Inline QueryMeta meta) {}

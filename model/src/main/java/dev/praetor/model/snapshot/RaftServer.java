@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoType;
 import dev.praetor.model.wire.Key;
 
 /**
- * A server of a cluster when an archive was made.
+ * A server in the cluster when a snapshot was taken.
  *
  * @param suffrage 0 for a voter, 1 for a non-voter
  */

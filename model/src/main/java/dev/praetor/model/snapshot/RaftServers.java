@@ -4,6 +4,6 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The servers of a cluster when an archive was made. */
+/** The servers in the cluster when a snapshot was taken. */
 @GoStruct("raft.Configuration")
 public record RaftServers(@Nullable List<RaftServer> servers) {}

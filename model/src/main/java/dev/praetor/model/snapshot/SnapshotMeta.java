@@ -8,16 +8,16 @@ import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an archive says of its state: the file {@code meta.json} (wire-rpc.md section 8.1).
+ * The {@code meta.json} file of a snapshot (wire-rpc.md section 8.1).
  *
  * @param version 1
  * @param id {@code <term>-<index>-<milliseconds since 1970>}
- * @param index the index of the newest command in the state
+ * @param index the index of the last applied command
  * @param term the leader's term
- * @param peers the addresses of the servers as a list in msgpack
+ * @param peers the server addresses, as a msgpack list
  * @param configuration the servers
- * @param configurationIndex when the list of servers last changed
- * @param size the length of the state in bytes
+ * @param configurationIndex the index of the last membership change
+ * @param size the size of the state in bytes
  */
 @GoStruct("raft.SnapshotMeta")
 public record SnapshotMeta(

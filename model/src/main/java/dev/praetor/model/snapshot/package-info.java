@@ -1,4 +1,4 @@
-/** What an archive of a state says about itself. */
+/** Snapshot metadata, requests and responses. */
 @NullMarked
 package dev.praetor.model.snapshot;
 

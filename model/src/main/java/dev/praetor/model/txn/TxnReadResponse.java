@@ -4,9 +4,7 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
-/**
- * The answer to a transaction of reads.
- */
+/** The response to a read-only transaction. */
 @GoStruct("TxnReadResponse")
 public record TxnReadResponse(
         @Inline TxnResponse response, @Inline QueryMeta meta) {}

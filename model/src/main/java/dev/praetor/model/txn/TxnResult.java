@@ -9,9 +9,7 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What one operation answered.
- */
+/** The result of one operation. */
 @GoStruct("TxnResult")
 public record TxnResult(
         @Key("KV") @OmitEmpty @Nullable DirEntry kv,

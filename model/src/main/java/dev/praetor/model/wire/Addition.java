@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Praetor's own field of a struct that is Consul's. It stands in msgpack only when it is not null, so that everything else looks as from a Consul, and never in
- * JSON. A Consul passes over it.
+ * A field that Praetor adds to a Consul struct. It appears in msgpack only when non-null, so other messages match
+ * Consul's, and never in JSON. Consul skips it.
  */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.RECORD_COMPONENT)

@@ -2,7 +2,7 @@ package dev.praetor.model.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** Free-form values: null, text, booleans, numbers, lists and maps of such. */
+/** Encodes free-form values: null, strings, booleans, numbers, lists and maps. */
 @SuppressWarnings("NullAway") // T is a nullable type here, which NullAway sees only in its JSpecify mode
 final class AnyCodec implements Codec<@Nullable Object> {
 

@@ -6,7 +6,7 @@ import java.util.Base64;
 /** Base64 into a buffer. */
 final class Base64Digits {
 
-    /** From here on the JDK's vectors win over the copy that they cost. */
+    /** From this size, the JDK's vectorized encoder is faster despite the extra copy. */
     private static final int LARGE = 512;
 
     private static final byte[] DIGITS =
@@ -14,7 +14,7 @@ final class Base64Digits {
 
     private Base64Digits() {}
 
-    /** Appends the digits of bytes, padded, and returns the end; needs room for four digits per begun three bytes. */
+    /** Appends padded Base64 and returns the end offset. Needs four bytes of room per three input bytes, rounded up. */
     static int append(byte[] raw, byte[] buffer, int from) {
         if (raw.length >= LARGE) {
             byte[] digits = Base64.getEncoder().encode(raw);

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The token of whoever asks: part of the request on its way to a server, left empty in the log, whatever request holds it. */
+/** Marks the caller's token, which is sent to the server but always left empty in the Raft log. */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface CallerToken {}

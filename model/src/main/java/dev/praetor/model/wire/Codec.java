@@ -3,13 +3,13 @@ package dev.praetor.model.wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON and msgpack forms of one type. Generated from a record at build time as {@code <Name>Codec.INSTANCE};
- * a record that fits no rule has one written by hand, and {@link Codecs} has those of single values, lists and maps.
- * Stateless and safe for any thread.
+ * The JSON and msgpack encodings of one type. Usually generated from a record as {@code <Name>Codec.INSTANCE};
+ * irregular records have hand-written codecs, and {@link Codecs} covers scalars, lists and maps. Stateless and
+ * thread-safe.
  */
 public interface Codec<T extends @Nullable Object> {
 
-    /** The value of which nothing was given. */
+    /** Returns the Go zero value. */
     T zero();
 
     /** The Go type, as errors about the whole value print it. */
@@ -19,11 +19,9 @@ public interface Codec<T extends @Nullable Object> {
     void writeJson(T value, JsonWriter out);
 
     /**
-     * Reads one value at the reader's position onto another, as Go decodes onto what is there: keys that are not given
-     * leave their fields as they are. Whether unknown keys are errors is the reader's mode. What is not of that type is
-     * noted by the reader, in Go's words, and changes nothing: use {@link JsonReader#decode} for a whole document,
-     * which
-     * throws what was noted first.
+     * Reads one value and merges it into {@code current}, as Go does: absent keys leave their fields unchanged. The
+     * reader's mode decides whether unknown keys are errors. A type mismatch changes nothing and is recorded by the
+     * reader with Go's message; {@link JsonReader#decode} throws the first recorded error.
      */
     T readJson(JsonReader in, T current);
 

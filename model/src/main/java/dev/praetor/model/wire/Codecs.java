@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /** Codecs of single values, lists and maps. */
 public final class Codecs {
 
-    /** Text. */
     public static final Codec<String> STRING = new ScalarCodec<>("", "string") {
         @Override
         public void writeJson(String value, JsonWriter out) {
@@ -244,17 +243,17 @@ public final class Codecs {
         return value == null ? Bytes.EMPTY : value;
     }
 
-    /** Lists of what another codec knows. */
+    /** Returns a codec for lists. */
     public static <T extends @Nullable Object> Codec<List<T>> list(Codec<T> element) {
         return list(element, "[]" + element.goType());
     }
 
-    /** Lists of what another codec knows, whose Go type has a name. */
+    /** Returns a codec for lists with a named Go type. */
     public static <T extends @Nullable Object> Codec<List<T>> list(Codec<T> element, String goType) {
         return new ListCodec<>(element, goType);
     }
 
-    /** Maps by text of what another codec knows. */
+    /** Returns a codec for maps with string keys. */
     public static <T extends @Nullable Object> Codec<Map<String, T>> map(Codec<T> element) {
         return new MapCodec<>(element);
     }

@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A record that stands for a Go struct: the build generates {@code <Name>Codec} and, above five parts, {@code
- * <Name>Builder}.
+ * Marks a record that mirrors a Go struct. The build generates {@code <Name>Codec} and, for more than five components,
+ * {@code <Name>Builder}.
  */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
@@ -19,21 +19,21 @@ public @interface GoStruct {
     String value();
 
     /**
-     * Whether unknown JSON keys inside it are ignored even where they are refused outside, up to structs with an own
+     * Whether unknown JSON keys are ignored even in strict mode. Nested structs inherit this unless they have their own
      * decoder.
      */
     boolean lenient() default false;
 
     /**
-     * Whether its Go type has a JSON decoder of its own, built on an alias of the type. It is then anonymous in errors
-     * about its fields, whose paths lead through {@code Alias}, unless they were given by an alias of the key.
+     * Whether the Go type has a custom JSON decoder built on a type alias. Errors about its fields then omit the struct
+     * name, and their paths include {@code Alias} unless the key was an alias.
      */
     boolean ownDecoder() default false;
 
     /** Fields of the Go struct that are always nil here: written so in msgpack, ignored when read, never in JSON. */
     String[] nilFields() default {};
 
-    /** JSON keys that are taken and whose values are dropped. */
+    /** JSON keys that are accepted but ignored. */
     String[] droppedKeys() default {};
 
     /** The Go type in errors about the whole value, where the name does not give it. */

@@ -12,7 +12,7 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.Locale;
 
-/** Times as Go's own binary form, which stands in msgpack (wire-rpc.md section 2). */
+/** Go's binary time encoding, used in msgpack (wire-rpc.md section 2). */
 public final class GoTime {
 
     private static final byte VERSION = 1;
@@ -22,7 +22,7 @@ public final class GoTime {
     /** Seconds from the first of January of the year 1 to that of 1970. */
     private static final long YEAR_ONE = 62_135_596_800L;
 
-    /** The time that Go takes for none: the beginning of the year 1. */
+    /** Go's zero time: the start of year 1. */
     public static final Instant ZERO = Instant.ofEpochSecond(-YEAR_ONE);
 
     private static final DateTimeFormatter FORM = new DateTimeFormatterBuilder()
@@ -34,7 +34,7 @@ public final class GoTime {
 
     private GoTime() {}
 
-    /** The binary form of a time, in UTC. */
+    /** Encodes a time in UTC. */
     public static Bytes encode(Instant time) {
         ByteBuffer out = ByteBuffer.allocate(LENGTH);
         out.put(VERSION);
@@ -44,7 +44,7 @@ public final class GoTime {
         return Bytes.wrap(out.array());
     }
 
-    /** The time of a binary form; the beginning of 1970 when it is none. */
+    /** Decodes a time, or returns the Unix epoch if the input is invalid. */
     public static Instant decode(Bytes form) {
         ByteBuffer in = ByteBuffer.wrap(form.array());
         if (in.remaining() < LENGTH || in.get() != VERSION) {
@@ -58,15 +58,15 @@ public final class GoTime {
         return Instant.ofEpochSecond(seconds, nanos);
     }
 
-    /** As Go's JSON has it: RFC 3339 with as many digits of the second as are needed. */
+    /** Formats a time as Go's JSON does: RFC 3339 without trailing zeros in the fraction. */
     public static String text(Instant time) {
         return FORM.format(time);
     }
 
     /**
-     * The time of a text of RFC 3339, with any offset.
+     * Parses an RFC 3339 time with any offset.
      *
-     * @throws JsonException in Go's words when it is none
+     * @throws JsonException with Go's message if it is invalid
      */
     static Instant parse(String text) {
         try {

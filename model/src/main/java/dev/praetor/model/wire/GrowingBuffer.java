@@ -4,8 +4,8 @@ import dev.praetor.base.memory.Headroom;
 import java.util.Arrays;
 
 /**
- * Bytes that are written one after the other. Its heirs write into the array as they are, for the price of a bounds
- * check a byte; who writes asks for room first. Owned by whoever made it; one thread.
+ * An append-only byte buffer. Subclasses reserve room and then write directly to the array, at the cost of one bounds
+ * check per byte. Not thread-safe.
  */
 abstract sealed class GrowingBuffer permits ValueWriter, JsonIndent {
 
@@ -28,7 +28,7 @@ abstract sealed class GrowingBuffer permits ValueWriter, JsonIndent {
         this.buffer = buffer;
     }
 
-    /** Makes room for so many bytes more. */
+    /** Ensures room for {@code more} bytes. */
     final void ensure(int more) {
         if (buffer.length - length < more) {
             grow(more);
@@ -67,12 +67,12 @@ abstract sealed class GrowingBuffer permits ValueWriter, JsonIndent {
         return length;
     }
 
-    /** What was written so far. */
+    /** Returns a copy of the bytes written so far. */
     public final byte[] toByteArray() {
         return copy(length);
     }
 
-    /** What was written; the buffer goes back to where spare ones are kept, and this must not be used any more. */
+    /** Returns the written bytes and releases the buffer for reuse. This object must not be used afterwards. */
     final byte[] finish() {
         byte[] written = toByteArray();
         SpareBuffer.give(buffer);

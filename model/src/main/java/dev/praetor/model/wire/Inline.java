@@ -5,10 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** An embedded struct: its fields stand among the fields of the record. */
+/** An embedded struct, whose fields are flattened into the record. */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Inline {
-    /** Whether Go knows the struct too, so that errors about its fields name it; false for parts that only we share. */
+    /** Whether the struct also exists in Go, so that error paths include its name. */
     boolean inGo() default true;
 }

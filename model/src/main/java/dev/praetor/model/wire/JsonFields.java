@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The JSON keys of one Go struct, with what decoding errors say about it. Immutable. */
 public final class JsonFields {
 
-    /** The place of a field that the record does not have. */
+    /** The index of a field that the record does not have. */
     static final int DROPPED = -1;
 
     private final String goName;
@@ -19,18 +19,17 @@ public final class JsonFields {
     private final Map<String, Found> folded = new HashMap<>();
     private final List<String> names;
 
-    /** A field by its place in the struct, and the path by which an error names it. */
+    /** A field's index in the struct and its path in error messages. */
     record Found(int index, String path) {}
 
     /**
      * @param goName the struct's name in errors about its fields
      * @param goType the struct's type in errors about the whole value
      * @param lenient whether unknown keys inside are always ignored
-     * @param ownDecoder whether the Go type has a decoder of its own
-     * @param paths the fields in the order of the struct: the key, behind the names of the embedded structs that lead
-     * to it
-     * @param aliases further keys by place; empty when no field has any
-     * @param dropped keys that are taken and whose values are passed over
+     * @param ownDecoder whether the Go type has a custom decoder
+     * @param paths the keys in struct order, each prefixed with the names of its embedded structs
+     * @param aliases alternative keys by field index; empty if no field has any
+     * @param dropped keys that are accepted but ignored
      */
     public JsonFields(
             String goName,
@@ -86,19 +85,19 @@ public final class JsonFields {
         return ownDecoder;
     }
 
-    /** The field whose key is written just so, between two places of the input; null when there is none. */
+    /** Returns the field whose key exactly matches a range of the input, or null. */
     @Nullable
     Found findExact(byte[] input, int from, int to) {
         return exact.get(input, from, to);
     }
 
-    /** The field of a key in any case; null when there is no such field. */
+    /** Returns the field for a key, ignoring case, or null. */
     @Nullable
     Found findInAnyCase(String key) {
         return folded.get(fold(key));
     }
 
-    /** The key of a field, whatever alias led to it. */
+    /** Returns the canonical key of a field. */
     String name(int index) {
         return names.get(index);
     }

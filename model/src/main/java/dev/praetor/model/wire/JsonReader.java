@@ -8,27 +8,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the parts of a JSON value to a {@link Codec}, one after the other. There are two: one reads text as Go's {@code encoding/json} does, and
- * {@link LooseReader} takes a value apart that was read before, with the loose rules of configuration.
+ * Feeds a JSON value to a {@link Codec}. One implementation parses text like Go's {@code encoding/json};
+ * {@link LooseReader} walks an already parsed tree with the weak typing used for configuration.
  *
- * <p>Methods that take a current value return it when there is nothing to take: nothing given, or of the wrong type. One thread.
+ * <p>Methods that take a current value return it if the input is absent or has the wrong type. Not thread-safe.
  */
 public interface JsonReader {
 
     /**
-     * The value that a text begins with.
+     * Decodes the first value in the input.
      *
-     * @throws JsonException with Go's words when there is none, or it is not of that type
+     * @throws JsonException with Go's message if it is missing or invalid
      */
     static <T> T decode(byte[] input, Codec<T> codec, JsonMode mode) {
         return JsonTextReader.decode(input, codec, mode);
     }
 
     /**
-     * The value that a text begins with, decoded onto another: what the text does not give stays as it is there. A byte-order mark in front is passed
-     * over: clients send files as they are.
+     * Decodes the first value and merges it into {@code onto}. Skips a leading byte-order mark, because clients send
+     * files verbatim.
      *
-     * @throws JsonException with Go's words when there is none, or it is not of that type
+     * @throws JsonException with Go's message if the value is missing or invalid
      */
     static <T> T decode(byte[] sent, Codec<T> codec, JsonMode mode, T onto) {
         return decode(sent, codec, mode, onto, DecodeBudget.unlimited());
@@ -44,18 +44,18 @@ public interface JsonReader {
     }
 
     /**
-     * The value that is a whole text, as Go's {@code Unmarshal} takes it.
+     * Decodes the entire input as one value, like Go's {@code Unmarshal}.
      *
-     * @throws JsonException with Go's words when there is none, more follows, or it is not of that type
+     * @throws JsonException with Go's message if the value is missing, invalid or followed by more data
      */
     static <T> T decodeWhole(byte[] input, Codec<T> codec, JsonMode mode) {
         return JsonTextReader.decodeWhole(input, codec, mode);
     }
 
-    /** Notes an error, unless one is noted already. */
+    /** Records an error, unless there already is one. */
     void note(String message);
 
-    /** Enters an object. Notes it when there is something else, takes that away and answers false. */
+    /** Enters an object. For any other value, records an error, skips it and returns false. */
     boolean beginObject(JsonFields fields);
 
     /** The position of the next field that the struct knows; -1 when the object has ended. */
@@ -67,7 +67,7 @@ public interface JsonReader {
 
     boolean bool(boolean current, String goType);
 
-    /** A Go {@code int}; what does not fit into 32 bits is refused as Go refuses what does not fit into 64. */
+    /** Reads a Go {@code int}. A value beyond 32 bits gets the error that Go gives beyond 64. */
     int int32(int current, String goType);
 
     long int64(long current, String goType);
@@ -80,16 +80,13 @@ public interface JsonReader {
         return (float) float64(current, goType);
     }
 
-    /**
-     * A duration as Go string, or as nanoseconds of which the fraction is dropped; anything else is no duration but no
-     * error.
-     */
+    /** Reads a Go duration string, or nanoseconds with the fraction dropped. Any other value is zero, not an error. */
     Duration duration(Duration current, String goType);
 
-    /** As {@link #duration}, but what is given below 1000 ns is taken as that many seconds. */
+    /** Like {@link #duration}, but interprets values below 1000 ns as seconds. */
     Duration durationOrSeconds(Duration current, String goType);
 
-    /** A point in time as text of RFC 3339. Anything else ends the reading, whatever was noted before. */
+    /** Reads an RFC 3339 time. Any other value fails immediately, overriding earlier errors. */
     Instant time(Instant current, String goType);
 
     /** A byte slice from base64. */
@@ -101,17 +98,17 @@ public interface JsonReader {
     <T extends @Nullable Object> @Nullable Map<String, T> map(
             @Nullable Map<String, T> current, Codec<T> codec, String goType);
 
-    /** A free-form value: null, text, a boolean, a {@link Double} for every number, a list or a map by text of such. */
+    /** Reads a free-form value: null, a string, a boolean, a {@link Double}, a list or a map. */
     @Nullable
     Object any();
 
-    /** Whether the next value is {@code null}, which is then taken. */
+    /** Consumes the next value if it is {@code null}, and returns whether it was. */
     boolean isNull();
 
-    /** Passes over the next value, however it is nested. */
+    /** Skips the next value at any depth. */
     void skip();
 
-    /** Notes that the next value is not of a type, and passes over it. */
+    /** Records a type mismatch and skips the value. */
     void wrongType(String goType);
 
     default @Nullable Duration durationPointer(@Nullable Duration current, String goType) {

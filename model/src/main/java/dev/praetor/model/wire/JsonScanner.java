@@ -4,9 +4,8 @@ import dev.praetor.base.go.GoQuote;
 import java.util.BitSet;
 
 /**
- * Checks that a text begins with one JSON value and finds its end. Reports what Go's scanner reports, at the same byte,
- * for the reader behind
- * it may then rely on the syntax. Never recurses: nesting is counted, up to {@link #MAX_DEPTH}.
+ * Validates the first JSON value in the input and finds its end, so that the reader can rely on the syntax. Reports the
+ * same errors as Go's scanner, at the same byte. Never recurses; nesting is limited to {@link #MAX_DEPTH}.
  */
 final class JsonScanner {
 
@@ -27,10 +26,10 @@ final class JsonScanner {
     }
 
     /**
-     * The place behind the first value.
+     * Returns the offset after the first value.
      *
-     * @throws JsonException in the words of Go's stream decoder: {@code EOF} when there is nothing, {@code unexpected
-     * EOF} when the value is cut off
+     * @throws JsonException with the message of Go's stream decoder: {@code EOF} for empty input, {@code unexpected
+     *     EOF} for a truncated value
      */
     static int endOfValue(byte[] input, int from) {
         JsonScanner scanner = new JsonScanner(input, from);
@@ -55,7 +54,7 @@ final class JsonScanner {
         }
     }
 
-    /** Reads a whole literal, or opens a list or object up to its first value: then answers true. */
+    /** Reads a literal, or opens a list or object. Returns true if a nested value follows. */
     private boolean beginValue() {
         int next = peek();
         switch (next) {

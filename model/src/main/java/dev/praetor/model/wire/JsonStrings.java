@@ -7,7 +7,7 @@ final class JsonStrings {
 
     private JsonStrings() {}
 
-    /** What the escapes between two places stand for; a lone surrogate becomes U+FFFD. */
+    /** Resolves the escapes in a range of the input. A lone surrogate becomes U+FFFD. */
     static String unescape(byte[] input, int start, int end) {
         StringBuilder text = new StringBuilder(end - start);
         int from = start;

@@ -18,19 +18,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON as Go's {@code encoding/json} does, whose habits clients see: the syntax of the whole value is checked
- * before anything is decoded;
- * keys match in any case; the last duplicate wins; {@code null} gives nothing, so that the value stays what it was; a
- * value of the wrong type or an
- * unknown key is noted and decoding goes on, the first note being the error in the end; what follows the first value is
- * ignored.
+ * Reads JSON like Go's {@code encoding/json}, whose behavior clients observe. The syntax of the whole value is checked
+ * first. Keys are case-insensitive, the last duplicate wins, and {@code null} leaves a value unchanged. Decoding
+ * continues after a type mismatch or unknown key, and the first such error is thrown at the end. Data after the first
+ * value is ignored.
  *
- * <p>Owned by whoever made it; one
- * thread. Go's own limit on nesting is 10,000; what is decoded rather than passed over may nest {@link #MAX_DEPTH}
- * deep, so that no input exhausts the
- * stack. A {@link DecodeBudget} bounds the memory.
+ * <p>Go limits nesting to 10,000. Values that are decoded rather than skipped are limited to {@link #MAX_DEPTH} to
+ * protect the stack. A {@link DecodeBudget} bounds the memory. Not thread-safe.
  *
- * <p>Above 500 lines because every type of Go has its method here, all upon the same place in the input.
+ * <p>This class exceeds 500 lines because every Go type has a method here, and all share one cursor.
  */
 final class JsonTextReader implements JsonReader {
 
@@ -76,19 +72,18 @@ final class JsonTextReader implements JsonReader {
     }
 
     /**
-     * The value that a text begins with.
+     * Decodes the first value in the input.
      *
-     * @throws JsonException with Go's words when there is none, or it is not of that type
+     * @throws JsonException with Go's message if it is missing or invalid
      */
     static <T> T decode(byte[] input, Codec<T> codec, JsonMode mode) {
         return decode(input, codec, mode, codec.zero(), DecodeBudget.unlimited());
     }
 
     /**
-     * The value that a text begins with, decoded onto another: what the text does not give stays as it is there. A byte-order mark in front is passed
-     * over: clients send files as they are.
+     * Decodes the first value and merges it into {@code onto}, skipping a leading byte-order mark.
      *
-     * @throws JsonException with Go's words when there is none, or it is not of that type
+     * @throws JsonException with Go's message if the value is missing or invalid
      */
     static <T> T decode(byte[] sent, Codec<T> codec, JsonMode mode, T onto, DecodeBudget budget) {
         byte[] input = SavedText.withoutMark(sent);
@@ -102,9 +97,9 @@ final class JsonTextReader implements JsonReader {
     }
 
     /**
-     * The value that is a whole text, as Go's {@code Unmarshal} takes it.
+     * Decodes the entire input as one value, like Go's {@code Unmarshal}.
      *
-     * @throws JsonException with Go's words when there is none, more follows, or it is not of that type
+     * @throws JsonException with Go's message if the value is missing, invalid or followed by more data
      */
     static <T> T decodeWhole(byte[] input, Codec<T> codec, JsonMode mode) {
         int end;
@@ -171,7 +166,7 @@ final class JsonTextReader implements JsonReader {
         }
     }
 
-    /** Takes a key with its colon and finds its field; notes an unknown one where that is an error. */
+    /** Consumes a key and colon and looks up the field. In strict mode, records an error for an unknown key. */
     private JsonFields.@Nullable Found key(JsonFields fields) {
         int start = at + 1;
         int end = start;
@@ -285,7 +280,7 @@ final class JsonTextReader implements JsonReader {
                 return value;
             }
         } catch (NumberFormatException notAnInteger) {
-            // noted below, as what is out of range
+            // Reported below, like a value that is out of range.
         }
         wrong("number " + number, goType);
         return current;
@@ -303,7 +298,7 @@ final class JsonTextReader implements JsonReader {
                 return Long.parseUnsignedLong(number);
             }
         } catch (NumberFormatException notAnInteger) {
-            // noted below, as what is out of range
+            // Reported below, like a value that is out of range.
         }
         wrong("number " + number, goType);
         return current;
@@ -349,8 +344,8 @@ final class JsonTextReader implements JsonReader {
     }
 
     /**
-     * As Go's {@code api.ReadableDuration} reads it: a Go string, or whatever prints as a number of nanoseconds. What is
-     * neither ends the reading, whatever was noted before.
+     * Reads a duration like Go's {@code api.ReadableDuration}: a Go string or a number of nanoseconds. Anything else
+     * fails immediately, overriding earlier errors.
      */
     private Duration readableDuration() {
         if (peek() == '"') {
@@ -375,7 +370,7 @@ final class JsonTextReader implements JsonReader {
         return nanoseconds(written);
     }
 
-    /** As Go turns a float into an integer of 64 bits: one that is too large becomes the lowest. */
+    /** Converts like Go's float-to-int64 conversion, where overflow yields the minimum value. */
     private static Duration nanoseconds(String number) {
         double value = Double.parseDouble(number);
         return Duration.ofNanos(value >= 0x1p63 ? Long.MIN_VALUE : (long) value);

@@ -16,11 +16,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes JSON as Go's {@code encoding/json} does: {@code <}, {@code >}, {@code &}, U+2028 and U+2029 escaped, what is
- * not UTF-8 as
- * U+FFFD, map keys sorted, byte slices in base64, a nil list or map as {@code null}. Commas come by themselves. Owned
- * by whoever
- * made it; one thread.
+ * Writes JSON like Go's {@code encoding/json}: it escapes {@code <}, {@code >}, {@code &}, U+2028 and U+2029, replaces
+ * invalid UTF-8 with U+FFFD, sorts map keys, encodes byte slices in base64, and writes nil lists and maps as
+ * {@code null}. Commas are inserted automatically. Not thread-safe.
  */
 public final class JsonWriter extends ValueWriter {
 
@@ -44,7 +42,7 @@ public final class JsonWriter extends ValueWriter {
     }
 
     public JsonWriter(int expectedLength) {
-        // The expectation may be far too high, and only growth is checked against the heap.
+        // The estimate may be far too high, and only growth is checked against the heap.
         this(new byte[Math.clamp(expectedLength, 0, Headroom.LARGE)]);
     }
 
@@ -88,7 +86,7 @@ public final class JsonWriter extends ValueWriter {
     }
 
     /** A key of a struct: printable ASCII that needs no escape. */
-    @SuppressWarnings("deprecation") // the low bytes of the characters are just what is meant
+    @SuppressWarnings("deprecation") // the name is ASCII, so the low bytes suffice
     public void key(String name) {
         int size = name.length();
         ensure(size + 4);
@@ -103,7 +101,7 @@ public final class JsonWriter extends ValueWriter {
         comma = false;
     }
 
-    /** A key of a map: any text. */
+    /** Writes a map key, which may be any string. */
     public void mapKey(String name) {
         string(name);
         ensure(1);
@@ -136,7 +134,7 @@ public final class JsonWriter extends ValueWriter {
         ascii(Long.toUnsignedString(value));
     }
 
-    /** A float in Go's shortest form; infinities and NaN, which JSON cannot say, are written as 0. */
+    /** Writes Go's shortest representation. JSON has no infinities or NaN, so they are written as 0. */
     @Override
     public void float32(float value) {
         ascii(Float.isFinite(value) ? GoFloat.json(value) : "0");
@@ -245,7 +243,7 @@ public final class JsonWriter extends ValueWriter {
         buffer[length++] = HEX[character & 15];
     }
 
-    /** A Go string that need not be UTF-8: each byte that is not prints as the escape of U+FFFD. */
+    /** Writes a Go string. Each byte of invalid UTF-8 becomes an escaped U+FFFD. */
     public void rawString(Bytes value) {
         byte[] bytes = value.array();
         beforeValue(2 + 6 * bytes.length);
@@ -274,7 +272,7 @@ public final class JsonWriter extends ValueWriter {
         return size == 3 && bytes[at] == (byte) 0xe2 && bytes[at + 1] == (byte) 0x80 && (bytes[at + 2] & 0xfe) == 0xa8;
     }
 
-    /** A byte slice in base64; an empty one is {@code null} like nil, for Consul's log turns the one into the other. */
+    /** Writes a byte slice in base64. An empty slice is {@code null}, because Consul's log turns it into nil. */
     public void bytes(@Nullable Bytes value) {
         if (value == null || value.isEmpty()) {
             nullValue();
@@ -325,7 +323,7 @@ public final class JsonWriter extends ValueWriter {
         endObject();
     }
 
-    /** A free-form value: null, text, a boolean, a number, a list or a map by text of such. */
+    /** Writes a free-form value: null, a string, a boolean, a number, a list or a map with string keys. */
     public void any(@Nullable Object value) {
         switch (value) {
             case null -> nullValue();

@@ -6,9 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Values by ASCII keys, found from the bytes of an input without making a text of them. Filled once, then only read.
- */
+/** Looks up values by ASCII key directly from input bytes, without creating a string. Filled once, then only read. */
 final class KeyTable<V> {
 
     private static final int SLOTS = 64;

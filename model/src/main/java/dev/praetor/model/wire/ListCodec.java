@@ -3,7 +3,7 @@ package dev.praetor.model.wire;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lists of what another codec knows. A nil list is null, also inside other lists and maps. */
+/** Encodes lists. A nil list is null, even inside other lists and maps. */
 @SuppressWarnings("NullAway") // a nil list is null although the signature cannot say so
 record ListCodec<T extends @Nullable Object>(Codec<T> element, String goType) implements Codec<List<T>> {
 

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a value apart that JSON or HCL text gave, with the loose rules by which Consul reads configuration entries, and its words about errors: a number or
- * a boolean is taken for text and the reverse, one thing for a list of one, and a list of one for the thing itself, as HCL cannot tell them apart. Keys may be
- * written in any case and in snake_case. One thread.
+ * Decodes a parsed JSON or HCL tree with the weak typing and error messages that Consul uses for config entries.
+ * Numbers and booleans convert to and from strings. A value and a single-element list are interchangeable, because HCL
+ * cannot distinguish them. Keys may use any case or snake_case. Not thread-safe.
  */
 public final class LooseReader implements JsonReader {
 
@@ -33,10 +33,10 @@ public final class LooseReader implements JsonReader {
     private final List<String> unknownKeys = new ArrayList<>();
     private final Deque<Frame> frames = new ArrayDeque<>();
 
-    /** What the codec takes next. */
+    /** The next value for the codec. */
     private @Nullable Object next;
 
-    /** Where that stands, as errors name it. */
+    /** Its path, for error messages. */
     private String path = "";
 
     /** An object that is being read. */
@@ -48,10 +48,10 @@ public final class LooseReader implements JsonReader {
     }
 
     /**
-     * Reads a value.
+     * Decodes a tree.
      *
-     * @param value of texts, numbers, booleans, lists and maps by text
-     * @throws JsonException that names all parts which are not of their type
+     * @param value a tree of strings, numbers, booleans, lists and maps
+     * @throws JsonException listing the type mismatches
      */
     public static <T> LooseValue<T> read(@Nullable Object value, Codec<T> codec) {
         LooseReader in = new LooseReader(value);
@@ -116,7 +116,7 @@ public final class LooseReader implements JsonReader {
         return path.isEmpty() ? key : path + "." + key;
     }
 
-    /** The next value; of a list of one thing that thing. */
+    /** Returns the next value, unwrapping a single-element list. */
     private @Nullable Object single() {
         return next instanceof List<?> list && list.size() == 1 ? list.getFirst() : next;
     }
@@ -311,7 +311,7 @@ public final class LooseReader implements JsonReader {
         return values.finish();
     }
 
-    /** A free-form value. Within lists of one thing all lists of one thing are that thing. */
+    /** Reads a free-form value. If it is a single-element list, all nested single-element lists are unwrapped too. */
     @Override
     public @Nullable Object any() {
         return next instanceof List<?> list && list.size() == 1 ? withoutLists(list.getFirst()) : plain(next);

@@ -3,8 +3,8 @@ package dev.praetor.model.wire;
 import java.util.List;
 
 /**
- * What {@link LooseReader} made of a value.
+ * The result of {@link LooseReader}.
  *
- * @param unknownKeys keys that no field has, each with the path to it ({@code Sources[0].Bogus})
+ * @param unknownKeys the paths of keys that match no field, such as {@code Sources[0].Bogus}
  */
 public record LooseValue<T>(T value, List<String> unknownKeys) {}

@@ -3,7 +3,7 @@ package dev.praetor.model.wire;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Maps by text of what another codec knows. A nil map is null, also inside lists and other maps.*/
+/** Encodes maps with string keys. A nil map is null, even inside lists and other maps. */
 @SuppressWarnings("NullAway") // a nil map is null although the signature cannot say so
 record MapCodec<T extends @Nullable Object>(Codec<T> element) implements Codec<Map<String, T>> {
 

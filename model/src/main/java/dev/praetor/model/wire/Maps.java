@@ -21,12 +21,12 @@ final class Maps {
     }
 
     /** The entries of a free-form map in the order of their keys' bytes. */
-    @SuppressWarnings("unchecked") // free-form maps are by text: nothing else can be decoded into one
+    @SuppressWarnings("unchecked") // decoded free-form maps always have string keys
     static Iterable<Map.Entry<String, Object>> sortedFreeEntries(Map<?, ?> map) {
         return sortedEntries((Map<String, Object>) map);
     }
 
-    /** Orders texts by their UTF-8 bytes, which differs from the order of UTF-16 units for what lies beyond U+FFFF. */
+    /** Compares strings by their UTF-8 bytes, which differs from UTF-16 order above U+FFFF. */
     static int compare(String left, String right) {
         int common = Math.min(left.length(), right.length());
         for (int index = 0; index < common; index++) {

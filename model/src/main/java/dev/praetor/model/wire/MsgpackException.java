@@ -1,6 +1,6 @@
 package dev.praetor.model.wire;
 
-/** The input is not what the reader was asked for; the message is Go's. */
+/** Thrown for invalid msgpack input, with Go's message. */
 public final class MsgpackException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -12,7 +12,7 @@ public final class MsgpackFields {
 
     /**
      * @param names the keys, sorted bytewise
-     * @param declared for each field in the order of the struct its place among the sorted ones
+     * @param declared the sorted index of each field, in declaration order
      */
     public MsgpackFields(List<String> names, List<Integer> declared) {
         this.names = new byte[names.size()][];
@@ -26,15 +26,12 @@ public final class MsgpackFields {
         return names.length;
     }
 
-    /** The sorted place of the field that the struct declares at a position. */
+    /** Maps a declaration index to a sorted index. */
     int declared(int position) {
         return declared[position];
     }
 
-    /**
-     * The place of a key, -1 when there is no such field. Keys mostly come sorted: the expected place is looked at
-     * first.
-     */
+    /** Returns the index of a key, or -1. Keys usually arrive sorted, so the expected index is tried first. */
     int find(byte[] input, int from, int to, int expected) {
         if (expected < names.length && Arrays.equals(names[expected], 0, names[expected].length, input, from, to)) {
             return expected;

@@ -14,14 +14,13 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the msgpack dialect of Consul's RPC (wire-rpc.md section 3.1): nil is the zero value of every type, any integer
- * form that fits is taken,
- * missing keys are zero values and unknown ones are passed over. Owned by whoever made it; one thread.
+ * Reads the msgpack dialect of Consul's RPC (wire-rpc.md section 3.1). Nil and missing keys are zero values, any
+ * integer encoding that fits is accepted, and unknown keys are skipped. Not thread-safe.
  *
- * <p>A list or map is never believed larger than the bytes that are left could hold, and nesting is bounded by {@link
- * #MAX_DEPTH}. Pass a {@link DecodeBudget} to bound the memory that untrusted input may allocate.
+ * <p>The length of a list or map is checked against the remaining input, and nesting is limited to {@link #MAX_DEPTH}.
+ * Pass a {@link DecodeBudget} to bound the memory that untrusted input may allocate.
  *
- * <p>Above 500 lines because every form of the dialect has its method here, all upon the same place in the input.
+ * <p>This class exceeds 500 lines because every msgpack type has a method here, and all share one cursor.
  */
 public final class MsgpackReader {
 
@@ -39,8 +38,8 @@ public final class MsgpackReader {
     private Frame[] frames = new Frame[4];
 
     /**
-     * A struct being read: its fields, how many members are left, whether they come without keys, and the place
-     * expected next.
+     * A struct being read: its fields, the number of members left, whether it is encoded as an array, and the next
+     * expected index.
      */
     private static final class Frame {
         MsgpackFields fields;
@@ -74,9 +73,9 @@ public final class MsgpackReader {
     }
 
     /**
-     * The value that the input begins with.
+     * Decodes the first value in the input.
      *
-     * @throws MsgpackException when there is none, or it is not of that type
+     * @throws MsgpackException if it is missing or invalid
      */
     public static <T> T decode(byte[] input, Codec<T> codec) {
         return new MsgpackReader(input).value(codec, codec.zero());
@@ -101,7 +100,7 @@ public final class MsgpackReader {
             count = arrayCount(type);
             keyless = true;
         } else {
-            throw refused(
+            throw decodeError(
                     "Only encoded map or array can be decoded into a struct. (valueType: " + valueType(type) + ")");
         }
         budget.chargeStruct(fields.count());
@@ -121,7 +120,7 @@ public final class MsgpackReader {
         return true;
     }
 
-    /** The sorted place of the next field that the struct knows; -1 when the struct has ended. */
+    /** Returns the sorted index of the next known field, or -1 at the end of the struct. */
     public int nextField() {
         Frame frame = frames[depth];
         while (frame.left > 0) {
@@ -201,14 +200,15 @@ public final class MsgpackReader {
         return switch (type) {
             case 0xc0, 0xc2, 0x00 -> false;
             case 0xc3, 0x01 -> true;
-            default -> throw refused("Invalid single-byte value for bool: Unrecognized descriptor byte: " + hex(type));
+            default ->
+                throw decodeError("Invalid single-byte value for bool: Unrecognized descriptor byte: " + hex(type));
         };
     }
 
     public int int32() {
         long value = int64();
         if (value != (int) value) {
-            throw refused("Overflow int value: " + value);
+            throw decodeError("Overflow int value: " + value);
         }
         return (int) value;
     }
@@ -231,13 +231,14 @@ public final class MsgpackReader {
             case 0xd1 -> (short) big(2);
             case 0xd2 -> big(4);
             case 0xd3 -> long64();
-            default -> throw refused("Unhandled single-byte integer value: Unrecognized descriptor byte: " + hex(type));
+            default ->
+                throw decodeError("Unhandled single-byte integer value: Unrecognized descriptor byte: " + hex(type));
         };
     }
 
     private static long signed(long value) {
         if (value < 0) {
-            throw refused("Overflow int value: " + Long.toUnsignedString(value));
+            throw decodeError("Overflow int value: " + Long.toUnsignedString(value));
         }
         return value;
     }
@@ -261,7 +262,7 @@ public final class MsgpackReader {
                 if (type >= 0xe0) {
                     yield unsigned((byte) type);
                 }
-                throw refused(
+                throw decodeError(
                         "Unhandled single-byte unsigned integer value: Unrecognized descriptor byte: " + hex(type));
             }
         };
@@ -269,7 +270,7 @@ public final class MsgpackReader {
 
     private static long unsigned(long value) {
         if (value < 0) {
-            throw refused("Assigning negative signed value: " + value + ", to unsigned type");
+            throw decodeError("Assigning negative signed value: " + value + ", to unsigned type");
         }
         return value;
     }
@@ -304,7 +305,7 @@ public final class MsgpackReader {
         return isNil() ? null : duration();
     }
 
-    /** A point in time; nil is none ({@link GoTime#ZERO}). */
+    /** Reads a time. Nil is {@link GoTime#ZERO}. */
     public Instant time() {
         return isNil() ? GoTime.ZERO : GoTime.decode(rawString());
     }
@@ -369,9 +370,8 @@ public final class MsgpackReader {
     }
 
     /**
-     * A free-form value: null, text, a boolean, a {@link Long}, above its range a {@link BigInteger}, a {@link Double},
-     * a list or a map by text of
-     * such.
+     * Reads a free-form value: null, a string, a boolean, a {@link Long} or larger {@link BigInteger}, a
+     * {@link Double}, a list or a map with string keys.
      */
     public @Nullable Object any() {
         int type = peek();
@@ -427,8 +427,8 @@ public final class MsgpackReader {
         return Collections.unmodifiableList(values);
     }
 
-    /** A map whose keys are no texts; nil is an empty one. */
-    public <K, V> void entries(Codec<K> keys, Codec<V> values, BiConsumer<K, V> taker) {
+    /** Reads a map with non-string keys. Nil is an empty map. */
+    public <K, V> void entries(Codec<K> keys, Codec<V> values, BiConsumer<K, V> consumer) {
         int type = take();
         if (type == 0xc0) {
             return;
@@ -437,17 +437,17 @@ public final class MsgpackReader {
         enterContainer();
         for (int index = 0; index < count; index++) {
             K key = element(keys);
-            taker.accept(key, element(values));
+            consumer.accept(key, element(values));
         }
         depth--;
     }
 
-    /** What {@link MsgpackWriter#nested} wrote. */
+    /** Returns a reader for a value written by {@link MsgpackWriter#nested}. */
     public MsgpackReader nested() {
         return new MsgpackReader(rawString().array(), budget);
     }
 
-    /** Whether the next value is nil, which is then taken. */
+    /** Consumes the next value if it is nil, and returns whether it was. */
     public boolean isNil() {
         if (peek() != 0xc0) {
             return false;
@@ -456,14 +456,14 @@ public final class MsgpackReader {
         return true;
     }
 
-    /** Passes over the next value, however it is nested. */
+    /** Skips the next value at any depth. */
     public void skip() {
         for (long left = 1; left > 0; left--) {
             left += skipOne();
         }
     }
 
-    /** Passes over one header with its bytes and answers how many values belong to it. */
+    /** Skips one header and its payload, and returns the number of nested values that follow. */
     private long skipOne() {
         int type = take();
         if (isMap(type)) {
@@ -509,7 +509,7 @@ public final class MsgpackReader {
     private void enter() {
         depth++;
         if (depth > budget.maxDepth()) {
-            throw refused("exceeded max depth");
+            throw decodeError("exceeded max depth");
         }
     }
 
@@ -527,7 +527,7 @@ public final class MsgpackReader {
             throw unrecognized(type);
         }
         if (count > (end - at) / 2) {
-            throw cutOff();
+            throw truncated();
         }
         return count;
     }
@@ -541,7 +541,7 @@ public final class MsgpackReader {
         return count;
     }
 
-    /** The length of a string whose header was taken, of which all bytes are there. */
+    /** Reads the length of a string and checks that the input holds that many bytes. */
     private int rawLength(int type) {
         int size;
         if ((type & 0xe0) == 0xa0) {
@@ -560,7 +560,7 @@ public final class MsgpackReader {
     }
 
     private static MsgpackException unrecognized(int type) {
-        return refused("readContainerLen: Unrecognized descriptor byte: hex: " + hex(type) + ", dec: " + type);
+        return decodeError("readContainerLen: Unrecognized descriptor byte: hex: " + hex(type) + ", dec: " + type);
     }
 
     private static String hex(int type) {
@@ -609,7 +609,7 @@ public final class MsgpackReader {
     private int length32() {
         long size = long32();
         if (size > end - at) {
-            throw cutOff();
+            throw truncated();
         }
         return (int) size;
     }
@@ -621,15 +621,15 @@ public final class MsgpackReader {
 
     private void require(int size) {
         if (end - at < size) {
-            throw cutOff();
+            throw truncated();
         }
     }
 
-    private static MsgpackException refused(String reason) {
+    private static MsgpackException decodeError(String reason) {
         return new MsgpackException("codec.decoder: " + reason);
     }
 
-    private static MsgpackException cutOff() {
+    private static MsgpackException truncated() {
         return new MsgpackException("unexpected EOF");
     }
 }

@@ -9,9 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the msgpack dialect of Consul's RPC (wire-rpc.md section 3.1): strings and bytes in the old raw family, never
- * str8 or bin; numbers in the
- * smallest form, positive ones unsigned. Owned by whoever made it; one thread.
+ * Writes the msgpack dialect of Consul's RPC (wire-rpc.md section 3.1). Strings and bytes use the old raw types, never
+ * str8 or bin. Integers use the smallest encoding, unsigned if positive. Not thread-safe.
  */
 public final class MsgpackWriter extends ValueWriter {
 
@@ -115,7 +114,7 @@ public final class MsgpackWriter extends ValueWriter {
     }
 
     /** A key of a struct: ASCII. */
-    @SuppressWarnings("deprecation") // the low bytes of the characters are just what is meant
+    @SuppressWarnings("deprecation") // the name is ASCII, so the low bytes suffice
     public void key(String name) {
         int size = name.length();
         rawHeader(size);
@@ -174,13 +173,13 @@ public final class MsgpackWriter extends ValueWriter {
         big(Double.doubleToRawLongBits(value), 8);
     }
 
-    /** The token of whoever asks; empty where this writer leaves it out. */
+    /** Writes the caller's token, or an empty string if this writer omits it. */
     public void callerToken(String token) {
         string(leavesTokenOut ? "" : token);
     }
 
     @Override
-    @SuppressWarnings("deprecation") // a text of as many bytes as characters is ASCII, whose low bytes are all there is
+    @SuppressWarnings("deprecation") // a string with one byte per character is ASCII, so the low bytes suffice
     public void string(String value) {
         int size = Utf8.length(value);
         rawHeader(size);
@@ -210,7 +209,7 @@ public final class MsgpackWriter extends ValueWriter {
         raw(value.array());
     }
 
-    /** A value whose Go type has a binary form of its own, which is msgpack again: as bytes in the raw family. */
+    /** Writes a Go type with a custom binary encoding: nested msgpack, wrapped as raw bytes. */
     public void nested(Consumer<MsgpackWriter> content) {
         MsgpackWriter inner = new MsgpackWriter();
         inner.leavesTokenOut = leavesTokenOut;
@@ -253,7 +252,7 @@ public final class MsgpackWriter extends ValueWriter {
         }
     }
 
-    /** A map by text, sorted: Go's order is random, so any is right. */
+    /** Writes a map in sorted order. Go's order is random, so any order is compatible. */
     public <T extends @Nullable Object> void map(@Nullable Map<String, T> values, Codec<T> codec) {
         if (values == null) {
             nullValue();
@@ -266,7 +265,7 @@ public final class MsgpackWriter extends ValueWriter {
         }
     }
 
-    /** A free-form value: null, text, a boolean, a number, a list or a map by text of such. */
+    /** Writes a free-form value: null, a string, a boolean, a number, a list or a map with string keys. */
     public void any(@Nullable Object value) {
         switch (value) {
             case null -> nullValue();

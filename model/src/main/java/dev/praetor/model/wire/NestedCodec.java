@@ -3,7 +3,7 @@ package dev.praetor.model.wire;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** The form of a Go type that has a binary form of its own in msgpack (wire-rpc.md section 5.1) and is never read from JSON. */
+/** The codec for a Go type with a custom binary encoding in msgpack (wire-rpc.md section 5.1). Never read from JSON. */
 public record NestedCodec<T>(
         T zero,
         String goType,
@@ -17,7 +17,7 @@ public record NestedCodec<T>(
         jsonWriter.accept(value, out);
     }
 
-    /** Always throws: no document that users send holds such a value, so that a call is a fault of the program. */
+    /** Always throws. No user input contains such a value, so a call is a bug. */
     @Override
     public T readJson(JsonReader in, T current) {
         throw new UnsupportedOperationException(goType + " is never read from JSON");

@@ -1,6 +1,6 @@
 package dev.praetor.model.wire;
 
-/** What codecs of single values have in common. */
+/** The base class of scalar codecs. */
 abstract class ScalarCodec<T> implements Codec<T> {
 
     private final T zero;

@@ -10,9 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map by text in two arrays, sorted by the keys' bytes: what readers make, for the state holds very many
- * small ones, and writers need no
- * sorting. Values may be null. A lookup is a binary search.
+ * An immutable map with string keys, stored in two arrays in byte order. Readers produce it because the state holds
+ * many small maps, and writers then need not sort. Values may be null. Lookups use binary search.
  */
 final class SortedMapOfText<V extends @Nullable Object> extends AbstractMap<String, V> {
 
@@ -24,7 +23,7 @@ final class SortedMapOfText<V extends @Nullable Object> extends AbstractMap<Stri
         this.values = values;
     }
 
-    /** Collects entries as they are read, in any order; of those with the same key the last one counts. One thread. */
+    /** Collects entries in any order. The last value for a key wins. Not thread-safe. */
     static final class Collector<V extends @Nullable Object> {
         private String[] keys = new String[4];
         private @Nullable Object[] values = new @Nullable Object[4];
@@ -67,7 +66,7 @@ final class SortedMapOfText<V extends @Nullable Object> extends AbstractMap<Stri
         }
     }
 
-    /** The place of a key, or a negative number. */
+    /** Returns the index of a key, or a negative number. */
     private int search(String key) {
         int low = 0;
         int high = keys.length - 1;

@@ -1,11 +1,11 @@
 package dev.praetor.model.wire;
 
-/** Texts as UTF-8 bytes without a copy in between. A lone surrogate, which UTF-8 cannot say, becomes U+FFFD. */
+/** Encodes strings as UTF-8 without an intermediate copy. A lone surrogate becomes U+FFFD. */
 final class Utf8 {
 
     private Utf8() {}
 
-    /** How many bytes a text takes. */
+    /** Returns the encoded length in bytes. */
     static int length(String text) {
         int chars = text.length();
         int length = chars;
@@ -26,7 +26,7 @@ final class Utf8 {
         return length;
     }
 
-    /** Appends a text to a buffer that has room for it and returns the end. */
+    /** Appends a string to a buffer that has room for it, and returns the end offset. */
     static int append(String text, byte[] buffer, int from) {
         int at = from;
         int chars = text.length();

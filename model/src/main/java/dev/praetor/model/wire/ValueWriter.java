@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** What the writers of all wire forms share: values that may be missing, and numbers that are others in disguise. */
+/** The base class of the JSON and msgpack writers, with nullable values and derived numeric types. */
 abstract sealed class ValueWriter extends GrowingBuffer permits JsonWriter, MsgpackWriter {
 
     ValueWriter(byte[] buffer, boolean checksHeadroom) {
         super(buffer, checksHeadroom);
     }
 
-    /** Nothing, Go's nil. */
+    /** Writes Go's nil. */
     public abstract void nullValue();
 
     public abstract void bool(boolean value);
@@ -42,7 +42,7 @@ abstract sealed class ValueWriter extends GrowingBuffer permits JsonWriter, Msgp
         duration(value);
     }
 
-    /** A point in time: text in JSON, Go's own binary form in msgpack. */
+    /** Writes a time: a string in JSON, Go's binary encoding in msgpack. */
     public abstract void time(Instant value);
 
     public final void timePointer(@Nullable Instant value) {

@@ -1,4 +1,4 @@
-/** The wire forms of records: annotations that describe a Go struct, and what the generated codecs are built on. */
+/** Wire encodings: annotations that describe Go structs, and the runtime for the generated codecs. */
 @NullMarked
 package dev.praetor.model.wire;
 

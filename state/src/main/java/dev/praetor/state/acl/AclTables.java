@@ -17,7 +17,7 @@ import dev.praetor.state.table.Table;
 import java.util.List;
 import java.util.Set;
 
-/** The tables of access control. IDs and names are compared without regard to case, secrets as they stand. */
+/** The ACL tables. IDs and names are case-insensitive; secrets are case-sensitive. */
 public final class AclTables {
 
     public static final Table<ACLToken> TOKENS = new Table<>(
@@ -30,7 +30,7 @@ public final class AclTables {
     /** Tokens by the secret that requests carry. */
     public static final Index<ACLToken> TOKENS_BY_SECRET = TOKENS.index(token -> secretKey(token.secretId()));
 
-    /** Tokens that expire, the next one first. */
+    /** Tokens that expire, soonest first. */
     public static final Index<ACLToken> TOKENS_BY_EXPIRATION = TOKENS.index(token -> token.expirationTime() == null
             ? null
             : new KeyBuilder()
@@ -70,10 +70,9 @@ public final class AclTables {
             method -> key(method.name()),
             method -> method.raftIndex().modifyIndex());
 
-    /** Those that the rights of tokens depend on. */
+    /** The tables that token permissions depend on. */
     public static final Set<Table<?>> RIGHTS = Set.of(TOKENS, POLICIES, ROLES);
 
-    /** All of them. */
     public static final List<Table<?>> ALL = List.of(TOKENS, POLICIES, ROLES, BINDING_RULES, AUTH_METHODS);
 
     private AclTables() {}

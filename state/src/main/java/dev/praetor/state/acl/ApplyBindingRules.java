@@ -8,7 +8,7 @@ import dev.praetor.state.command.Refusal;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** Writes binding rules, each for an auth method that exists. */
+/** Writes binding rules. Each rule's auth method must exist. */
 public final class ApplyBindingRules implements CommandHandler<ACLBindingRuleBatchSetRequest> {
 
     @Override

@@ -10,10 +10,10 @@ import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the first token with all rights, once; again only for who names the index of the last time (semantics.md 11.5). */
+/** Creates the initial management token. Another bootstrap requires the reset index (semantics.md 11.5). */
 public final class ApplyBootstrap implements CommandHandler<ACLTokenBootstrapRequest> {
 
-    /** The refusal once there was a first token. */
+    /** The error for a repeated bootstrap. */
     public static final String NOT_ALLOWED = "ACL bootstrap no longer allowed";
 
     @Override
@@ -28,7 +28,7 @@ public final class ApplyBootstrap implements CommandHandler<ACLTokenBootstrapReq
         return null;
     }
 
-    /** What allows a further first token; 0 while there was none. */
+    /** Returns the index that permits another bootstrap, or 0 before the first. */
     public static @Unsigned long resetIndex(StateReader state) {
         return Counters.get(state, Counter.ACL_BOOTSTRAP);
     }

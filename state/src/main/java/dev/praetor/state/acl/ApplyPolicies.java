@@ -21,11 +21,11 @@ public final class ApplyPolicies implements CommandHandler<ACLPolicyBatchSetRequ
     }
 
     private static void write(ACLPolicy policy, Transaction transaction) {
-        ACLPolicy namesake = transaction
+        ACLPolicy sameName = transaction
                 .table(AclTables.POLICIES)
                 .rows(AclTables.POLICIES_BY_NAME)
                 .get(AclTables.key(policy.name()));
-        if (namesake != null && !namesake.id().equalsIgnoreCase(policy.id())) {
+        if (sameName != null && !sameName.id().equalsIgnoreCase(policy.id())) {
             throw new Refusal("A policy with name \"" + policy.name() + "\" already exists");
         }
         ACLPolicy present = transaction.table(AclTables.POLICIES).rows().get(AclTables.key(policy.id()));

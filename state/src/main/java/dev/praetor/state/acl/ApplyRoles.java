@@ -21,9 +21,9 @@ public final class ApplyRoles implements CommandHandler<ACLRoleBatchSetRequest> 
     }
 
     private static void write(ACLRole role, boolean allowMissingLinks, Transaction transaction) {
-        ACLRole namesake =
+        ACLRole sameName =
                 transaction.table(AclTables.ROLES).rows(AclTables.ROLES_BY_NAME).get(AclTables.key(role.name()));
-        if (namesake != null && !namesake.id().equalsIgnoreCase(role.id())) {
+        if (sameName != null && !sameName.id().equalsIgnoreCase(role.id())) {
             throw new Refusal("A role with name \"" + role.name() + "\" already exists");
         }
         if (!allowMissingLinks) {

@@ -10,10 +10,10 @@ import dev.praetor.state.table.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes tokens. Accessor and secret of a token never change, and no two tokens share one. */
+/** Writes tokens. A token's accessor ID and secret are immutable and unique. */
 public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest> {
 
-    /** The refusal of a login that would give nothing. */
+    /** The error for a login that would grant no permissions. */
     public static final String NO_PRIVILEGES = "Token has no privileges";
 
     @Override
@@ -22,7 +22,7 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
         if (command.tokens() != null) {
             for (ACLToken token : command.tokens()) {
                 ACLToken present = present(transaction, token);
-                if (!command.cas() || stands(present, token)) {
+                if (!command.cas() || indexMatches(present, token)) {
                     require(token, command, transaction);
                     write(token, present, transaction);
                 }
@@ -35,8 +35,8 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
         return state.table(AclTables.TOKENS).rows().get(AclTables.key(token.accessorId()));
     }
 
-    /** Whether a token is still the one that the writer saw; index 0 stands for one that must not exist. */
-    private static boolean stands(@Nullable ACLToken present, ACLToken token) {
+    /** Returns whether the check-and-set index matches. Index 0 means that the token must not exist. */
+    private static boolean indexMatches(@Nullable ACLToken present, ACLToken token) {
         long seen = token.raftIndex().modifyIndex();
         return present == null ? seen == 0 : seen == present.raftIndex().modifyIndex();
     }

@@ -4,25 +4,28 @@ import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBuilder;
 import java.util.List;
 
-/** The objects of access control that every cluster has. IDs, names and texts are Consul's, so that archives and replication agree on them. */
+/**
+ * The built-in ACL objects. IDs, names and descriptions match Consul's, so that snapshots and replication agree on
+ * them.
+ */
 public final class Builtin {
 
-    /** What lies in this range is not for users. */
+    /** The prefix of reserved IDs. */
     public static final String RESERVED = "00000000-0000-0000-0000-0000000000";
 
-    /** The token of whoever names none. */
+    /** The token used for requests that carry none. */
     public static final String ANONYMOUS_ACCESSOR = RESERVED + "02";
 
     public static final String ANONYMOUS_SECRET = "anonymous";
 
-    /** May do everything. */
+    /** Grants all permissions. */
     public static final ACLPolicy MANAGEMENT = policy(
             "01",
             "global-management",
             "A built-in policy that grants read and write access to all Consul features",
             "write");
 
-    /** May read everything. */
+    /** Grants read access to everything. */
     public static final ACLPolicy READ_ONLY = policy(
             "02",
             "builtin/global-read-only",
@@ -72,7 +75,7 @@ public final class Builtin {
                 .build();
     }
 
-    /** Whether a policy is one of those that nobody may remove or change. */
+    /** Returns whether a policy is built in, and so cannot be changed or deleted. */
     public static boolean isPolicy(String id) {
         return POLICIES.stream().anyMatch(policy -> policy.id().equals(id));
     }

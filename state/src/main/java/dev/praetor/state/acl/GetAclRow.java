@@ -12,9 +12,9 @@ import dev.praetor.state.table.Table;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row of a table of access control, null when there is none. Its index is that of the table and of the tables that the row can link to.
+ * Reads one ACL row, or null. The result's index covers the table and the tables that the row can link to.
  *
- * @param order another order than that of the table's own keys, by which the row is looked up; {@code null} for those
+ * @param order the secondary index to use; {@code null} for the primary key
  * @param name the ID, name or secret
  */
 public record GetAclRow<R>(Table<R> table, @Nullable Index<R> order, String name) implements Query<@Nullable R> {
@@ -28,12 +28,12 @@ public record GetAclRow<R>(Table<R> table, @Nullable Index<R> order, String name
         return row == null ? snapshot.absent(index) : snapshot.indexed(index, linked(snapshot, row));
     }
 
-    @SuppressWarnings("ReferenceEquality") // an order is one of the constants
+    @SuppressWarnings("ReferenceEquality") // indexes are constants
     private byte[] key() {
         return order == AclTables.TOKENS_BY_SECRET ? AclTables.secretKey(name) : AclTables.key(name);
     }
 
-    /** A row with the present names of what it links to. */
+    /** Returns the row with its links resolved to current names. */
     @SuppressWarnings("unchecked") // the row keeps its type
     static <R> R linked(StateReader state, R row) {
         return switch (row) {
@@ -48,7 +48,7 @@ public record GetAclRow<R>(Table<R> table, @Nullable Index<R> order, String name
         return LinkedTables.interest(table);
     }
 
-    /** Names the table only: the name may be a secret. */
+    /** Omits the name, which may be a secret. */
     @Override
     public String toString() {
         return "GetAclRow[" + table + "]";

@@ -6,7 +6,7 @@ import dev.praetor.state.interest.Interest;
 import dev.praetor.state.table.Table;
 import java.util.List;
 
-/** The tables that a read of ACL rows depends on. Tokens and roles are shown with the current names of what they link to. */
+/** The tables that an ACL read depends on. Tokens and roles are returned with the current names of their links. */
 final class LinkedTables {
 
     private LinkedTables() {}

@@ -14,14 +14,14 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links of tokens and roles to policies and roles. A row keeps the IDs it was written with: when what they name is renamed or removed, the row stays as it
- * is, and whoever reads it gets the present names and none of what is gone.
+ * Resolves links from tokens and roles to policies and roles. Renaming or deleting a target does not rewrite stored
+ * rows. Instead, reads fill in current names and drop dangling links.
  */
 public final class Links {
 
     private Links() {}
 
-    /** A token with the present names of its policies and roles, without those that are gone. */
+    /** Returns the token with current link names and without dangling links. */
     public static ACLToken resolved(StateReader state, ACLToken token) {
         List<ACLLink> policies = resolved(state, token.policies(), Links::policyName);
         List<ACLLink> roles = resolved(state, token.roles(), Links::roleName);
@@ -31,7 +31,7 @@ public final class Links {
         return ACLTokenBuilder.from(token).policies(policies).roles(roles).build();
     }
 
-    /** A role, likewise. */
+    /** Returns the role with current link names and without dangling links. */
     public static ACLRole resolved(StateReader state, ACLRole role) {
         List<ACLLink> policies = resolved(state, role.policies(), Links::policyName);
         return isSame(policies, role.policies())
@@ -39,7 +39,7 @@ public final class Links {
                 : ACLRoleBuilder.from(role).policies(policies).build();
     }
 
-    @SuppressWarnings("ReferenceEquality") // the very same list comes back when nothing changed
+    @SuppressWarnings("ReferenceEquality") // an unchanged list is returned as the same instance
     private static boolean isSame(@Nullable List<ACLLink> links, @Nullable List<ACLLink> before) {
         return links == before;
     }
@@ -62,15 +62,15 @@ public final class Links {
     }
 
     /**
-     * Checks that what a token or role links to exists.
+     * Checks that the linked policies exist.
      *
-     * @throws Refusal with the first that does not
+     * @throws Refusal for the first missing policy
      */
     static void requirePolicies(StateReader state, @Nullable List<ACLLink> links) {
         require(state, links, Links::policyName, "policy");
     }
 
-    /** Likewise for roles. */
+    /** Checks that the linked roles exist. */
     static void requireRoles(StateReader state, @Nullable List<ACLLink> links) {
         require(state, links, Links::roleName, "role");
     }

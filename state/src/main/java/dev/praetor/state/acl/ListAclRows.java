@@ -13,9 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All rows of a table of access control.
+ * Lists all rows of an ACL table.
  *
- * @param order in which they come; {@code null} for that of their keys
+ * @param order the secondary index to sort by; {@code null} for the primary key
  */
 public record ListAclRows<R>(Table<R> table, @Nullable Index<R> order) implements Query<List<R>> {
 

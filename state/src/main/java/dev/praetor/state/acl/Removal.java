@@ -8,9 +8,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes rows of one table; those that are gone already are passed over.
+ * Deletes rows from one table, skipping any that do not exist.
  *
- * @param keys the IDs or names that a command brings
+ * @param keys extracts the IDs or names from the command
  */
 public record Removal<C extends Record>(Table<?> table, Function<C, @Nullable List<String>> keys)
         implements CommandHandler<C> {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Removes auth methods, with the tokens that their logins made and with their binding rules. */
+/** Deletes auth methods, along with their tokens and binding rules. */
 public final class RemoveAuthMethods implements CommandHandler<ACLAuthMethodBatchDeleteRequest> {
 
     @Override

@@ -4,15 +4,15 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** The indexes of rows that are written. */
+/** Computes the Raft indexes of written rows. */
 final class RowIndexes {
 
     private RowIndexes() {}
 
     /**
-     * Those of a row that a command writes.
+     * Returns the indexes for a row that the current command writes.
      *
-     * @param present those of the row that it replaces; {@code null} for a new one
+     * @param present the indexes of the replaced row; {@code null} for a new row
      */
     static RaftIndex of(@Nullable RaftIndex present, Transaction transaction) {
         return new RaftIndex(present == null ? transaction.index() : present.createIndex(), transaction.index());

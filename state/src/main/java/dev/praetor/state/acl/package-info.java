@@ -1,4 +1,4 @@
-/** Tokens, policies and the other objects of access control. */
+/** ACL tables, commands and queries. */
 @NullMarked
 package dev.praetor.state.acl;
 

@@ -6,7 +6,8 @@ import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes a service, else a check, else a whole node (semantics.md A.1). Removing what is absent succeeds. No result.
+ * Deregisters a service if one is given, otherwise a check, otherwise the node (semantics.md A.1). Succeeds if the
+ * target does not exist. Returns nothing.
  */
 public final class ApplyDeregister implements CommandHandler<DeregisterRequest> {
 

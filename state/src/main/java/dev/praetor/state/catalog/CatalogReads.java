@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Lookups in the catalog, in a snapshot or in the midst of a command. */
+/** Catalog lookups, on a snapshot or within a transaction. */
 public final class CatalogReads {
 
     private CatalogReads() {}
@@ -94,7 +94,7 @@ public final class CatalogReads {
                 .toList();
     }
 
-    /** Whether a node's meta has all pairs of a filter. */
+    /** Returns whether node metadata contains all pairs of a filter. */
     static boolean matches(@Nullable Map<String, String> meta, Map<String, String> filter) {
         return filter.isEmpty() || (meta != null && meta.entrySet().containsAll(filter.entrySet()));
     }

@@ -12,7 +12,7 @@ import dev.praetor.state.table.RowForm;
 import dev.praetor.state.table.Table;
 import java.nio.charset.StandardCharsets;
 
-/** The tables of the catalog. Names and IDs are compared without regard to case (semantics.md row 4.4). */
+/** The catalog tables. Names and IDs are case-insensitive (semantics.md row 4.4). */
 public final class CatalogTables {
 
     public static final Table<Node> NODES = new Table<>(
@@ -22,7 +22,7 @@ public final class CatalogTables {
             node -> nodeKey(node.node()),
             node -> node.raftIndex().modifyIndex());
 
-    /** Nodes that have an ID, by it. */
+    /** Nodes by ID, if they have one. */
     public static final Index<Node> NODES_BY_ID = NODES.index(node -> node.id().isEmpty() ? null : idKey(node.id()));
 
     public static final Table<ServiceInstance> SERVICES = new Table<>(
@@ -32,11 +32,11 @@ public final class CatalogTables {
             instance -> serviceKey(instance.node(), instance.service().id()),
             instance -> instance.service().raftIndex().modifyIndex());
 
-    /** Instances by the name of their service, those of a service by node and ID. */
+    /** Instances by service name, node and ID. */
     public static final Index<ServiceInstance> SERVICES_BY_NAME =
             SERVICES.index(instance -> instanceKey(instance.service().service(), instance));
 
-    /** Mesh endpoints by the name of the service they lead to. */
+    /** Mesh endpoints by destination service. */
     public static final Index<ServiceInstance> SERVICES_BY_DESTINATION = SERVICES.index(instance -> {
         String destination = destination(instance.service());
         return destination.isEmpty() ? null : instanceKey(destination, instance);
@@ -82,7 +82,7 @@ public final class CatalogTables {
         return new KeyBuilder().name(node).build();
     }
 
-    /** The key of a node's ID; the prefix of such a key when the ID is not complete. */
+    /** Returns the key for a node ID, or the key prefix for a partial ID. */
     static byte[] idKey(String id) {
         return new KeyBuilder()
                 .raw(Names.lower(id.replace("-", "")).getBytes(StandardCharsets.UTF_8))
@@ -109,7 +109,7 @@ public final class CatalogTables {
         return new KeyBuilder().text(name).build();
     }
 
-    /** The service that an instance leads to over the mesh, empty when it does not. */
+    /** Returns the service that an instance serves in the mesh, or an empty string. */
     static String destination(NodeService service) {
         if (service.kind().equals("connect-proxy")) {
             return service.proxy().destinationServiceName();

@@ -10,7 +10,7 @@ import dev.praetor.state.session.SessionStore;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Transaction;
 
-/** The writes of checks within a transaction (semantics.md rows 3.4, 3.6 and 4.6). Runs on the apply thread. */
+/** Writes checks within a transaction (semantics.md rows 3.4, 3.6 and 4.6). Runs on the apply thread. */
 public final class CheckStore {
 
     private static final String CRITICAL = "critical";
@@ -23,10 +23,10 @@ public final class CheckStore {
     }
 
     /**
-     * Adds a check to a node or replaces it whole; the same content is not written. Sessions that depend on it end
-     * when it is critical.
+     * Adds or replaces a check, skipping the write if nothing changed. A critical check invalidates the sessions that
+     * depend on it.
      *
-     * @throws Refusal before any write, when it names no node or has no ID, or its node or service does not exist
+     * @throws Refusal before any write, if the node name or check ID is empty, or the node or service does not exist
      */
     public void put(HealthCheck check) {
         if (check.node().isEmpty() || check.checkId().isEmpty()) {
@@ -68,7 +68,7 @@ public final class CheckStore {
         return complete.build();
     }
 
-    /** Whether they say the same; the indexes of their writes do not count. */
+    /** Compares two checks, ignoring their indexes. */
     static boolean same(HealthCheck left, HealthCheck right) {
         return Names.same(left.node(), right.node()) && content(left).equals(content(right));
     }
@@ -77,7 +77,7 @@ public final class CheckStore {
         return HealthCheckBuilder.from(check).node("").raftIndex(NO_INDEX).build();
     }
 
-    /** Removes a check and ends the sessions that depend on it; nothing happens when it does not exist. */
+    /** Deletes a check, if it exists, and invalidates the sessions that depend on it. */
     public void delete(String node, String checkId) {
         if (transaction.remove(CatalogTables.CHECKS, CatalogTables.checkKey(node, checkId)) != null) {
             new SessionStore(transaction).destroyOfCheck(node, checkId);
@@ -85,8 +85,8 @@ public final class CheckStore {
     }
 
     /**
-     * Lets the session checks of a node follow a session of the name they watch: passing once one begins, critical
-     * once one ends. Their modify index stays, as in Consul.
+     * Updates the node's session checks that watch this session's name: passing when it is created, critical when it
+     * ends. As in Consul, their modify index does not change.
      */
     public void followSession(Session session, boolean began) {
         String status = began ? "passing" : CRITICAL;

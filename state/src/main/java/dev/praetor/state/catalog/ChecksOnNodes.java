@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps the checks that stand on nodes with given meta. */
+/** Filters checks by node metadata. */
 final class ChecksOnNodes {
 
     private ChecksOnNodes() {}

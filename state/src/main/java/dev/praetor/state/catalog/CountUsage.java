@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How much is in the catalog. Billable is what is neither of the mesh nor a server's own service (http-api.md row 118).
+ * Counts catalog usage. Billable instances exclude mesh components and the servers' own service (http-api.md row 118).
  */
 public record CountUsage() implements Query<ServiceUsage> {
 

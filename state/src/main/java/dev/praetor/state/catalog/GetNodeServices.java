@@ -17,8 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node and its services by ID, null when there is no such node. It is named by its name, else by its ID or an
- * unambiguous beginning of it (at least two hexadecimal digits).
+ * Reads a node and its services, or null if it does not exist. Looks up the node by name, then by ID or unique ID
+ * prefix of at least two hexadecimal digits.
  */
 public record GetNodeServices(String nodeNameOrId) implements Query<@Nullable NodeServices> {
 
@@ -55,7 +55,7 @@ public record GetNodeServices(String nodeNameOrId) implements Query<@Nullable No
         return new NodeServices(node, services);
     }
 
-    /** Names of nodes seldom look so; one that does costs evaluations, no more. */
+    /** Node names rarely look like IDs, and a false positive only costs extra evaluations. */
     private boolean mayBeId() {
         return nodeNameOrId.length() >= 2 && nodeNameOrId.chars().allMatch(GetNodeServices::isIdCharacter);
     }

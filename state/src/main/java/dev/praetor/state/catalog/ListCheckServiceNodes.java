@@ -12,10 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The instances of a service with their nodes and the checks of both, by node and ID; the checks of the node come
- * first.
+ * Lists the instances of a service with their nodes and checks, sorted by node and ID. Node checks come first.
  *
- * @param connect the mesh endpoints that lead to the service instead
+ * @param connect whether to list the service's mesh endpoints instead
  */
 public record ListCheckServiceNodes(String service, boolean connect) implements Query<List<CheckServiceNode>> {
 

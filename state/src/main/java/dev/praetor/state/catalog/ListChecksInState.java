@@ -13,9 +13,7 @@ import dev.praetor.state.table.TableVersion;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The checks in a status, {@code any} for all, by node and ID; of those on nodes whose meta has all pairs of a filter.
- */
+/** Lists the checks with a status, or {@code any}, sorted by node and ID and filtered by node metadata. */
 public record ListChecksInState(String state, Map<String, String> nodeMeta) implements Query<List<HealthCheck>> {
 
     private static final String ANY = "any";
@@ -25,7 +23,7 @@ public record ListChecksInState(String state, Map<String, String> nodeMeta) impl
         nodeMeta = Map.copyOf(nodeMeta);
     }
 
-    /** On all nodes. */
+    /** Creates the query without a node filter. */
     public ListChecksInState(String state) {
         this(state, Map.of());
     }

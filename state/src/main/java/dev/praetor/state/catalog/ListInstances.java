@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** All service instances with their nodes, by node and ID; of those on nodes whose meta has all pairs of a filter. */
+/** Lists all service instances with their nodes, sorted by node and ID and filtered by node metadata. */
 public record ListInstances(Map<String, String> nodeMeta) implements Query<List<ServiceNode>> {
 
     public ListInstances {

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The instances of any service whose own address is this text, with their nodes, by node and ID. Looks at every instance: names are looked up by address
- * seldom enough that an index of them would cost more than it saves.
+ * Lists the instances with a given service address, sorted by node and ID. Scans all instances, because reverse lookups
+ * are too rare to justify an index.
  */
 public record ListInstancesAtAddress(String address) implements Query<List<ServiceNode>> {
 

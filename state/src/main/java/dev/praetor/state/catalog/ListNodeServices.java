@@ -12,9 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node with its services as a list. There is no node when it is unknown, and no list when it has no services.
+ * Lists the services of a node. The node is null if it is unknown, and the list is null if it is empty.
  *
- * @param node how {@link GetNodeServices} finds it
+ * @param node the node lookup
  */
 public record ListNodeServices(GetNodeServices node) implements Query<NodeServiceList> {
 

@@ -13,7 +13,7 @@ import dev.praetor.state.table.Names;
 import java.util.List;
 import java.util.Map;
 
-/** The checks of a service, by node and ID; of those on nodes whose meta has all pairs of a filter. */
+/** Lists the checks of a service, sorted by node and ID and filtered by node metadata. */
 public record ListServiceChecks(String service, Map<String, String> nodeMeta) implements Query<List<HealthCheck>> {
 
     public ListServiceChecks {
@@ -21,7 +21,7 @@ public record ListServiceChecks(String service, Map<String, String> nodeMeta) im
         nodeMeta = Map.copyOf(nodeMeta);
     }
 
-    /** On all nodes. */
+    /** Creates the query without a node filter. */
     public ListServiceChecks(String service) {
         this(service, Map.of());
     }

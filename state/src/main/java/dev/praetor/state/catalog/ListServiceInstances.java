@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The instances of a service with their nodes, by node and ID.
+ * Lists the instances of a service with their nodes, sorted by node and ID.
  *
- * @param connect the mesh endpoints that lead to the service instead
+ * @param connect whether to list the service's mesh endpoints instead
  */
 public record ListServiceInstances(String name, boolean connect) implements Query<List<ServiceNode>> {
 

@@ -19,15 +19,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The names of all services, each with the union of the tags of its instances, both sorted; of the instances on nodes
- * whose meta has all pairs of a filter. Without a filter no instance is visited.
+ * Lists service names with the union of their tags, both sorted, filtered by node metadata. Without a filter, no
+ * instance is visited.
  *
- * <p>The index rises with every change of an instance, as in Consul, even when names and tags stay: Spring Cloud Consul
- * and others look for new instances only when it does.
+ * <p>As in Consul, the index increases with every instance change, even if names and tags stay the same. Spring Cloud
+ * Consul and others rely on this to discover new instances.
  */
 public record ListServices(Map<String, String> nodeMeta) implements Query<Map<String, List<String>>> {
 
-    /** Of all nodes. */
+    /** Creates the query without a node filter. */
     public ListServices() {
         this(Map.of());
     }

@@ -11,17 +11,20 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the gateways by which other datacenters reach this one. */
+/** Finds the mesh gateways through which other datacenters reach this one. */
 public final class MeshGateways {
 
     static final String KIND = "mesh-gateway";
 
-    /** The key in the meta of those that lead to other datacenters. */
+    /** The metadata key that marks a gateway for WAN federation. */
     static final String MARK = "consul-wan-federation";
 
     private MeshGateways() {}
 
-    /** All of them with their nodes and checks ({@code null} for none), by node and ID. Looks at every service. */
+    /**
+     * Returns all mesh gateways with their nodes and checks ({@code null} for none), sorted by node and ID. Scans all
+     * instances.
+     */
     public static List<CheckServiceNode> in(StateSnapshot state) {
         List<CheckServiceNode> gateways = new ArrayList<>();
         Cursor<ServiceInstance> all = state.table(CatalogTables.SERVICES).rows().prefix(new KeyBuilder().build());
@@ -38,7 +41,7 @@ public final class MeshGateways {
         return gateways;
     }
 
-    /** Whether two such lists hold the same by the rules of the catalog, to which neither indexes nor places make a difference. */
+    /** Compares two lists by the catalog's rules, which ignore indexes and locality. */
     public static boolean areSame(List<CheckServiceNode> gateways, List<CheckServiceNode> others) {
         return areSame(
                 gateways,

@@ -17,7 +17,7 @@ public final class MetaLimits {
 
     private MetaLimits() {}
 
-    /** Refuses a service whose meta breaks a limit; the first pair by key is named. */
+    /** Rejects a service whose metadata violates a limit, naming the first offending pair in key order. */
     static void check(String node, NodeService service) {
         String problem = problem(withoutMark(service), false);
         if (problem != null) {
@@ -26,7 +26,7 @@ public final class MetaLimits {
         }
     }
 
-    /** The meta of a service without the mark of mesh gateways that lead to other datacenters, the only reserved key that a service may have. */
+    /** Returns the metadata without the WAN federation marker, the only reserved key that a service may have. */
     private static @Nullable Map<String, String> withoutMark(NodeService service) {
         Map<String, String> meta = service.meta();
         if (meta == null || !service.kind().equals(MeshGateways.KIND) || !meta.containsKey(MeshGateways.MARK)) {
@@ -38,9 +38,9 @@ public final class MetaLimits {
     }
 
     /**
-     * The first limit that metadata breaks, {@code null} when it breaks none.
+     * Returns the first violation, or {@code null} if there is none.
      *
-     * @param reservedKeys whether keys that Consul keeps for itself may be there
+     * @param reservedKeys whether keys with Consul's reserved prefix are allowed
      */
     public static @Nullable String problem(@Nullable Map<String, String> meta, boolean reservedKeys) {
         if (meta == null) {

@@ -12,7 +12,7 @@ import dev.praetor.state.table.Transaction;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The writes of nodes within a transaction (semantics.md rows 4.1 to 4.5). Runs on the apply thread. */
+/** Writes nodes within a transaction (semantics.md rows 4.1 to 4.5). Runs on the apply thread. */
 public final class NodeStore {
 
     private final Transaction transaction;
@@ -22,10 +22,10 @@ public final class NodeStore {
     }
 
     /**
-     * Adds a node or replaces the record of one, found by its ID or else by its name. A known ID under a new name
-     * renames: the old node goes with all it holds. What differs in nothing but the case of the name is not written.
+     * Adds or replaces a node, matched by ID and then by name. A known ID with a new name is a rename, which deletes
+     * the old node and everything on it. A change only in the case of the name is not written.
      *
-     * @throws Refusal when the name belongs to a healthy node with another ID
+     * @throws Refusal if the name belongs to a healthy node with another ID
      */
     public void put(Node node) {
         Node present = owner(node);
@@ -76,7 +76,7 @@ public final class NodeStore {
                 + holder.address() + ")");
     }
 
-    /** As in Consul, a place that alone differs makes no difference: the old one stays. */
+    /** As in Consul, a change in locality alone is ignored. */
     static boolean same(Node left, Node right) {
         return left.id().equals(right.id())
                 && Names.same(left.node(), right.node())

@@ -4,7 +4,7 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceCodec;
 import dev.praetor.state.table.RowForm;
 
-/** The row of a service instance: the name of its node, as registered, and the rest. */
+/** A row of the services table: a service and its node name, as registered. */
 public record ServiceInstance(String node, NodeService service) {
 
     static final RowForm<ServiceInstance> FORM = RowForm.of(

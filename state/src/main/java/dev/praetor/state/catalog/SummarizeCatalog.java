@@ -16,9 +16,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How many nodes, services and checks there are and how they are. A node is as its own worst check, an instance as the
- * worst check of its service; a status that is neither warning nor critical does no harm. Checks count by their
- * status alone (measured with a real Consul).
+ * Counts nodes, services and checks by health. A node takes the status of its worst node check, and an instance that of
+ * its worst service check; unknown statuses count as passing there. Checks are counted by their exact status, as
+ * observed in Consul.
  */
 public record SummarizeCatalog() implements Query<CatalogSummary> {
 

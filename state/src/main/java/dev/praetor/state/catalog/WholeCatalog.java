@@ -5,7 +5,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.interest.Interest;
 import java.util.List;
 
-/** What queries over the whole catalog have in common. */
+/** The interest and index shared by queries over the whole catalog. */
 final class WholeCatalog {
 
     static final Interest INTEREST = new Interest.AnyOf(List.of(

@@ -1,7 +1,7 @@
 package dev.praetor.state.command;
 
 /**
- * The result of a command that the state refused. Nothing changed. The message is Consul's own, without the prefix
- * ("raft apply failed: ") that an endpoint may put before it.
+ * The result of a rejected command, which changed nothing. The message is Consul's, without the "raft apply failed: "
+ * prefix that an endpoint may add.
  */
 public record ApplyError(String message) {}

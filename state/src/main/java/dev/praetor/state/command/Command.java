@@ -1,10 +1,9 @@
 package dev.praetor.state.command;
 
 /**
- * One change of the state, as it stands in the log. It carries every time, identifier and random number that applying
- * it needs, and never a token.
+ * A state change in the Raft log. It carries every timestamp, ID and random number needed to apply it, and never the
+ * caller's token.
  *
- * @param type says which record the request is
- * @param request the typed request
+ * @param type determines the request's record type
  */
 public record Command(MessageType type, Record request) {}

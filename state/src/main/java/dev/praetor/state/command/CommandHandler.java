@@ -7,10 +7,11 @@ import org.jspecify.annotations.Nullable;
 public interface CommandHandler<C extends Record> {
 
     /**
-     * Writes what the command asks for.
+     * Applies the command.
      *
-     * @return the command's result, see {@link MessageType}
-     * @throws Refusal when it cannot; a handler that may throw after its first write protects the transaction before it
+     * @return the result described in {@link MessageType}
+     * @throws Refusal to reject the command; a handler that may throw after writing must protect the transaction before
+     *     its first write
      */
     @Nullable
     Object apply(C command, Transaction transaction);

@@ -62,42 +62,42 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kinds of command, numbered as in Consul's log and snapshots: all that there is to say about each of them. What one answers unless it is refused
- * ({@link ApplyError}) stands at its constant.
+ * The command types, numbered as in Consul's log and snapshots. Each constant documents its result; a rejected command
+ * returns an {@link ApplyError} instead.
  */
 public enum MessageType {
-    /** Registers a node with a service and checks. Answers nothing. */
+    /** Registers a node with a service and checks. Returns nothing. */
     REGISTER(0, RegisterRequestCodec.INSTANCE, new ApplyRegister(), "fsm.register", null),
-    /** Removes a service, check or node. Answers nothing. */
+    /** Deregisters a service, check or node. Returns nothing. */
     DEREGISTER(1, DeregisterRequestCodec.INSTANCE, new ApplyDeregister(), "fsm.deregister", null),
     /**
-     * Writes keys. Answers a {@link Boolean} for {@code cas}, {@code delete-cas}, {@code lock} and {@code unlock},
-     * else nothing.
+     * Writes keys. Returns a {@link Boolean} for {@code cas}, {@code delete-cas}, {@code lock} and {@code unlock},
+     * otherwise nothing.
      */
     KVS(2, KVSRequestCodec.INSTANCE, new ApplyKeyCommand(), "fsm.kvs", KVSRequest::op),
-    /** Creates or destroys a session. Answers the ID as a {@link String} for {@code create}, else nothing. */
+    /** Creates or destroys a session. Returns the ID as a {@link String} for {@code create}, otherwise nothing. */
     SESSION(3, SessionRequestCodec.INSTANCE, new ApplySessionCommand(), "fsm.session", SessionRequest::op),
-    /** Reaps tombstones. Answers nothing. */
+    /** Reaps tombstones. Returns nothing. */
     TOMBSTONE(5, TombstoneRequestCodec.INSTANCE, new ReapTombstones(), "fsm.tombstone", TombstoneRequest::op),
-    /** Takes over coordinates of nodes. Answers nothing. */
+    /** Updates node coordinates. Returns nothing. */
     COORDINATES(6, CoordinateBatchCodec.INSTANCE, new ApplyCoordinateBatch(), "fsm.coordinate.batch-update", null),
-    /** Writes or deletes a prepared query. Answers nothing. */
+    /** Writes or deletes a prepared query. Returns nothing. */
     PREPARED_QUERY(
             7,
             PreparedQueryRequestCodec.INSTANCE,
             new ApplyPreparedQuery(),
             "fsm.prepared-query",
             PreparedQueryRequest::op),
-    /** A transaction. Answers a {@link dev.praetor.model.txn.TxnResponse}, also when operations failed. */
+    /** Applies a transaction. Returns a {@link dev.praetor.model.txn.TxnResponse}, even if operations failed. */
     TXN(8, TxnRequestCodec.INSTANCE, new ApplyTxn(), "fsm.txn", null),
-    /** Replaces the settings of autopilot. Answers a {@link Boolean} for {@code cas}, else nothing. */
+    /** Replaces the autopilot settings. Returns a {@link Boolean} for {@code cas}, otherwise nothing. */
     AUTOPILOT(9, AutopilotSetConfigRequestCodec.INSTANCE, new ApplyAutopilot(), "fsm.autopilot", null),
-    /** Makes the first token with all rights. Answers nothing. */
+    /** Creates the initial management token. Returns nothing. */
     ACL_BOOTSTRAP(
             11, ACLTokenBootstrapRequestCodec.INSTANCE, new ApplyBootstrap(), "fsm.acl.token", always("bootstrap")),
-    /** Writes tokens. Answers nothing. */
+    /** Writes tokens. Returns nothing. */
     ACL_TOKEN_SET(17, ACLTokenBatchSetRequestCodec.INSTANCE, new ApplyTokens(), "fsm.acl.token", always("upsert")),
-    /** Removes tokens. Answers nothing, as all that follow. */
+    /** Deletes tokens. Returns nothing, like the other ACL commands. */
     ACL_TOKEN_DELETE(
             18,
             ACLTokenBatchDeleteRequestCodec.INSTANCE,
@@ -142,17 +142,17 @@ public enum MessageType {
             new RemoveAuthMethods(),
             "fsm.acl.authmethod",
             always("delete")),
-    /** Writes or removes what is known of a datacenter. Answers {@code true}. */
+    /** Writes or deletes a federation state. Returns {@code true}. */
     FEDERATION_STATE(
             30,
             FederationStateRequestCodec.INSTANCE,
             new ApplyFederationState(),
             "fsm.federation_state",
             FederationStateRequest::op),
-    /** Writes or deletes a configuration entry. Answers a {@link Boolean}, but nothing for a plain deletion. */
+    /** Writes or deletes a config entry. Returns a {@link Boolean}, or nothing for an unconditional delete. */
     CONFIG_ENTRY(
             22, ConfigEntryRequestCodec.INSTANCE, new ApplyConfigEntry(), "fsm.config_entry", ConfigEntryRequest::op),
-    /** Writes or removes a fact about the whole cluster. Answers nothing. */
+    /** Writes or deletes a system metadata entry. Returns nothing. */
     SYSTEM_METADATA(
             31,
             SystemMetadataRequestCodec.INSTANCE,
@@ -160,8 +160,8 @@ public enum MessageType {
             "fsm.system_metadata",
             SystemMetadataRequest::op),
     /**
-     * One step of a restore by a user. Answers nothing. Praetor's own: the last number below those of Consul
-     * Enterprise. The state machine takes it itself, as it replaces all tables.
+     * One step of a user restore. Returns nothing. Specific to Praetor, with the last number below Consul Enterprise's
+     * range. The state machine handles it directly, because it replaces all tables.
      */
     RESTORE(63, RestoreRequestCodec.INSTANCE, MessageType::refuse, "raft.fsm.restore", null);
 
@@ -170,7 +170,7 @@ public enum MessageType {
     @SuppressWarnings("ImmutableEnumChecker") // codecs hold no state
     private final Codec<? extends Record> codec;
 
-    @SuppressWarnings("ImmutableEnumChecker") // handlers hold no state: what they change is the transaction's
+    @SuppressWarnings("ImmutableEnumChecker") // handlers are stateless
     private final CommandHandler<Record> handler;
 
     private final String metric;
@@ -179,12 +179,12 @@ public enum MessageType {
     private final @Nullable Function<Record, String> operation;
 
     /**
-     * @param number the type byte before the command in the log
-     * @param codec of its request
-     * @param metric the name of the time that applying one takes
-     * @param operation what the request names as its operation, for the label {@code op} of the metric; {@code null} for none
+     * @param number the type byte that precedes the command in the log
+     * @param codec encodes the request
+     * @param metric the name of the apply timer
+     * @param operation extracts the metric's {@code op} label; {@code null} for none
      */
-    @SuppressWarnings("unchecked") // a command's request is of its type, and so are handler and operation
+    @SuppressWarnings("unchecked") // the request, handler and operation share one type
     <C extends Record> MessageType(
             int number,
             Codec<C> codec,
@@ -212,15 +212,14 @@ public enum MessageType {
     }
 
     /**
-     * Whether a server that does not know the type may pass over it. The first release does not know system metadata; what this version writes there
-     * ({@link dev.praetor.model.removal.RemovalMark}) changes no answer to a client. Nor does it know federation states, which every leader writes, and which it does
-     * not show.
+     * Returns whether a server that does not know this type may skip it. The first release knows neither system
+     * metadata nor federation states. Skipping is safe, because {@link dev.praetor.model.removal.RemovalMark} entries
+     * change no client response, and that release does not expose the federation states that every leader writes.
      */
     public boolean ignorable() {
         return this == SYSTEM_METADATA || this == FEDERATION_STATE;
     }
 
-    /** The form of its request. */
     public Codec<? extends Record> codec() {
         return codec;
     }
@@ -230,12 +229,12 @@ public enum MessageType {
         return handler.apply(request, transaction);
     }
 
-    /** The name of the metric of how long applying one takes. */
+    /** Returns the name of the apply timer. */
     public String metric() {
         return metric;
     }
 
-    /** The operation that a request names, of which there are few; {@code null} for types with one operation. */
+    /** Returns the request's operation, from a small fixed set, or {@code null} if the type has only one. */
     public @Nullable String operation(Record request) {
         return operation == null ? null : operation.apply(request);
     }

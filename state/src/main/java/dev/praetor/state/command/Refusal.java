@@ -1,8 +1,8 @@
 package dev.praetor.state.command;
 
 /**
- * A command is refused: thrown inside the state only, and answered as an {@link ApplyError} with the same message
- * after all its writes are undone.
+ * Rejects a command. Never leaves the state machine, which rolls back the command's writes and returns an
+ * {@link ApplyError} with the same message.
  */
 public final class Refusal extends RuntimeException {
 

@@ -1,4 +1,4 @@
-/** The commands of the log, one handler each. */
+/** Raft log commands and their handlers. */
 @NullMarked
 package dev.praetor.state.command;
 

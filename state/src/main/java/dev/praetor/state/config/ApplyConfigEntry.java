@@ -8,7 +8,7 @@ import dev.praetor.state.command.Refusal;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** Writes or deletes a configuration entry. Answers whether it did, but nothing for a plain deletion. */
+/** Writes or deletes a config entry. Returns whether it did, or nothing for an unconditional delete. */
 public final class ApplyConfigEntry implements CommandHandler<ConfigEntryRequest> {
 
     @Override

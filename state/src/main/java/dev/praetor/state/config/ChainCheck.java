@@ -26,36 +26,36 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows requests for a service from its router over splitters to the resolvers of all services that may get them, and refuses entries that lead nowhere, in a
- * circle, or to services that speak something else (semantics.md row 12.9).
+ * Validates a service's discovery chain, from its router through splitters to resolvers. Rejects missing targets,
+ * cycles and protocol mismatches (semantics.md row 12.9).
  */
 final class ChainCheck {
 
     private final Entries entries;
     private final String service;
-    /** What was followed to its end. */
+    /** The targets that are fully resolved. */
     private final Set<Target> resolved = new HashSet<>();
-    /** The services whose splitters were followed to their ends. */
+    /** The services whose splitters are fully visited. */
     private final Set<String> split = new HashSet<>();
-    /** The splitters on the way to this place, as errors name them. */
+    /** The splitters on the current path, as named in errors. */
     private final Set<String> splitters = new LinkedHashSet<>();
-    /** What is still to be followed, the next step first. Chains can be longer than the stack of a thread is deep. */
+    /** The pending steps, next first. An explicit stack, because a long chain could overflow the thread's. */
     private final Deque<Runnable> steps = new ArrayDeque<>();
 
     private String protocol = "";
-    /** Whether there is a router or splitter, which tells requests apart. */
+    /** Whether the chain has a router or splitter. */
     private boolean divides;
 
     /**
-     * What a service is asked as.
+     * A resolution target.
      *
-     * @param subset empty for the standard one
-     * @param datacenter of a redirection; empty for this one
-     * @param peer of a redirection; empty for none
+     * @param subset empty for the default
+     * @param datacenter set by a redirect; empty for the local one
+     * @param peer set by a redirect, or empty
      */
     private record Target(String service, String subset, String datacenter, String peer) {
 
-        /** The target that a redirection or a failover leads to: what it does not say stays, but a subset only within the same service. */
+        /** Applies a redirect or failover. Unset fields are inherited, but the subset only within the same service. */
         Target changed(String toService, String toSubset, String toDatacenter, String toPeer) {
             boolean other = !toService.isEmpty() && !toService.equals(service);
             return new Target(
@@ -73,10 +73,10 @@ final class ChainCheck {
     }
 
     /**
-     * What became of the check.
+     * A validated chain.
      *
-     * @param protocol that all services of the chain speak
-     * @param divides whether a router or splitter stands at its beginning
+     * @param protocol the protocol shared by all its services
+     * @param divides whether it starts with a router or splitter
      */
     record Chain(String protocol, boolean divides) {}
 
@@ -86,9 +86,9 @@ final class ChainCheck {
     }
 
     /**
-     * Follows the requests for a service.
+     * Validates the chain of a service.
      *
-     * @throws Refusal in Consul's words when they cannot all be sent
+     * @throws Refusal with Consul's message if it is invalid
      */
     static Chain follow(Entries entries, String service) {
         ChainCheck check = new ChainCheck(entries, service);
@@ -106,29 +106,29 @@ final class ChainCheck {
     private void start() {
         ServiceRouterConfigEntry router =
                 entries.get(ServiceRouterConfigEntry.class, ServiceRouterConfigEntry.KIND, service);
-        List<Runnable> ways = new ArrayList<>();
+        List<Runnable> branches = new ArrayList<>();
         if (router != null) {
             divides = true;
-            speak(service, "");
+            requireProtocol(service, "");
             if (router.routes() != null) {
                 for (ServiceRoute route : router.routes()) {
                     ServiceRouteDestination to = route.destination();
                     if (to != null) {
-                        ways.add(() -> split(to.service().isEmpty() ? service : to.service(), to.serviceSubset()));
+                        branches.add(() -> split(to.service().isEmpty() ? service : to.service(), to.serviceSubset()));
                     }
                 }
             }
         }
-        ways.add(() -> split(service, ""));
-        follow(ways);
+        branches.add(() -> split(service, ""));
+        follow(branches);
     }
 
-    /** Takes steps in this order, and then those that wait already. */
+    /** Schedules steps in order, ahead of the pending ones. */
     private void follow(List<Runnable> next) {
         next.reversed().forEach(steps::push);
     }
 
-    /** Goes on to a service's splitter, if it has one and no subset is asked for, or else to its resolver. */
+    /** Visits a service's splitter if it has one and no subset is requested, otherwise its resolver. */
     private void split(String to, String subset) {
         ServiceSplitterConfigEntry splitter = subset.isEmpty()
                 ? entries.get(ServiceSplitterConfigEntry.class, ServiceSplitterConfigEntry.KIND, to)
@@ -145,29 +145,29 @@ final class ChainCheck {
         if (!splitters.add(node)) {
             throw new Refusal("detected circular reference: [" + String.join(" -> ", splitters) + " -> " + node + "]");
         }
-        List<Runnable> ways = new ArrayList<>();
+        List<Runnable> branches = new ArrayList<>();
         for (ServiceSplit each : splitter.splits()) {
-            ways.add(
+            branches.add(
                     each.service().isEmpty() || each.service().equals(to)
                             ? () -> resolve(new Target(to, each.serviceSubset(), "", ""), "")
                             : () -> split(each.service(), each.serviceSubset()));
         }
-        ways.add(() -> {
+        branches.add(() -> {
             splitters.remove(node);
             split.add(to);
         });
-        follow(ways);
+        follow(branches);
     }
 
     /** @param from the service whose resolver leads to the target; empty if none does */
-    private void resolve(Target asked, String from) {
+    private void resolve(Target requested, String from) {
         String link = from;
         Set<Target> redirected = new LinkedHashSet<>();
-        Target target = asked;
+        Target target = requested;
         while (!resolved.contains(target)) {
             ServiceResolverConfigEntry resolver = null;
             if (target.peer().isEmpty()) {
-                speak(target.service(), link);
+                requireProtocol(target.service(), link);
                 resolver = entries.get(
                         ServiceResolverConfigEntry.class, ServiceResolverConfigEntry.KIND, target.service());
             }
@@ -239,23 +239,23 @@ final class ChainCheck {
             steps.push(() -> resolve(target.changed(to.service(), to.serviceSubset(), "", ""), target.service()));
             return;
         }
-        List<Runnable> ways = new ArrayList<>();
+        List<Runnable> branches = new ArrayList<>();
         for (ServiceResolverFailoverTarget each : to.targets()) {
-            ways.add(() -> resolve(
+            branches.add(() -> resolve(
                     target.changed(each.service(), each.serviceSubset(), each.datacenter(), each.peer()),
                     target.service()));
         }
-        follow(ways);
+        follow(branches);
     }
 
-    /** All services of a chain speak the same. */
-    private void speak(String to, String link) {
-        String spoken = entries.protocol(to);
+    /** Requires all services in the chain to use the same protocol. */
+    private void requireProtocol(String to, String link) {
+        String actual = entries.protocol(to);
         if (protocol.isEmpty()) {
-            protocol = spoken;
-        } else if (!protocol.equals(spoken)) {
+            protocol = actual;
+        } else if (!protocol.equals(actual)) {
             throw new Refusal("discovery chain " + GoQuote.quote(service) + " uses inconsistent protocols; service "
-                    + GoQuote.quote(to) + " has " + GoQuote.quote(spoken) + " which is not " + GoQuote.quote(protocol)
+                    + GoQuote.quote(to) + " has " + GoQuote.quote(actual) + " which is not " + GoQuote.quote(protocol)
                     + advice(link));
         }
     }

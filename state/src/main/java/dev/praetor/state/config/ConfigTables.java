@@ -6,7 +6,7 @@ import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowForm;
 import dev.praetor.state.table.Table;
 
-/** The table of configuration entries, by kind and name. Names are compared without regard to case. */
+/** The config entry table, keyed by kind and case-insensitive name. */
 public final class ConfigTables {
 
     public static final Table<ConfigEntry> ENTRIES = new Table<>(
@@ -22,7 +22,7 @@ public final class ConfigTables {
         return new KeyBuilder().text(kind).name(name).build();
     }
 
-    /** What the keys of a kind begin with; those of all kinds when it is empty. */
+    /** Returns the key prefix of a kind, or of all kinds if it is empty. */
     static byte[] kind(String kind) {
         return kind.isEmpty() ? new byte[0] : new KeyBuilder().text(kind).build();
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The entries as they will be once one of them is written or removed. */
+/** A view of the config entries with one pending write or delete applied. */
 final class Entries {
 
     private static final String TCP = "tcp";
@@ -17,7 +17,9 @@ final class Entries {
     private final ConfigEntry changed;
     private final boolean removed;
 
-    /** @param removed whether the changed entry goes away */
+    /**
+     * @param removed whether the change is a delete
+     */
     Entries(StateReader state, ConfigEntry changed, boolean removed) {
         this.state = state;
         this.changed = changed;
@@ -59,7 +61,10 @@ final class Entries {
         return changed.kind().equals(kind) && changed.name().equalsIgnoreCase(name);
     }
 
-    /** What a service speaks: as its own defaults say, if it has any, or else those of all proxies. TCP where they say nothing. */
+    /**
+     * Returns a service's protocol from its service defaults if it has any, otherwise from the proxy defaults. Defaults
+     * to TCP.
+     */
     String protocol(String service) {
         ServiceConfigEntry own = get(ServiceConfigEntry.class, ServiceConfigEntry.KIND, service);
         if (own != null) {

@@ -15,14 +15,19 @@ import dev.praetor.state.table.StateReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Holds an entry against the others that it needs or that need it (semantics.md row 12.9). Each fault is a {@link Refusal} in Consul's words. */
+/**
+ * Validates an entry against the entries that it depends on or that depend on it (semantics.md row 12.9). Throws a
+ * {@link Refusal} with Consul's message.
+ */
 final class EntryChecks {
 
     private static final String PERMISSIVE = "permissive";
 
     private EntryChecks() {}
 
-    /** @param present what is written over; {@code null} for a new entry */
+    /**
+     * @param present the entry being replaced; {@code null} for a new entry
+     */
     static void requireFit(StateReader state, ConfigEntry entry, @Nullable ConfigEntry present) {
         Entries entries = new Entries(state, entry, false);
         switch (entry) {

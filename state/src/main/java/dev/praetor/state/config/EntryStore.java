@@ -8,7 +8,7 @@ import dev.praetor.state.command.Refusal;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** The writes of configuration entries within a transaction (semantics.md row 12.9). Runs on the apply thread. */
+/** Writes config entries within a transaction (semantics.md row 12.9). Runs on the apply thread. */
 public final class EntryStore {
 
     private final Transaction transaction;
@@ -18,9 +18,9 @@ public final class EntryStore {
     }
 
     /**
-     * Writes an entry whole.
+     * Adds or replaces an entry.
      *
-     * @throws Refusal before any write, when the entry does not fit to the others
+     * @throws Refusal before any write, if it conflicts with other entries
      */
     void set(ConfigEntry entry) {
         ConfigEntry present = present(entry);
@@ -28,7 +28,7 @@ public final class EntryStore {
         put(written, present);
     }
 
-    /** As {@link #set}, and takes over what a controller says about the entry. */
+    /** Like {@link #set}, but also writes the controller status. */
     void setWithStatus(ConfigEntry entry) {
         put(entry, present(entry));
     }
@@ -41,9 +41,9 @@ public final class EntryStore {
     }
 
     /**
-     * Removes an entry; nothing happens when there is none.
+     * Deletes an entry if it exists.
      *
-     * @throws Refusal when others need it
+     * @throws Refusal if other entries depend on it
      */
     void delete(ConfigEntry entry) {
         ConfigEntry present = present(entry);
@@ -54,7 +54,7 @@ public final class EntryStore {
         transaction.remove(ConfigTables.ENTRIES, ConfigTables.key(entry.kind(), entry.name()));
     }
 
-    /** Whether an entry's last change has an index; 0 is that of an entry that does not exist. */
+    /** Returns whether the stored modify index equals {@code index}. A missing entry has index 0. */
     boolean isUnchanged(ConfigEntry entry, @Unsigned long index) {
         ConfigEntry present = present(entry);
         return index == (present == null ? 0 : present.raftIndex().modifyIndex());

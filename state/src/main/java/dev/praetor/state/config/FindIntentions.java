@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds intentions in the configuration entries that hold them: one for each service that is connected to (semantics.md row 12.6). */
+/** Looks up intentions in their config entries, of which there is one per destination (semantics.md row 12.6). */
 public final class FindIntentions {
 
     private FindIntentions() {}
@@ -31,7 +31,7 @@ public final class FindIntentions {
                 : null;
     }
 
-    /** All, in the order in which they decide. */
+    /** Returns all intentions in precedence order. */
     static List<Intention> all(StateReader state) {
         return entries(state)
                 .flatMap(entry -> Intentions.of(entry).stream())
@@ -39,7 +39,7 @@ public final class FindIntentions {
                 .toList();
     }
 
-    /** The one with an ID; {@code null} for an empty one, as most have none. */
+    /** Returns the intention with a legacy ID. An empty ID matches nothing. */
     public static @Nullable Intention byId(StateReader state, String id) {
         if (id.isEmpty()) {
             return null;
@@ -54,7 +54,7 @@ public final class FindIntentions {
                 .orElse(null);
     }
 
-    /** The one between two services. */
+    /** Returns the intention for a source and destination. */
     public static @Nullable Intention between(StateReader state, IntentionQueryExact names) {
         ServiceIntentionsConfigEntry entry = entry(state, names.destinationName());
         return entry == null
@@ -66,7 +66,7 @@ public final class FindIntentions {
                         .orElse(null);
     }
 
-    /** Those about connections to a service, in the order in which they decide. */
+    /** Returns the intentions that match a destination, in precedence order. */
     public static List<Intention> toDestination(StateReader state, String destination) {
         return Stream.of(destination, Intentions.ALL)
                 .distinct()

@@ -8,7 +8,7 @@ import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.TableVersion;
 import org.jspecify.annotations.Nullable;
 
-/** One configuration entry, null when there is none. Its index is that of the table, as Consul's. */
+/** Reads a config entry, or null. As in Consul, the index is that of the table. */
 public record GetConfigEntry(String kind, String name) implements Query<@Nullable ConfigEntry> {
 
     @Override

@@ -9,10 +9,10 @@ import dev.praetor.state.interest.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One intention, null when there is none.
+ * Reads an intention, or null.
  *
- * @param id empty when the names count
- * @param names of its services, {@code null} when the ID counts
+ * @param id empty to look up by names
+ * @param names the source and destination; {@code null} to look up by ID
  */
 public record GetIntention(String id, @Nullable IntentionQueryExact names) implements Query<@Nullable Intention> {
 

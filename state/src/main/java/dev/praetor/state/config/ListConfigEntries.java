@@ -9,9 +9,9 @@ import dev.praetor.state.table.TableVersion;
 import java.util.List;
 
 /**
- * The configuration entries of a kind, by name.
+ * Lists the config entries of a kind, sorted by name.
  *
- * @param kind empty for those of all kinds
+ * @param kind empty for all kinds
  */
 public record ListConfigEntries(String kind) implements Query<List<ConfigEntry>> {
 

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 
-/** The configuration entries of several kinds, by kind and name. */
+/** Lists the config entries of several kinds, sorted by kind and name. */
 public record ListEntriesOfKinds(SortedSet<String> kinds) implements Query<List<ConfigEntry>> {
 
     @Override

@@ -7,7 +7,7 @@ import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
 import java.util.List;
 
-/** All intentions, in the order in which they decide. */
+/** Lists all intentions in precedence order. */
 public record ListIntentions() implements Query<List<Intention>> {
 
     @Override

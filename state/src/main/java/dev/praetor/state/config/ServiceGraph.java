@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks what a change of one entry means for all services whose requests it touches: their routers, splitters and resolvers, the gateways before them, and the
- * intentions that look into requests (semantics.md row 12.9). Each fault is a {@link Refusal} in Consul's words.
+ * Validates everything that a changed entry affects: discovery chains, ingress gateways and L7 intentions (semantics.md
+ * row 12.9). Throws a {@link Refusal} with Consul's message.
  */
 final class ServiceGraph {
 
@@ -38,7 +38,9 @@ final class ServiceGraph {
         this.entries = entries;
     }
 
-    /** @param removed whether the entry goes away */
+    /**
+     * @param removed whether the change is a delete
+     */
     static void require(Entries entries, ConfigEntry changed, boolean removed) {
         ServiceGraph graph = new ServiceGraph(entries);
         switch (changed) {
@@ -48,7 +50,7 @@ final class ServiceGraph {
             case ServiceConfigEntry _,
                     ServiceRouterConfigEntry _,
                     ServiceSplitterConfigEntry _,
-                    ServiceResolverConfigEntry _ -> graph.addWhatLeadsTo(changed.name());
+                    ServiceResolverConfigEntry _ -> graph.addDependentsOf(changed.name());
             default -> {
                 return;
             }
@@ -70,7 +72,7 @@ final class ServiceGraph {
         intentions.addAll(entries.all(ServiceIntentionsConfigEntry.class, ServiceIntentionsConfigEntry.KIND));
     }
 
-    private void addWhatLeadsTo(String service) {
+    private void addDependentsOf(String service) {
         services.add(service);
         for (ConfigEntry entry : chains()) {
             if (ServiceLinks.of(entry).contains(service)) {
@@ -88,7 +90,7 @@ final class ServiceGraph {
 
     private void check(boolean newGateway) {
         gateways.forEach(gateway -> services.addAll(ServiceLinks.of(gateway)));
-        intentions.stream().filter(ServiceGraph::looksIntoRequests).forEach(entry -> services.add(entry.name()));
+        intentions.stream().filter(ServiceGraph::hasL7Permissions).forEach(entry -> services.add(entry.name()));
         Map<String, ChainCheck.Chain> chains = new HashMap<>();
         services.forEach(service -> chains.put(service, ChainCheck.follow(entries, service)));
         for (IngressGatewayConfigEntry gateway : gateways) {
@@ -98,7 +100,7 @@ final class ServiceGraph {
         }
         for (ServiceIntentionsConfigEntry entry : intentions) {
             ChainCheck.Chain chain = chains.get(entry.name());
-            if (looksIntoRequests(entry) && chain != null && !Protocols.isHttp(chain.protocol())) {
+            if (hasL7Permissions(entry) && chain != null && !Protocols.isHttp(chain.protocol())) {
                 throw new Refusal("service " + GoQuote.quote(entry.name()) + " has protocol "
                         + GoQuote.quote(chain.protocol())
                         + ", which is incompatible with L7 intentions permissions");
@@ -106,7 +108,7 @@ final class ServiceGraph {
         }
     }
 
-    private static boolean looksIntoRequests(ServiceIntentionsConfigEntry entry) {
+    private static boolean hasL7Permissions(ServiceIntentionsConfigEntry entry) {
         return !entry.name().equals(ALL)
                 && entry.sources() != null
                 && entry.sources().stream()
@@ -114,7 +116,7 @@ final class ServiceGraph {
                                 && !source.permissions().isEmpty());
     }
 
-    /** A gateway that takes plain TCP may stand before a service that came to speak something else later. */
+    /** An existing TCP listener may keep a service whose protocol changes later. */
     private static void requireProtocol(
             IngressListener listener, Map<String, ChainCheck.Chain> chains, boolean newGateway) {
         if (listener.services() == null) {

@@ -1,4 +1,4 @@
-/** Configuration entries: their table and their writes (semantics.md section 12). */
+/** Config entry storage and validation (semantics.md section 12). */
 @NullMarked
 package dev.praetor.state.config;
 

@@ -8,8 +8,8 @@ import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes over the coordinates of nodes. Those of unknown nodes are passed over, as the node may be gone since they were
- * told; so are those that did not change. No result.
+ * Updates node coordinates. Skips unchanged coordinates and unknown nodes, which may have been deregistered in the
+ * meantime. Returns nothing.
  */
 public final class ApplyCoordinateBatch implements CommandHandler<CoordinateBatch> {
 

@@ -9,7 +9,7 @@ import dev.praetor.state.table.Table;
 import dev.praetor.state.table.Transaction;
 import java.util.List;
 
-/** The table of coordinates: one for each node and segment of the network. A node's go with it (semantics.md 4.5). */
+/** The coordinates table, keyed by node and segment. Deleting a node deletes its coordinates (semantics.md 4.5). */
 public final class CoordinateTables {
 
     public static final Table<Coordinate> COORDINATES = new Table<>(

@@ -8,7 +8,7 @@ import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.command.Refusal;
 import dev.praetor.state.table.Transaction;
 
-/** Writes or removes what is known of a datacenter. Answers {@code true}. */
+/** Writes or deletes a federation state. Returns {@code true}. */
 public final class ApplyFederationState implements CommandHandler<FederationStateRequest> {
 
     @Override
@@ -36,7 +36,7 @@ public final class ApplyFederationState implements CommandHandler<FederationStat
                         state.datacenter(),
                         state.meshGateways(),
                         state.updatedAt(),
-                        // Copies have that of the primary datacenter; who brings none writes there.
+                        // Replicated states carry the primary's index. A write without one is made in the primary.
                         state.primaryModifyIndex() == 0 ? index : state.primaryModifyIndex(),
                         new RaftIndex(
                                 present == null ? index : present.raftIndex().createIndex(), index)));

@@ -11,7 +11,7 @@ import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowForm;
 import dev.praetor.state.table.Table;
 
-/** The table of what is known of datacenters. */
+/** The federation state table. */
 public final class FederationTables {
 
     public static final Table<FederationState> STATES = new Table<>(
@@ -30,7 +30,7 @@ public final class FederationTables {
         return new KeyBuilder().text(datacenter).build();
     }
 
-    /** Rows look like the command that writes them: archives have them so (wire-rpc.md section 8.2). */
+    /** Rows are encoded as upsert commands, as in snapshots (wire-rpc.md section 8.2). */
     private static void write(FederationState state, MsgpackWriter out) {
         FederationStateRequestCodec.INSTANCE.writeMsgpack(
                 new FederationStateRequest("", FederationStateRequest.UPSERT, state, NO_TOKEN), out);

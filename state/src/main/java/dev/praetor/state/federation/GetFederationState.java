@@ -8,7 +8,7 @@ import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.TableVersion;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of one datacenter, null when nothing is. Its index is that of the table, as Consul's. */
+/** Reads a federation state, or null. As in Consul, the index is that of the table. */
 public record GetFederationState(String datacenter) implements Query<@Nullable FederationState> {
 
     @Override

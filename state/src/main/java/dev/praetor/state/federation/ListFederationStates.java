@@ -8,7 +8,7 @@ import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.TableVersion;
 import java.util.List;
 
-/** What is known of all datacenters, by name. */
+/** Lists all federation states, sorted by datacenter. */
 public record ListFederationStates() implements Query<List<FederationState>> {
 
     @Override

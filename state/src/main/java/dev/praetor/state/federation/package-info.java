@@ -1,4 +1,4 @@
-/** What is known of the datacenters: their mesh gateways. */
+/** Federation states, which record each datacenter's mesh gateways. */
 @NullMarked
 package dev.praetor.state.federation;
 

@@ -4,9 +4,8 @@ import dev.praetor.base.Bytes;
 import java.util.List;
 
 /**
- * What the answer of a query depends on. A change set touches an interest when one of its rows is covered by it; a
- * query is evaluated again when its interest is touched. Covering more than needed costs an evaluation, covering less
- * loses a wake-up. Names are lower-cased.
+ * The rows that a query's result depends on. The query is evaluated again when a change set touches one of them.
+ * Covering too much costs an evaluation; covering too little loses a wake-up. Names are lowercase.
  */
 public sealed interface Interest {
 

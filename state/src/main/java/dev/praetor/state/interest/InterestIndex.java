@@ -12,19 +12,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Subscriptions by what they are interested in. Finding those that a change set touches costs in proportion to the
- * rows touched and the subscriptions found, not to those registered.
+ * Indexes subscriptions by interest. The cost of matching a change set depends on the rows touched and the
+ * subscriptions found, not on the number registered.
  *
- * <p>Guarded by its own lock, so any thread may register while the apply thread asks; no foreign code but
- * {@code equals} and {@code hashCode} of subscriptions runs under it. Who registers first and then evaluates on a
- * snapshot taken afterwards misses no change.
+ * <p>Thread-safe. The only foreign code that runs under its lock is the subscriptions' {@code equals} and
+ * {@code hashCode}. A caller that registers first and then evaluates on a fresh snapshot misses no change.
  */
 public final class InterestIndex<S> {
 
     private final Map<Interest, Set<S>> exact = new HashMap<>();
     private final ArtEditor<Set<S>> prefixes = ArtTree.<Set<S>>empty().edit();
 
-    /** Registers a subscription; once more is without effect. */
+    /** Registers a subscription. Idempotent. */
     public synchronized void add(Interest interest, S subscription) {
         switch (interest) {
             case Interest.AnyOf any -> {
@@ -44,7 +43,7 @@ public final class InterestIndex<S> {
         }
     }
 
-    /** Forgets a subscription; without effect when it is not registered. */
+    /** Removes a subscription if it is registered. */
     public synchronized void remove(Interest interest, S subscription) {
         switch (interest) {
             case Interest.AnyOf any -> {
@@ -87,7 +86,7 @@ public final class InterestIndex<S> {
         return touched;
     }
 
-    /** All subscriptions, each once: those to evaluate when the whole state is replaced. */
+    /** Returns all subscriptions, for evaluation after the whole state is replaced. */
     public synchronized Set<S> all() {
         Set<S> all = new LinkedHashSet<>();
         exact.values().forEach(all::addAll);

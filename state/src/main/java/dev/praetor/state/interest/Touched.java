@@ -9,14 +9,14 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What a change set touches. */
+/** Computes the interests that a change set touches. */
 public final class Touched {
 
     private Touched() {}
 
     /**
-     * The touched interests in their narrowest forms: keys, services, nodes, sessions and tables. A key touches all
-     * prefixes it begins with too; they are not listed. The same interest may be visited more than once.
+     * Visits the narrowest touched interests: keys, services, nodes, sessions and tables. A key also touches its
+     * prefixes, which are not visited. An interest may be visited more than once.
      */
     public static void forEach(ChangeSet changes, Consumer<Interest> visitor) {
         for (Change<?> change : changes.changes()) {
@@ -39,7 +39,7 @@ public final class Touched {
         }
     }
 
-    /** The same as a set. */
+    /** Returns the touched interests as a set. */
     public static Set<Interest> from(ChangeSet changes) {
         Set<Interest> touched = new LinkedHashSet<>();
         forEach(changes, touched::add);

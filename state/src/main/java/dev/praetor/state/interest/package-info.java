@@ -1,4 +1,4 @@
-/** What queries depend on, and which of them a change touches. */
+/** Query dependencies and change matching. */
 @NullMarked
 package dev.praetor.state.interest;
 

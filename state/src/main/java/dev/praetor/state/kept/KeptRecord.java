@@ -4,12 +4,12 @@ import dev.praetor.base.Bytes;
 import dev.praetor.state.table.RowForm;
 
 /**
- * A record of an archive whose feature is not built yet: it is kept as it came, and written back unchanged. Once the
- * feature is built its records become rows of a table of their own (docs/decisions.md).
+ * A snapshot record for a feature that is not implemented. It is stored verbatim and written back unchanged. Once the
+ * feature exists, its records move to their own table (docs/decisions.md).
  *
- * @param type the number of its type in archives (wire-rpc.md section 8.2)
- * @param key what tells it from others of its type: its ID or name
- * @param value its msgpack
+ * @param type the snapshot record type (wire-rpc.md section 8.2)
+ * @param key the ID or name, unique within the type
+ * @param value the msgpack encoding
  */
 public record KeptRecord(int type, Bytes key, Bytes value) {
 

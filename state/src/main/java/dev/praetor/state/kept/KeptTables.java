@@ -15,7 +15,7 @@ public final class KeptTables {
         return new KeyBuilder(prefix(record.type())).raw(record.key().array()).build();
     }
 
-    /** What the keys of all records of a type begin with. */
+    /** Returns the key prefix of a record type. */
     public static byte[] prefix(int type) {
         return new KeyBuilder().raw(new byte[] {(byte) type}).build();
     }

@@ -1,4 +1,4 @@
-/** Objects whose features are not built yet, kept as they came with an archive. */
+/** Snapshot records of unimplemented features, preserved verbatim. */
 @NullMarked
 package dev.praetor.state.kept;
 

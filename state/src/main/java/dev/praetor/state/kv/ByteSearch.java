@@ -2,14 +2,11 @@ package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
 
-/**
- * Finds a part in strings of bytes, in time linear in the string however the two repeat themselves (Knuth, Morris and
- * Pratt). Immutable.
- */
+/** Linear-time substring search on bytes (Knuth-Morris-Pratt). Immutable. */
 public final class ByteSearch {
 
     private final Bytes part;
-    /** For each length of a match, that of the next shorter one which ends at the same place. */
+    /** The failure function: for each match length, the next shorter match that ends at the same position. */
     private final int[] shorter;
 
     public ByteSearch(Bytes part) {
@@ -22,7 +19,7 @@ public final class ByteSearch {
         }
     }
 
-    /** The place of the first occurrence at or after an offset, or -1. */
+    /** Returns the offset of the first occurrence at or after {@code from}, or -1. */
     int find(Bytes text, int from) {
         int matched = 0;
         for (int at = from; at < text.length() && matched < part.length(); at++) {
@@ -35,9 +32,9 @@ public final class ByteSearch {
     }
 
     /**
-     * How much of the part is matched after one more byte.
+     * Returns the match length after one more byte.
      *
-     * @param matched the same before it, which may be the whole part: the next occurrence may overlap the last one
+     * @param matched the previous length, which may be the full pattern because occurrences can overlap
      */
     public int extended(int matched, byte next) {
         int length = matched == part.length() ? shorter[matched] : matched;

@@ -6,7 +6,7 @@ import dev.praetor.state.table.StateReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lookups of keys, in a snapshot or in the midst of a command. */
+/** KV lookups, on a snapshot or within a transaction. */
 public final class KeyReads {
 
     private KeyReads() {}
@@ -24,10 +24,9 @@ public final class KeyReads {
     }
 
     /**
-     * The prefix whose writes end the wait of a list: its own, or while it holds no key that of the nearest folder
-     * around it that does. Consul's tree wakes for neighbours of a missing prefix in about that way (semantics.md row
-     * 1.9), and clients have come to need it: Spring Cloud waits for one prefix after the other on a single thread, the
-     * missing ones of profiles nobody uses among them.
+     * Returns the prefix that a blocking list watches: its own or, while that is empty, the nearest non-empty parent
+     * folder. Consul similarly wakes on siblings of a missing prefix (semantics.md row 1.9), and clients depend on it.
+     * Spring Cloud polls its prefixes in turn on one thread, including missing ones for unused profiles.
      */
     public static Bytes watched(StateReader state, Bytes prefix) {
         byte[] row = KeyTables.rowKey(prefix);

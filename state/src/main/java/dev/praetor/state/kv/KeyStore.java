@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The writes of the key/value store within a transaction (semantics.md rows 2.2 to 2.8). Each runs on the apply thread.
- */
+/** Writes KV entries within a transaction (semantics.md rows 2.2 to 2.8). Runs on the apply thread. */
 public final class KeyStore {
 
     private final Transaction transaction;
@@ -35,7 +33,7 @@ public final class KeyStore {
         write(entry, present, entry.lockIndex(), present == null ? "" : present.session());
     }
 
-    /** Sets a key whose modify index is the entry's; 0 demands that it does not exist. */
+    /** Sets a key if its modify index matches the entry's. Index 0 means that the key must not exist. */
     public boolean compareAndSet(DirEntry entry) {
         DirEntry present = get(entry.key());
         @Unsigned long expected = entry.raftIndex().modifyIndex();
@@ -48,7 +46,7 @@ public final class KeyStore {
         return matches;
     }
 
-    /** Sets a key and makes a session its holder; false when another one holds it. */
+    /** Sets a key and acquires its lock. Returns false if another session holds it. */
     public boolean lock(DirEntry entry) {
         requireSession(entry);
         if (transaction.table(SessionTables.SESSIONS).rows().get(SessionTables.sessionKey(entry.session())) == null) {
@@ -70,7 +68,7 @@ public final class KeyStore {
         return true;
     }
 
-    /** Sets a key and frees it; false unless the session holds it. */
+    /** Sets a key and releases its lock. Returns false unless the session holds it. */
     public boolean unlock(DirEntry entry) {
         requireSession(entry);
         DirEntry present = get(entry.key());
@@ -125,7 +123,7 @@ public final class KeyStore {
         }
     }
 
-    /** Deletes a key whose modify index is the given one; true also when it does not exist. */
+    /** Deletes a key if its modify index matches. Also returns true if the key does not exist. */
     public boolean compareAndDelete(Bytes key, @Unsigned long expected) {
         DirEntry present = get(key);
         if (present == null) {
@@ -150,7 +148,7 @@ public final class KeyStore {
         }
     }
 
-    /** Frees a key whose holder vanished: its value stays, its modify index rises. */
+    /** Releases a lock whose session ended. Keeps the value and raises the modify index. */
     public void release(DirEntry held) {
         put(new DirEntry(
                 held.lockIndex(),

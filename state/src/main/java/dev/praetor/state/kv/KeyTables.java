@@ -39,7 +39,7 @@ public final class KeyTables {
 
     private KeyTables() {}
 
-    /** The key of the row of a key, also the prefix of the rows below it. */
+    /** Returns the row key for a key, which is also the row prefix for keys under it. */
     static byte[] rowKey(Bytes key) {
         byte[] row = Arrays.copyOf(SCOPE, SCOPE.length + key.length());
         System.arraycopy(key.array(), 0, row, SCOPE.length, key.length());

@@ -10,18 +10,18 @@ import dev.praetor.state.table.StateReader;
 import java.util.List;
 
 /**
- * The rows of all keys that begin with a prefix, in the order of their bytes.
+ * Lists the entries under a prefix, in byte order.
  *
- * @param watched the prefix itself or one around it, as {@link KeyReads#watched} says for the state at hand
+ * @param watched the prefix or a parent of it; see {@link KeyReads#watched}
  */
 public record ListEntries(Bytes prefix, Bytes watched) implements Query<List<DirEntry>> {
 
-    /** Waits for writes below the prefix only, whether or not there are keys. */
+    /** Watches only the prefix itself, even if it is empty. */
     public ListEntries(Bytes prefix) {
         this(prefix, prefix);
     }
 
-    /** Waits for what the state of this moment asks for. */
+    /** Chooses the watched prefix from the current state. */
     public static ListEntries in(StateReader state, Bytes prefix) {
         return new ListEntries(prefix, KeyReads.watched(state, prefix));
     }

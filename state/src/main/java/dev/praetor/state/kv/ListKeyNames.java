@@ -13,20 +13,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The keys that begin with a prefix, those that go on past a separator grouped at the first one after the prefix
- * (semantics.md row 2.11). An empty separator groups nothing. Work is in proportion to the answer, not to the keys in
- * its groups.
+ * Lists the keys under a prefix, grouping them at the first separator after the prefix (semantics.md row 2.11). An
+ * empty separator disables grouping. The cost depends on the size of the result, not of the groups.
  *
- * @param watched the prefix itself or one around it, as {@link KeyReads#watched} says for the state at hand
+ * @param watched the prefix or a parent of it; see {@link KeyReads#watched}
  */
 public record ListKeyNames(Bytes prefix, Bytes separator, Bytes watched) implements Query<List<Bytes>> {
 
-    /** Waits for writes below the prefix only, whether or not there are keys. */
+    /** Watches only the prefix itself, even if it is empty. */
     public ListKeyNames(Bytes prefix, Bytes separator) {
         this(prefix, separator, prefix);
     }
 
-    /** Waits for what the state of this moment asks for. */
+    /** Chooses the watched prefix from the current state. */
     public static ListKeyNames in(StateReader state, Bytes prefix, Bytes separator) {
         return new ListKeyNames(prefix, separator, KeyReads.watched(state, prefix));
     }
@@ -47,13 +46,13 @@ public record ListKeyNames(Bytes prefix, Bytes separator, Bytes watched) impleme
             } else {
                 Bytes group = key.slice(0, end + separator.length());
                 names.add(group);
-                more = pass(cursor, group);
+                more = skipGroup(cursor, group);
             }
         }
         return snapshot.indexed(KeyIndexes.list(snapshot, prefix, watched, names.isEmpty()), names);
     }
 
-    /** The names of given entries in the same form, for who may not see all of them. */
+    /** Groups the keys of the given entries in the same way, for callers whose ACLs hide some keys. */
     public static List<Bytes> grouped(List<DirEntry> entries, Bytes prefix, Bytes separator) {
         List<Bytes> names = new ArrayList<>();
         ByteSearch separators = new ByteSearch(separator);
@@ -67,8 +66,8 @@ public record ListKeyNames(Bytes prefix, Bytes separator, Bytes watched) impleme
         return names;
     }
 
-    /** Goes to the first key after a group, whose first one is at hand; that key need not have the prefix any more. */
-    private static boolean pass(Cursor<DirEntry> cursor, Bytes group) {
+    /** Advances from the first key of a group to the first key after it, which may be outside the prefix. */
+    private static boolean skipGroup(Cursor<DirEntry> cursor, Bytes group) {
         if (!cursor.next()) {
             return false;
         }

@@ -4,7 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.table.RowForm;
 
-/** A key was deleted by the command of an index. Kept until reaped, also when the key comes back. */
+/** Records the index at which a key was deleted. Kept until reaped, even if the key is recreated. */
 public record Tombstone(Bytes key, @Unsigned long index) {
 
     static final RowForm<Tombstone> FORM = RowForm.of(

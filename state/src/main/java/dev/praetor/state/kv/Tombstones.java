@@ -14,15 +14,12 @@ import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What remembers deletions: kept for a while so that indexes of lists rise by a deletion, then reaped (semantics.md
- * row 2.10).
- */
+/** Manages tombstones, which let a deletion raise the index of a list until they are reaped (semantics.md row 2.10). */
 public final class Tombstones {
 
     private Tombstones() {}
 
-    /** Forgets deletions at or before an index and raises the floors to it instead. Wakes nobody. */
+    /** Removes tombstones up to and including an index, and raises the floors to it. Wakes no watchers. */
     public static void reap(Transaction transaction, @Unsigned long upTo) {
         List<Tombstone> old = new ArrayList<>();
         Cursor<Tombstone> cursor = transaction
@@ -41,7 +38,7 @@ public final class Tombstones {
         Marks.reap(transaction, upTo);
     }
 
-    /** Whether the changes left something to be reaped one day. */
+    /** Returns whether the changes created anything that must be reaped later. */
     public static boolean leftBy(ChangeSet changes) {
         for (Change<?> change : changes.changes()) {
             if (change.after() instanceof Tombstone || change.after() instanceof Extinction) {
@@ -51,7 +48,7 @@ public final class Tombstones {
         return false;
     }
 
-    /** Whether there is something to be reaped one day. */
+    /** Returns whether the state holds anything that must be reaped later. */
     public static boolean areIn(StateReader state) {
         return state.table(KeyTables.TOMBSTONES).rows().size() > 0
                 || state.table(SystemTables.EXTINCTIONS).rows().size() > 0;

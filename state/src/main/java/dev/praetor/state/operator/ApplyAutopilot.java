@@ -7,13 +7,13 @@ import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the settings of autopilot. Answers with {@code cas} whether it did, else nothing. */
+/** Replaces the autopilot settings. Returns whether it did for {@code cas}, otherwise nothing. */
 public final class ApplyAutopilot implements CommandHandler<AutopilotSetConfigRequest> {
 
     @Override
     public @Nullable Object apply(AutopilotSetConfigRequest command, Transaction transaction) {
         AutopilotConfig present = AutopilotTable.read(transaction);
-        if (command.cas() && !stands(present, command.config())) {
+        if (command.cas() && !indexMatches(present, command.config())) {
             return false;
         }
         long created =
@@ -22,7 +22,7 @@ public final class ApplyAutopilot implements CommandHandler<AutopilotSetConfigRe
         return command.cas() ? true : null;
     }
 
-    private static boolean stands(@Nullable AutopilotConfig present, AutopilotConfig expected) {
+    private static boolean indexMatches(@Nullable AutopilotConfig present, AutopilotConfig expected) {
         return present != null
                 && present.raftIndex().modifyIndex() == expected.raftIndex().modifyIndex();
     }

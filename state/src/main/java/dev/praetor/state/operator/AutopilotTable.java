@@ -8,7 +8,7 @@ import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import org.jspecify.annotations.Nullable;
 
-/** The table of the settings of autopilot, with one row once a leader wrote them. */
+/** The autopilot settings table, which has one row once a leader has written it. */
 public final class AutopilotTable {
 
     private static final byte[] KEY = new KeyBuilder().build();

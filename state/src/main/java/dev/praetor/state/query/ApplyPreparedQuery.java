@@ -8,7 +8,7 @@ import dev.praetor.state.command.Refusal;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** Writes or deletes a prepared query. Answers nothing. */
+/** Writes or deletes a prepared query. Returns nothing. */
 public final class ApplyPreparedQuery implements CommandHandler<PreparedQueryRequest> {
 
     @Override

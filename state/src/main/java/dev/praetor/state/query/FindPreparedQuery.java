@@ -6,7 +6,7 @@ import dev.praetor.state.table.TableReader;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the query that an ID or a name leads to (semantics.md row 9.4). */
+/** Resolves an ID or name to a prepared query (semantics.md row 9.4). */
 public final class FindPreparedQuery {
 
     private FindPreparedQuery() {}
@@ -16,7 +16,7 @@ public final class FindPreparedQuery {
         return state.table(QueryTables.QUERIES).rows().get(QueryTables.key(id));
     }
 
-    /** The query with a name, else the template that answers to the longest beginning of it. */
+    /** Returns the query with this name, or else the template with the longest matching prefix. */
     public static @Nullable PreparedQuery byName(StateReader state, String name) {
         TableReader<PreparedQuery> table = state.table(QueryTables.QUERIES);
         PreparedQuery named = table.rows(QueryTables.QUERIES_BY_NAME).get(QueryTables.key(name));

@@ -8,7 +8,7 @@ import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.TableVersion;
 import org.jspecify.annotations.Nullable;
 
-/** One prepared query by its ID, null when there is none. Its index is that of the table, as Consul's. */
+/** Reads a prepared query by ID, or null. As in Consul, the index is that of the table. */
 public record GetPreparedQuery(String id) implements Query<@Nullable PreparedQuery> {
 
     @Override

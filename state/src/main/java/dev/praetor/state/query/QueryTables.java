@@ -19,15 +19,15 @@ public final class QueryTables {
             query -> key(query.id()),
             query -> query.raftIndex().modifyIndex());
 
-    /** Those that have a name, templates among them. */
+    /** Named queries, including templates. */
     public static final Index<PreparedQuery> QUERIES_BY_NAME =
             QUERIES.index(query -> query.name().isEmpty() ? null : key(query.name()));
 
-    /** Templates by what the names that they answer to begin with: nothing for one without a name. */
+    /** Templates by name prefix, which is empty for an unnamed template. */
     static final Index<PreparedQuery> TEMPLATES =
             QUERIES.index(query -> query.isTemplate() ? beginning(query.name()) : null);
 
-    /** Those that end with a session. */
+    /** Queries that are bound to a session. */
     static final Index<PreparedQuery> QUERIES_BY_SESSION =
             QUERIES.index(query -> query.session().isEmpty()
                     ? null
@@ -40,7 +40,7 @@ public final class QueryTables {
         return new KeyBuilder().name(idOrName).build();
     }
 
-    /** The key of a name in {@link #TEMPLATES}, which those of longer names begin with. */
+    /** Returns the unterminated key of a name in {@link #TEMPLATES}, for prefix matching. */
     static byte[] beginning(String name) {
         return new KeyBuilder()
                 .raw(Names.lower(name).getBytes(StandardCharsets.UTF_8))

@@ -1,4 +1,4 @@
-/** Prepared queries: searches for instances that are kept under a name (semantics.md section 9). */
+/** Prepared query storage (semantics.md section 9). */
 @NullMarked
 package dev.praetor.state.query;
 

@@ -10,7 +10,9 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The best matches of a stretch, as many as an answer has room for. They come in the order of their places. Used by one search. */
+/**
+ * Collects the best matches in a range, up to the page size. Matches must be offered in scan order. Used by one search.
+ */
 final class Best {
 
     private final int limit;
@@ -21,9 +23,9 @@ final class Best {
     private record Found(Stretch.Ranked ranked, SearchMatch match) {}
 
     /**
-     * Keeps none yet.
+     * Creates an empty collector.
      *
-     * @param after the last match that was answered before; {@code null} for none
+     * @param after the last match of the previous page, or {@code null}
      */
     Best(int limit, Stretch.@Nullable Ranked after) {
         this.limit = limit;
@@ -33,7 +35,7 @@ final class Best {
         }
     }
 
-    /** Takes a match, unless there are enough that are better. */
+    /** Adds a match, unless better ones already fill the page. */
     void offer(Fit fit, Kind kind, byte[] row, Supplier<SearchMatch> match) {
         if (after != null && fit.compareTo(after.fit()) < 0) {
             return;
@@ -48,7 +50,7 @@ final class Best {
         }
     }
 
-    /** Whether matches that fit as well or better fill the answer. */
+    /** Returns whether matches of this quality or better fill the page. */
     private boolean isFull(Fit worst) {
         int count = 0;
         for (Fit fit : Fit.values()) {
@@ -65,12 +67,12 @@ final class Best {
         return found.values().stream().flatMap(List::stream).limit(limit).toList();
     }
 
-    /** The best, in their order. */
+    /** Returns the collected matches in rank order. */
     List<SearchMatch> matches() {
         return sorted().stream().map(Found::match).toList();
     }
 
-    /** The last one of the best when there are more than these; else {@code null}. */
+    /** Returns the last match of this page if more follow, otherwise {@code null}. */
     Stretch.@Nullable Ranked lastOfMore() {
         int kept = found.values().stream().mapToInt(List::size).sum();
         return complete && kept <= limit ? null : sorted().getLast().ranked();

@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** The part of a long text around a place. */
+/** Extracts the text around a match. */
 final class Excerpt {
 
-    /** Characters before the place, and in all. */
+    /** The characters shown before the match; {@code LENGTH} is the total. */
     private static final int BEFORE = 30;
 
     private static final int LENGTH = 80;
@@ -26,10 +26,10 @@ final class Excerpt {
     }
 
     /**
-     * Some 80 characters around a place, with an ellipsis where something is left out.
+     * Returns up to 80 characters around an offset, with ellipses where text is omitted.
      *
      * @param text UTF-8
-     * @param place where a character begins
+     * @param place the byte offset of a character
      */
     static String of(byte[] text, int place) {
         int from = place;

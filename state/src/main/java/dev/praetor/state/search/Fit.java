@@ -2,18 +2,18 @@ package dev.praetor.state.search;
 
 import org.jspecify.annotations.Nullable;
 
-/** How well a text fits to what was looked for, the best first. */
+/** The quality of a match, best first. */
 enum Fit {
-    /** It is just that. */
+    /** An exact match. */
     EQUAL,
-    /** It begins with it. */
+    /** A prefix match. */
     BEGINNING,
-    /** A word in it begins with it. */
+    /** A match at the start of a word. */
     WORD,
-    /** It has it anywhere. */
+    /** A match anywhere else. */
     INSIDE;
 
-    /** The better one of two, {@code null} being none. */
+    /** Returns the better of two; {@code null} means no match. */
     static @Nullable Fit better(@Nullable Fit one, @Nullable Fit other) {
         if (one == null || other == null) {
             return one == null ? other : one;

@@ -13,22 +13,22 @@ import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.tree.OrderedTree;
 import org.jspecify.annotations.Nullable;
 
-/** Instances of services, by ID, address and address with port. One without an address of its own has that of its node. */
+/** Searches service instances by ID, address, and address with port. The address defaults to the node's. */
 final class InstanceRows implements Rows<ServiceInstance> {
 
     private final StateSnapshot state;
     private final SearchText text;
-    private final Authorizer rights;
+    private final Authorizer authorizer;
 
-    /** The last node that was looked up: instances come by node. */
+    /** The last node looked up, cached because instances are sorted by node. */
     private @Nullable Node node;
 
     private String nodeName = "";
 
-    InstanceRows(StateSnapshot state, SearchText text, Authorizer rights) {
+    InstanceRows(StateSnapshot state, SearchText text, Authorizer authorizer) {
         this.state = state;
         this.text = text;
-        this.rights = rights;
+        this.authorizer = authorizer;
     }
 
     @Override
@@ -38,8 +38,11 @@ final class InstanceRows implements Rows<ServiceInstance> {
 
     @Override
     public byte @Nullable [] visibleFrom(byte[] key, ServiceInstance instance) {
-        return rights.allows(Resource.SERVICE, Access.READ, instance.service().service())
-                        && rights.allows(Resource.NODE, Access.READ, instance.node())
+        return authorizer.allows(
+                                Resource.SERVICE,
+                                Access.READ,
+                                instance.service().service())
+                        && authorizer.allows(Resource.NODE, Access.READ, instance.node())
                 ? key
                 : Rows.next(key);
     }

@@ -20,7 +20,7 @@ record KeyRows(StateSnapshot state, SearchText text, VisibleKeys visible) implem
         return visible.from(key);
     }
 
-    /** Looks at the key of the row only, as millions of entries that are not looked at are not fetched from memory either. */
+    /** Reads only the row key, to avoid loading millions of entries from memory. */
     @Override
     public @Nullable Fit fit(byte[] key, DirEntry entry) {
         int start = VisibleKeys.nameStart();

@@ -3,7 +3,7 @@ package dev.praetor.state.search;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What can be looked through, in the order in which it is: names are few and come first, values are most of the bytes and come last. */
+/** The search categories, in scan order: the few names first, the bulky values last. */
 public enum Kind {
     SERVICE,
     NODE,
@@ -14,7 +14,7 @@ public enum Kind {
 
     private final String text = name().toLowerCase(Locale.ROOT);
 
-    /** The name in answers, such as {@code key}. */
+    /** Returns the name used in responses, such as {@code key}. */
     public String text() {
         return text;
     }
@@ -24,7 +24,7 @@ public enum Kind {
         return text + "s";
     }
 
-    /** The kind that requests call so; {@code null} when there is none. */
+    /** Returns the kind with this request name, or {@code null} if there is none. */
     public static @Nullable Kind ofPlural(String text) {
         for (Kind kind : values()) {
             if (kind.plural().equals(text)) {

@@ -4,9 +4,9 @@ import dev.praetor.base.Bytes;
 import java.util.Arrays;
 
 /**
- * A place in the order in which everything is looked through.
+ * A position in the scan order.
  *
- * @param row the key of a row, or where one could stand
+ * @param row a row key, which need not exist
  */
 record Place(Kind kind, Bytes row) implements Comparable<Place> {
 

@@ -7,33 +7,33 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What is looked for, where, and how much of it is answered at once.
+ * A validated search request.
  *
  * @param text not empty
- * @param limit how many matches an answer has at most
- * @param stretch the part that is looked through now
+ * @param limit the maximum number of matches per response
+ * @param stretch the range to scan
  */
 public record Question(String text, Set<Kind> kinds, int limit, Stretch stretch) {
 
-    private static final int LONGEST_TEXT = 1024;
-    private static final int HIGHEST_LIMIT = 1000;
+    private static final int MAX_TEXT_LENGTH = 1024;
+    private static final int MAX_LIMIT = 1000;
 
     /**
-     * The question that a client asks.
+     * Validates a client's parameters.
      *
-     * @param in plurals of kinds; none for all of them
-     * @param after as {@link Stretch#parse} takes it
-     * @throws IllegalArgumentException with a message for the client that names what is wrong
+     * @param in plural kind names; empty for all
+     * @param after the cursor; see {@link Stretch#parse}
+     * @throws IllegalArgumentException with a message for the client
      */
     public static Question of(String text, List<String> in, int limit, String after) {
         if (text.isEmpty()) {
             throw new IllegalArgumentException("Missing text to search for");
         }
-        if (text.length() > LONGEST_TEXT) {
-            throw new IllegalArgumentException("Text to search for is longer than " + LONGEST_TEXT + " characters");
+        if (text.length() > MAX_TEXT_LENGTH) {
+            throw new IllegalArgumentException("Text to search for is longer than " + MAX_TEXT_LENGTH + " characters");
         }
-        if (limit < 1 || limit > HIGHEST_LIMIT) {
-            throw new IllegalArgumentException("Invalid limit " + limit + ": must be from 1 to " + HIGHEST_LIMIT);
+        if (limit < 1 || limit > MAX_LIMIT) {
+            throw new IllegalArgumentException("Invalid limit " + limit + ": must be from 1 to " + MAX_LIMIT);
         }
         return new Question(text, in.isEmpty() ? EnumSet.allOf(Kind.class) : kinds(in), limit, Stretch.parse(after));
     }

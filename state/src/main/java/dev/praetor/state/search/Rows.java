@@ -5,32 +5,33 @@ import dev.praetor.state.tree.OrderedTree;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** All rows of one kind: what each says of itself, and who may see it. Used by one search. */
+/** Matching and visibility for the rows of one kind. Used by one search. */
 interface Rows<R> {
 
-    /** The rows in the order in which they are looked through. */
+    /** Returns the rows in scan order. */
     OrderedTree<R> tree();
 
     /**
-     * The key of a row when the caller may see that row. Else a key behind it, such that no row in between may be seen; {@code null} when none behind it may.
+     * Returns {@code key} if the caller may see the row. Otherwise returns a later key up to which all rows are hidden,
+     * or {@code null} if all remaining rows are.
      *
-     * @param key of the row; higher than that of any call before
+     * @param key the row's key; must increase from call to call
      */
     byte @Nullable [] visibleFrom(byte[] key, R row);
 
-    /** How many bytes have to be looked through for a row besides names. */
+    /** Returns the number of bytes to scan in a row, excluding names. */
     default int valueBytes(R row) {
         return 0;
     }
 
-    /** How well a row fits; {@code null} when it does not have what is looked for. */
+    /** Returns the quality of the match, or {@code null} if the row does not match. */
     @Nullable
     Fit fit(byte[] key, R row);
 
-    /** What is said of a row that fits. */
+    /** Describes a matching row. */
     SearchMatch match(R row);
 
-    /** The lowest key behind another one. */
+    /** Returns the smallest key greater than {@code key}. */
     static byte[] next(byte[] key) {
         return Arrays.copyOf(key, key.length + 1);
     }

@@ -11,62 +11,63 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a text in one state, a bounded part of it. Sees only what the caller may see, and stops only there, as the place where the next request goes on is
- * told to the caller. Used once, by one thread.
+ * Scans a bounded part of one snapshot for a string. It examines only visible rows and stops only at one, because the
+ * cursor is returned to the caller. Single use; not thread-safe.
  */
 public final class Search {
 
     private final StateSnapshot state;
-    private final Question question;
-    private final Authorizer rights;
-    private final Access ofKeys;
+    private final Question query;
+    private final Authorizer authorizer;
+    private final Access keyAccess;
     private final Best best;
     private final Bounds bounds;
     private int rows;
     private long valueBytes;
 
     /**
-     * How much is looked through at once. The row that exceeds a bound is still looked at.
+     * Limits the work of one request. The row that exceeds a limit is still examined.
      *
-     * @param rows keys, services, nodes and so on
-     * @param valueBytes of values
+     * @param rows the number of rows
+     * @param valueBytes the total size of values
      */
     public record Bounds(int rows, long valueBytes) {}
 
     /**
-     * What came of it.
+     * The result of a search.
      *
      * @param hidden whether the caller's permissions exclude any name of the searched kinds, existing or not
      */
     public record Result(SearchAnswer answer, boolean hidden) {}
 
-    private Search(StateSnapshot state, Question question, Authorizer rights, Access ofKeys, Bounds bounds) {
+    private Search(StateSnapshot state, Question query, Authorizer authorizer, Access keyAccess, Bounds bounds) {
         this.state = state;
-        this.question = question;
-        this.rights = rights;
-        this.ofKeys = ofKeys;
+        this.query = query;
+        this.authorizer = authorizer;
+        this.keyAccess = keyAccess;
         this.bounds = bounds;
-        this.best = new Best(question.limit(), question.stretch().last());
+        this.best = new Best(query.limit(), query.stretch().last());
     }
 
     /**
-     * Searches.
+     * Runs a search.
      *
-     * @param rights of the caller
-     * @param ofKeys the access to a key that it takes to find it
+     * @param authorizer the caller's permissions
+     * @param keyAccess the access needed to find a key
      */
-    public static Result run(StateSnapshot state, Question question, Authorizer rights, Access ofKeys, Bounds bounds) {
-        return new Search(state, question, rights, ofKeys, bounds).result();
+    public static Result run(
+            StateSnapshot state, Question query, Authorizer authorizer, Access keyAccess, Bounds bounds) {
+        return new Search(state, query, authorizer, keyAccess, bounds).result();
     }
 
     private Result result() {
         Place end = null;
         for (Kind kind : Kind.values()) {
-            if (end == null && question.kinds().contains(kind)) {
-                end = lookThrough(kind);
+            if (end == null && query.kinds().contains(kind)) {
+                end = scan(kind);
             }
         }
-        Stretch stretch = question.stretch();
+        Stretch stretch = query.stretch();
         Stretch.Ranked last = best.lastOfMore();
         String next = "";
         if (last != null) {
@@ -79,38 +80,38 @@ public final class Search {
 
     /** Depends on the permissions alone. If it depended on the rows, a forged cursor could probe for hidden names. */
     private boolean isRestricted() {
-        return !question.kinds().stream().allMatch(this::readsAll);
+        return !query.kinds().stream().allMatch(this::readsAll);
     }
 
     private boolean readsAll(Kind kind) {
         return switch (kind) {
             case SERVICE, INSTANCE ->
-                rights.allowsAll(Resource.SERVICE, Access.READ) && rights.allowsAll(Resource.NODE, Access.READ);
-            case NODE -> rights.allowsAll(Resource.NODE, Access.READ);
-            case SESSION -> rights.allowsAll(Resource.SESSION, Access.READ);
-            case KEY, VALUE -> rights.allowsAll(Resource.KEY, ofKeys);
+                authorizer.allowsAll(Resource.SERVICE, Access.READ) && authorizer.allowsAll(Resource.NODE, Access.READ);
+            case NODE -> authorizer.allowsAll(Resource.NODE, Access.READ);
+            case SESSION -> authorizer.allowsAll(Resource.SESSION, Access.READ);
+            case KEY, VALUE -> authorizer.allowsAll(Resource.KEY, keyAccess);
         };
     }
 
-    private @Nullable Place lookThrough(Kind kind) {
-        SearchText text = new SearchText(question.text());
+    private @Nullable Place scan(Kind kind) {
+        SearchText text = new SearchText(query.text());
         return switch (kind) {
-            case SERVICE -> lookThrough(kind, new ServiceRows(state, text, rights));
-            case NODE -> lookThrough(kind, new NodeRows(state, text, rights));
-            case INSTANCE -> lookThrough(kind, new InstanceRows(state, text, rights));
-            case SESSION -> lookThrough(kind, new SessionRows(state, text, rights));
-            case KEY -> lookThrough(kind, new KeyRows(state, text, visibleKeys()));
-            case VALUE -> lookThrough(kind, new ValueRows(state, text, visibleKeys()));
+            case SERVICE -> scan(kind, new ServiceRows(state, text, authorizer));
+            case NODE -> scan(kind, new NodeRows(state, text, authorizer));
+            case INSTANCE -> scan(kind, new InstanceRows(state, text, authorizer));
+            case SESSION -> scan(kind, new SessionRows(state, text, authorizer));
+            case KEY -> scan(kind, new KeyRows(state, text, visibleKeys()));
+            case VALUE -> scan(kind, new ValueRows(state, text, visibleKeys()));
         };
     }
 
     private VisibleKeys visibleKeys() {
-        return new VisibleKeys(rights.allowedNames(Resource.KEY, ofKeys));
+        return new VisibleKeys(authorizer.allowedNames(Resource.KEY, keyAccess));
     }
 
-    /** Looks through the rows of one kind; answers where the stretch ends when it does so among them. */
-    private <R> @Nullable Place lookThrough(Kind kind, Rows<R> of) {
-        Place from = question.stretch().from();
+    /** Scans the rows of one kind. Returns the end of the range if it lies among them. */
+    private <R> @Nullable Place scan(Kind kind, Rows<R> of) {
+        Place from = query.stretch().from();
         if (kind.compareTo(from.kind()) < 0) {
             return null;
         }
@@ -140,7 +141,7 @@ public final class Search {
     }
 
     private boolean isEnd(Kind kind, byte[] key) {
-        Place to = question.stretch().to();
+        Place to = query.stretch().to();
         return rows >= bounds.rows() || valueBytes >= bounds.valueBytes() || (to != null && !to.isAfter(kind, key));
     }
 }

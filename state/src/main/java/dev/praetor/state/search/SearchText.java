@@ -5,7 +5,7 @@ import dev.praetor.state.kv.ByteSearch;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** The text that is looked for. ASCII letters count in any case. Takes a time that grows with what is looked through only. Immutable. */
+/** A search string, matched ignoring ASCII case, in time linear in the input. Immutable. */
 final class SearchText {
 
     private final int length;
@@ -29,7 +29,7 @@ final class SearchText {
         return letter >= 'A' && letter <= 'Z' ? (byte) (letter + ('a' - 'A')) : letter;
     }
 
-    /** How well a text fits; {@code null} when it does not have what is looked for. */
+    /** Returns the quality of the match, or {@code null} if there is none. */
     @Nullable
     Fit fit(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -37,10 +37,10 @@ final class SearchText {
     }
 
     /**
-     * How well bytes fit.
+     * Returns the quality of a match in bytes.
      *
-     * @param from where they begin
-     * @param place what {@link #find} says of them
+     * @param from the start offset
+     * @param place the result of {@link #find}
      */
     @Nullable
     Fit fit(byte[] in, int from, int place) {
@@ -53,7 +53,7 @@ final class SearchText {
         return beginsWord(in, place) ? Fit.WORD : Fit.INSIDE;
     }
 
-    /** The place where it fits best, of several such the first one; -1 when there is none. */
+    /** Returns the offset of the best match, the first among equals, or -1. */
     int find(byte[] in, int from) {
         int found = -1;
         int matched = 0;
@@ -76,7 +76,7 @@ final class SearchText {
         return found;
     }
 
-    /** The next place where it may begin. */
+    /** Returns the next offset where a match could start. */
     private int firstLetter(byte[] in, int from) {
         int at = from;
         while (at < in.length && in[at] != first && in[at] != firstAsCapital) {
@@ -85,7 +85,7 @@ final class SearchText {
         return at;
     }
 
-    /** Whether no letter or digit stands before a place; what is not ASCII counts as letters. */
+    /** Returns whether no letter or digit precedes an offset. Non-ASCII bytes count as letters. */
     private static boolean beginsWord(byte[] in, int place) {
         byte before = lower(in[place - 1]);
         return before >= 0 && !(before >= 'a' && before <= 'z') && !(before >= '0' && before <= '9');

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Services, by name and tag. One is visible with an instance on a node that is, as in the catalog's list, and so are its tags. */
+/**
+ * Searches services by name and tag. As in the catalog's list, a service and its tags are visible only through
+ * instances on visible nodes.
+ */
 record ServiceRows(StateSnapshot state, SearchText text, Authorizer rights, boolean allNodes)
         implements Rows<ServiceSummary> {
 
@@ -79,7 +82,7 @@ record ServiceRows(StateSnapshot state, SearchText text, Authorizer rights, bool
         return tags;
     }
 
-    /** The instances of a service, in just that spelling, on nodes that the caller may see. */
+    /** Iterates over the instances with exactly this service name on nodes that the caller may see. */
     private final class VisibleInstances {
 
         private final String name;

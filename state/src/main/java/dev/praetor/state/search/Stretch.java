@@ -8,19 +8,19 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of everything that one request looks through. Clients get it as a text that names only what they may see. A stretch with more matches than an
- * answer has room for is looked through again for the next answer, so that the best of it come first.
+ * The range that one request scans. Clients receive it as a cursor that contains only names they may see. If a range
+ * has more matches than fit on a page, the next request scans it again, so that its best matches come first.
  *
- * @param from where it begins
- * @param to before what it ends; {@code null} when nobody knows yet how far a request comes
- * @param last of its matches that were answered before; {@code null} when none was
+ * @param from the start
+ * @param to the exclusive end; {@code null} until a request has determined it
+ * @param last the last match already returned, or {@code null}
  */
 record Stretch(Place from, @Nullable Place to, @Nullable Ranked last) {
 
-    /** The first one, from the beginning on. */
+    /** The initial range. */
     static final Stretch FIRST = new Stretch(new Place(Kind.SERVICE, Bytes.EMPTY), null, null);
 
-    /** The place of a match among all matches of a stretch. */
+    /** The rank of a match within a range. */
     record Ranked(Fit fit, Place place) implements Comparable<Ranked> {
 
         @Override
@@ -31,10 +31,10 @@ record Stretch(Place from, @Nullable Place to, @Nullable Ranked last) {
     }
 
     /**
-     * The stretch that a client names.
+     * Parses a client's cursor.
      *
-     * @param text as {@link #text} made it; empty for the first one
-     * @throws IllegalArgumentException when it is something else, with a message for the client
+     * @param text the output of {@link #text}; empty for the first request
+     * @throws IllegalArgumentException with a message for the client if it is invalid
      */
     static Stretch parse(String text) {
         if (text.isEmpty()) {

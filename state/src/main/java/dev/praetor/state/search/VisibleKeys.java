@@ -5,21 +5,21 @@ import dev.praetor.state.table.Scope;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Passes over the keys that the caller may not see, as many as a rule hides at once. Goes forwards only. Used by one search. */
+/** Skips hidden keys, a whole range at a time. Moves forward only. Used by one search. */
 final class VisibleKeys {
 
     private static final byte[] SCOPE = Scope.LOCAL.prefix();
 
     private final AllowedNames allowed;
 
-    /** Rows from the last visible one to before this one are visible; {@code null} when all behind it are. */
+    /** The exclusive end of the current visible range; {@code null} if it is unbounded. */
     private byte @Nullable [] end = new byte[0];
 
     VisibleKeys(AllowedNames allowed) {
         this.allowed = allowed;
     }
 
-    /** Where the name of a key begins in that of its row. */
+    /** Returns the offset of the KV key within a row key. */
     static int nameStart() {
         return SCOPE.length;
     }

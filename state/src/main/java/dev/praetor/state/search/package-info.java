@@ -1,4 +1,4 @@
-/** Looks for a text in the whole state, a bounded part of it at a time. */
+/** Paginated text search over the whole state. */
 @NullMarked
 package dev.praetor.state.search;
 

@@ -10,15 +10,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Which locks were lost to the end of a session rather than released (semantics.md row 2.9). */
+/** Finds the locks that were lost because their session ended, rather than released (semantics.md row 2.9). */
 public final class LockDelays {
 
     private LockDelays() {}
 
-    /**
-     * The keys whose holder vanished, each with the delay its session asked for, as it is stored: not capped, always
-     * positive.
-     */
+    /** Returns the affected keys with their session's lock delay, which is positive and not yet capped. */
     public static Map<Bytes, Duration> from(ChangeSet changes) {
         Map<String, Duration> ended = new HashMap<>();
         Map<Bytes, Duration> delays = new LinkedHashMap<>();

@@ -2,7 +2,7 @@ package dev.praetor.state.session;
 
 import dev.praetor.state.table.RowForm;
 
-/** A session depends on a check of its node. */
+/** Links a session to a check that it depends on. */
 public record SessionCheck(String node, String checkId, String session) {
 
     static final RowForm<SessionCheck> FORM = RowForm.of(

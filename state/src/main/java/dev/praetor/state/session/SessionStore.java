@@ -17,7 +17,7 @@ import dev.praetor.state.table.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The writes of sessions within a transaction (semantics.md rows 3.1, 3.4 and 3.6). Runs on the apply thread. */
+/** Writes sessions within a transaction (semantics.md rows 3.1, 3.4 and 3.6). Runs on the apply thread. */
 public final class SessionStore {
 
     private final Transaction transaction;
@@ -27,9 +27,9 @@ public final class SessionStore {
     }
 
     /**
-     * Creates a session under the ID it carries.
+     * Creates a session with the given ID.
      *
-     * @throws Refusal before any write, when its node or a check it names does not exist or such a check is critical
+     * @throws Refusal before any write, if its node or one of its checks does not exist, or a check is critical
      */
     public void create(Session session) {
         if (session.id().isEmpty()) {
@@ -52,7 +52,7 @@ public final class SessionStore {
         new CheckStore(transaction).followSession(session, true);
     }
 
-    /** Writes a session with its own indexes, in place of one under the same ID: an archive's, or one just created. */
+    /** Stores a new or restored session with its own indexes, replacing any with the same ID. */
     public void write(Session session) {
         Session before = transaction.put(SessionTables.SESSIONS, session);
         if (before != null) {
@@ -71,7 +71,7 @@ public final class SessionStore {
         }
     }
 
-    /** A check that follows sessions need not be healthy: the session itself may be what heals it. */
+    /** A session check may be critical, because creating the session can make it pass. */
     private void requireHealthy(String node, String checkId) {
         HealthCheck check = CatalogReads.check(transaction, node, checkId);
         if (check == null) {
@@ -82,7 +82,7 @@ public final class SessionStore {
         }
     }
 
-    /** All checks that a session names, in the order in which they are looked at. */
+    /** Returns all checks of a session, in validation order. */
     private static List<String> checksOf(Session session) {
         List<String> all = new ArrayList<>();
         if (session.checks() != null) {
@@ -99,7 +99,7 @@ public final class SessionStore {
         return all;
     }
 
-    /** Ends a session with the queries bound to it, and frees or deletes the keys it holds; nothing happens when it does not exist. */
+    /** Destroys a session, if it exists. Deletes its prepared queries, and releases or deletes its locked keys. */
     public void destroy(String id) {
         Session session = transaction.remove(SessionTables.SESSIONS, SessionTables.sessionKey(id));
         if (session == null) {

@@ -7,19 +7,19 @@ import dev.praetor.state.table.Transaction;
 import java.util.List;
 
 /**
- * Gives records that an earlier version kept as they came with an archive a table of their own, as soon as this version has one: tokens and policies protect from
- * then on. All members of a cluster come to the same tables, as the outcome depends on the snapshot alone.
+ * Migrates snapshot records that an earlier version stored verbatim into the tables that this version has for them, so
+ * that tokens and policies take effect. The result depends only on the snapshot, so all servers agree.
  */
 final class Adoption {
 
     private Adoption() {}
 
     /**
-     * The tables of a snapshot, the same when there is nothing to adopt.
+     * Returns the migrated tables, or the same ones if there is nothing to migrate.
      *
-     * @param index that of the restore which brought the records
-     * @param complete whether that restore is over, so that the rows of Consul's index table are taken over too
-     * @throws StateException when a record is damaged
+     * @param index the index of the restore that brought the records
+     * @param complete whether that restore has finished, in which case Consul's index rows are migrated too
+     * @throws StateException if a record is corrupt
      */
     static List<TableVersion<?>> of(List<TableVersion<?>> tables, @Unsigned long index, boolean complete)
             throws StateException {

@@ -15,10 +15,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The rows of Consul's own index table, as its archives carry them (wire-rpc.md, record 16), made from what this
- * state knows.
- */
+/** Derives the rows of Consul's index table from the state, for snapshots (wire-rpc.md, record 16). */
 public final class ConsulIndexes {
 
     private static final String LOCAL = "peer.~:";

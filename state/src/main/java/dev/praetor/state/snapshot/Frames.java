@@ -9,13 +9,12 @@ import java.io.OutputStream;
 import java.util.zip.CRC32C;
 
 /**
- * The outer form of an internal snapshot: frames of a length (four bytes, the highest first), the CRC-32C of the
- * content (four bytes) and the content. A content is believed only when its sum is right, so nothing below has to
- * expect damage.
+ * The framing of an internal snapshot. A frame is a four-byte big-endian length, a four-byte CRC-32C and the content.
+ * Content is returned only if its checksum matches, so callers need not expect corruption.
  */
 final class Frames {
 
-    /** The longest content that is written or believed, in bytes: far above the largest row. */
+    /** The maximum content size in bytes, far above the largest row. */
     static final int LONGEST = 64 << 20;
 
     private Frames() {}
@@ -32,9 +31,9 @@ final class Frames {
     }
 
     /**
-     * Reads one frame. Memory grows with what is there, not with what the length claims.
+     * Reads one frame. Memory grows with the bytes actually read, not with the declared length.
      *
-     * @throws IOException when the stream ends early or the content is damaged
+     * @throws IOException if the frame is truncated or corrupt
      */
     static byte[] read(InputStream in) throws IOException {
         DataInputStream data = new DataInputStream(in);

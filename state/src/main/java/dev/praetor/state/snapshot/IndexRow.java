@@ -12,7 +12,9 @@ record IndexRow(String key, @Unsigned long value) {
 
     private static final MsgpackFields FIELDS = new MsgpackFields(List.of("Key", "Value"), List.of(0, 1));
 
-    /** @throws dev.praetor.model.wire.MsgpackException when the bytes are no such row */
+    /**
+     * @throws dev.praetor.model.wire.MsgpackException if the row is malformed
+     */
     static IndexRow read(Bytes row) {
         MsgpackReader in = new MsgpackReader(row.array());
         String key = "";

@@ -18,11 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The whole state as the snapshot of the log: every table, and how its indexes count. Equal states give equal bytes.
+ * Reads and writes the Raft snapshot, which holds every table and the index offset and floor. Equal states produce
+ * equal bytes.
  *
- * <p>A stream of {@link Frames}: first the format's name, version, index, offset and floor; then for each table one
- * that names it, followed by frames of rows and an empty one; when a restore is under way the same for what it has
- * brought; at the end one that counts all rows. Only one frame of rows is in memory at a time.
+ * <p>The format is a stream of {@link Frames}. The first holds the format name, version, index, offset and floor. Each
+ * table has a header frame, frames of rows and an empty frame. A restore in progress follows in the same way, and the
+ * last frame holds the total row count. Only one frame of rows is in memory at a time.
  */
 public final class InternalSnapshot {
 
@@ -99,10 +100,9 @@ public final class InternalSnapshot {
     }
 
     /**
-     * Reads a state; leaves the stream open behind it.
+     * Reads a state and leaves the stream open.
      *
-     * @throws IOException when the stream breaks or is cut off, is damaged, or was written by a newer version;
-     *     nothing of it is usable then
+     * @throws IOException if the stream fails, or the snapshot is truncated, corrupt or from a newer version
      */
     public static StateSnapshot read(InputStream in) throws IOException {
         try {

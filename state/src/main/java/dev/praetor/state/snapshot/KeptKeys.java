@@ -7,9 +7,8 @@ import dev.praetor.state.table.KeyBuilder;
 import java.util.List;
 
 /**
- * What tells kept records of one type from each other: their ID or name, as Consul's own tables have it. Records of a
- * type of which there is only one have the empty key. All may throw
- * {@link dev.praetor.model.wire.MsgpackException} when a value is not of its type's form.
+ * Extracts the key of a kept record: its ID or name, as in Consul's tables. Singleton types have the empty key. All
+ * methods throw {@link dev.praetor.model.wire.MsgpackException} for a malformed value.
  */
 final class KeptKeys {
 
@@ -54,7 +53,7 @@ final class KeptKeys {
         return Bytes.EMPTY;
     }
 
-    /** By peer and service; before Consul 1.13 there was no peer, and the name stood one level higher. */
+    /** Keyed by peer and service. Before Consul 1.13 there was no peer, and the name was one level higher. */
     private static Bytes virtualAddress(Bytes value) {
         String old = text(value, "Service", NAME);
         return parts(text(value, "Service", "Peer"), old.isEmpty() ? text(value, "Service", "ServiceName", NAME) : old);
@@ -81,7 +80,7 @@ final class KeptKeys {
         return Bytes.wrap(key.build());
     }
 
-    /** A text within a struct, by the names that lead to it; empty when it is not there. */
+    /** Returns the string at a path within a struct, or an empty string. */
     private static String text(Bytes value, String... path) {
         MsgpackReader in = new MsgpackReader(value.array());
         for (String name : path) {

@@ -3,7 +3,7 @@ package dev.praetor.state.snapshot;
 import dev.praetor.model.wire.MsgpackException;
 import java.util.Arrays;
 
-/** Finds a field of a protobuf message without knowing the message (protobuf's encoding guide). */
+/** Extracts a field from a protobuf message without its schema (see protobuf's encoding guide). */
 final class ProtobufField {
 
     private static final int VARINT = 0;
@@ -19,9 +19,9 @@ final class ProtobufField {
     }
 
     /**
-     * The content of the first field with a number that holds text, bytes or a message; empty when there is none.
+     * Returns the first length-delimited field with this number, or an empty array.
      *
-     * @throws MsgpackException when the bytes are no message
+     * @throws MsgpackException if the message is malformed
      */
     static byte[] first(byte[] message, int number) {
         return new ProtobufField(message).find(number);
@@ -40,7 +40,7 @@ final class ProtobufField {
         return new byte[0];
     }
 
-    /** How many bytes belong to the value at hand; a varint is taken at once. */
+    /** Returns the length of the current value. A varint is consumed immediately and has length 0. */
     private int length(int form) {
         long length = switch (form) {
             case VARINT -> {

@@ -30,14 +30,12 @@ import dev.praetor.state.table.Transaction;
 import java.util.List;
 
 /**
- * Makes rows of an archive's records, exactly as they stand there: with the indexes they had. What has no table of its
- * own yet is kept as it is. Owned by whoever restores.
+ * Loads snapshot records into tables, preserving their indexes. Records without a table are kept verbatim. Not
+ * thread-safe.
  */
 final class RecordReader {
 
-    /**
-     * No log gets this far; indexes above it are damage, and would leave no room for those to come.
-     */
+    /** No real log gets this far. A higher index indicates corruption and would leave no room for later ones. */
     static final @Unsigned long HIGHEST_INDEX = 1L << 62;
 
     private static final MsgpackFields HEADER = new MsgpackFields(List.of("LastIndex"), List.of(0));
@@ -91,7 +89,7 @@ final class RecordReader {
             case TOMBSTONE -> tombstone(DirEntryCodec.INSTANCE.readMsgpack(in));
             case SESSION -> session(SessionCodec.INSTANCE.readMsgpack(in));
             case COORDINATES -> coordinates(in);
-            // What other servers were in the midst of writing never came to pass.
+            // Chunked writes that were in progress were never applied.
             case CHUNKING_STATE -> in.skip();
             case INDEX -> index(value);
             default -> {
@@ -110,7 +108,7 @@ final class RecordReader {
         tables.put(table, row);
     }
 
-    /** Makes rows of records that an earlier version kept as they were, as it had no table for them. */
+    /** Migrates records that an earlier version kept verbatim because it had no table for them. */
     void adopt(RecordType type) throws StateException {
         List<KeptRecord> kept = tables.table(KeptTables.KEPT)
                 .rows()

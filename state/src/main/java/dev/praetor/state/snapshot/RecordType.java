@@ -4,7 +4,7 @@ import dev.praetor.state.Tables;
 import dev.praetor.state.table.Table;
 import org.jspecify.annotations.Nullable;
 
-/** The types of record in an archive's state, in the order in which they are written (wire-rpc.md section 8.2). */
+/** The snapshot record types, in the order in which they are written (wire-rpc.md section 8.2). */
 public enum RecordType {
     SERVICE_VIRTUAL_IP(32, "ServiceVirtualIP"),
     FREE_VIRTUAL_IP(33, "FreeVirtualIP"),
@@ -32,10 +32,10 @@ public enum RecordType {
     PEERING_TRUST_BUNDLE(38, "PeeringTrustBundle"),
     PEERING_SECRET(40, "PeeringSecret"),
     RESOURCE(42, "Resource"),
-    /** The pieces of large log entries that were under way; always written empty. */
+    /** The chunks of large log entries in progress; always written empty. */
     CHUNKING_STATE(29, "ChunkingState");
 
-    /** From here on the types of Consul Enterprise. */
+    /** The first type number of Consul Enterprise. */
     private static final int ENTERPRISE = 64;
 
     private static final @Nullable RecordType[] BY_NUMBER = byNumber();
@@ -43,14 +43,16 @@ public enum RecordType {
     private final int number;
     private final String shownName;
 
-    @SuppressWarnings("ImmutableEnumChecker") // a table's definition: its rows are elsewhere
+    @SuppressWarnings("ImmutableEnumChecker") // a table definition holds no rows
     private final @Nullable Table<?> table;
 
     RecordType(int number, String shownName) {
         this(number, shownName, null);
     }
 
-    /** @param table whose rows are the records, in the very form that they have in the archive */
+    /**
+     * @param table the table whose rows have exactly the encoding of these records
+     */
     RecordType(int number, String shownName, @Nullable Table<?> table) {
         this.number = number;
         this.shownName = shownName;
@@ -75,16 +77,16 @@ public enum RecordType {
         return shownName;
     }
 
-    /** The table whose rows are just the records of this type; {@code null} for types that are more, or have no table. */
+    /** Returns the table whose rows map one-to-one to these records, or {@code null} if there is none. */
     @Nullable
     Table<?> table() {
         return table;
     }
 
     /**
-     * The type of a number.
+     * Returns the type with this number.
      *
-     * @throws StateException in Consul's words when there is none
+     * @throws StateException with Consul's message if it is unknown
      */
     public static RecordType of(int number) throws StateException {
         RecordType type = BY_NUMBER[number & 0xff];

@@ -9,8 +9,8 @@ import dev.praetor.state.table.Transaction;
 import java.util.Arrays;
 
 /**
- * A restore that is under way, taking its steps one after the other. What they bring stays apart from the visible
- * state until the last one. Owned by the apply thread.
+ * Applies the steps of a restore in progress. The restored data stays invisible until the last step. Owned by the apply
+ * thread.
  */
 public final class Restoration {
 
@@ -29,9 +29,9 @@ public final class Restoration {
     }
 
     /**
-     * Begins a restore with its first step.
+     * Starts a restore.
      *
-     * @throws Refusal when the header is none
+     * @throws Refusal if the header is invalid
      */
     public static Restoration begin(RestoreRequest request) {
         Transaction tables = new Transaction(StateSnapshot.empty().tables());
@@ -44,14 +44,14 @@ public final class Restoration {
         return new Restoration(request.id(), tables, records, 1, Bytes.EMPTY);
     }
 
-    /** Goes on with a restore of which a snapshot tells. */
+    /** Resumes a restore that was saved in a Raft snapshot. */
     public static Restoration resume(Staging staging) {
         Transaction tables = new Transaction(staging.tables());
         return new Restoration(
                 staging.id(), tables, new RecordReader(tables, staging.index()), staging.next(), staging.part());
     }
 
-    /** What it has brought so far. */
+    /** Returns the data restored so far. */
     public Staging staging() {
         return new Staging(id, next, records.index(), part, tables.freeze());
     }
@@ -61,9 +61,9 @@ public final class Restoration {
     }
 
     /**
-     * Takes a step that brings records.
+     * Applies a step that carries records.
      *
-     * @throws Refusal when it does not follow the last step or is damaged; the restore cannot go on then
+     * @throws Refusal if it is out of sequence or corrupt, after which the restore cannot continue
      */
     public void take(RestoreRequest request) {
         requireNext(request);
@@ -86,10 +86,10 @@ public final class Restoration {
     }
 
     /**
-     * Ends it.
+     * Completes the restore.
      *
-     * @return the restored state, whose index is the highest that it has shown
-     * @throws Refusal when a step is missing
+     * @return the restored state, with the highest index found in it
+     * @throws Refusal if a step is missing
      */
     public StateSnapshot finish(RestoreRequest request) {
         requireNext(request);

@@ -9,8 +9,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the state of an archive into the steps of a restore, each small enough for an entry of the log. Only the step at
- * hand is in memory. Owned by one thread.
+ * Splits a snapshot's state into restore steps that each fit in a log entry. Only the current step is held in memory.
+ * Not thread-safe.
  */
 public final class RestoreSteps {
 
@@ -24,16 +24,18 @@ public final class RestoreSteps {
     private byte @Nullable [] held;
     private boolean over;
 
-    /** @param id names the restore, unlike any other */
+    /**
+     * @param id a unique ID for the restore
+     */
     public RestoreSteps(String id, InputStream state) {
         this.id = id;
         this.state = new StateStream(state);
     }
 
     /**
-     * The next step; null after the one that commits.
+     * Returns the next step, or null after the commit.
      *
-     * @throws StateException when the state is damaged
+     * @throws StateException if the state is corrupt
      */
     public @Nullable RestoreRequest next() throws IOException {
         if (ready.isEmpty() && !over) {
@@ -42,7 +44,7 @@ public final class RestoreSteps {
         return ready.poll();
     }
 
-    /** The step that gives the restore up wherever it is. */
+    /** Returns the step that aborts the restore. */
     public RestoreRequest abort() {
         return new RestoreRequest(id, RestoreRequest.ABORT, 0, null);
     }

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The end of a restore: the rows of Consul's index table become what this state knows in other forms; those about
- * features that are not built yet stay kept. No answer depends on them, as a restore raises a floor under all, but an
- * archive made later has them again.
+ * Finishes a restore by converting the rows of Consul's index table to this state's own bookkeeping. Rows for
+ * unimplemented features stay kept. No query result depends on them, because a restore raises the floor, but later
+ * snapshots include them again.
  */
 final class RestoredIndexes {
 
@@ -52,7 +52,7 @@ final class RestoredIndexes {
         this.highest = highest;
     }
 
-    /** The state of rows that are complete. */
+    /** Builds the state once all rows are loaded. */
     static StateSnapshot finish(Transaction tables, @Unsigned long highest) {
         new RestoredIndexes(tables, highest).takeRows();
         return StateSnapshot.of(highest, 0, 0, tables.freeze());
@@ -68,7 +68,7 @@ final class RestoredIndexes {
         tables.takeChanges();
     }
 
-    /** Takes over the rows whose features an earlier version did not have, and kept. */
+    /** Migrates the index rows that an earlier version kept verbatim. */
     static void adopt(Transaction tables, @Unsigned long highest) {
         RestoredIndexes indexes = new RestoredIndexes(tables, highest);
         indexes.takeKnown();
@@ -92,12 +92,12 @@ final class RestoredIndexes {
         }
     }
 
-    /** Whether a row lives on in another form. */
+    /** Converts a row and returns whether it was recognized. */
     private boolean take(Bytes value) {
         IndexRow row = IndexRow.read(value);
         String key = row.key();
         @Unsigned long index = row.value();
-        // Rows of Consul before 1.13 do not say that they are local.
+        // Before Consul 1.13, local rows had no prefix.
         String name = key.startsWith(LOCAL) ? key.substring(LOCAL.length()) : key;
         return take(name, Long.compareUnsigned(index, highest) > 0 ? highest : index);
     }

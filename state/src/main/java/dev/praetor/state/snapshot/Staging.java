@@ -6,18 +6,17 @@ import dev.praetor.state.table.TableVersion;
 import java.util.List;
 
 /**
- * A restore that is under way: what its steps have brought so far, unseen by any query. Part of the replicated state,
- * so that a member that takes over a snapshot in the middle of a restore ends it like all others. Immutable.
+ * The data of a restore in progress, invisible to queries. It is part of the replicated state, so a server that
+ * installs a Raft snapshot mid-restore finishes it like the others. Immutable.
  *
- * @param id names the restore
- * @param next the number of the step that comes next
- * @param index the highest index that the restored state has shown
- * @param part the beginning of a record whose rest has not come yet
- * @param tables a version of each table in the order of their positions
+ * @param id identifies the restore
+ * @param next the sequence number of the next step
+ * @param index the highest index seen in the restored data
+ * @param part the start of an incomplete record
+ * @param tables a version of each table, in position order
  */
 public record Staging(String id, long next, @Unsigned long index, Bytes part, List<TableVersion<?>> tables) {
 
-    /** The same with other tables. */
     Staging with(List<TableVersion<?>> others) {
         return new Staging(id, next, index, part, others);
     }

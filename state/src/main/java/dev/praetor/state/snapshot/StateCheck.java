@@ -6,10 +6,10 @@ import dev.praetor.state.table.Transaction;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Finds out before a restore whether the state of an archive can be restored, record by record. */
+/** Verifies, record by record, that a snapshot's state can be restored. */
 public final class StateCheck {
 
-    /** Rows are forgotten each time this many records were read. */
+    /** The loaded rows are discarded after this many records. */
     private static final int RECORDS = 1_000;
 
     /** Or this many bytes of records, whichever comes first. */
@@ -18,10 +18,10 @@ public final class StateCheck {
     private StateCheck() {}
 
     /**
-     * Reads a whole state, keeping nothing of it.
+     * Reads the whole state without retaining it.
      *
-     * @throws StateException with what is wrong with it
-     * @throws IOException when the source breaks
+     * @throws StateException if it is invalid
+     * @throws IOException if the stream fails
      */
     public static void check(InputStream state) throws IOException {
         StateStream stream = new StateStream(state);

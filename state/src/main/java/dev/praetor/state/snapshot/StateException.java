@@ -2,7 +2,7 @@ package dev.praetor.state.snapshot;
 
 import java.io.IOException;
 
-/** The state in an archive cannot be used: it is damaged or holds what this program does not know. The message says which. */
+/** Thrown if a snapshot's state is corrupt or contains unknown records. */
 public final class StateException extends IOException {
 
     private static final long serialVersionUID = 1;

@@ -11,12 +11,11 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the state of an archive apart into its header and its records, one at a time: nothing but the record at hand is
- * in memory. Owned by one thread.
+ * Splits a snapshot's state into its header and records. Only the current record is held in memory. Not thread-safe.
  */
 public final class StateStream {
 
-    /** The longest record that is believed, in bytes. */
+    /** The maximum record size in bytes. */
     public static final int LONGEST_RECORD = 32 << 20;
 
     private static final MsgpackFields NO_FIELDS = new MsgpackFields(List.of(), List.of());
@@ -30,15 +29,15 @@ public final class StateStream {
     private byte[] record = new byte[1024];
     private int length;
 
-    /** Refuses records of types that cannot be restored. */
+    /** Creates a stream that rejects record types that cannot be restored. */
     public StateStream(InputStream in) {
         this(in, null);
     }
 
     /**
-     * Takes records of any type, to look at them.
+     * Creates a stream that accepts any record type, for inspection.
      *
-     * @param names the name of a type by its number, for errors; {@code null} refuses types that cannot be restored
+     * @param names maps type numbers to names for errors; {@code null} rejects types that cannot be restored
      */
     public StateStream(InputStream in, @Nullable IntFunction<String> names) {
         this.in = in;
@@ -66,9 +65,9 @@ public final class StateStream {
     }
 
     /**
-     * The next record: its type byte and its value; null at the end.
+     * Returns the next record's type byte and value, or null at the end.
      *
-     * @throws StateException when the type is unknown, the record is cut off or is no msgpack
+     * @throws StateException if the type is unknown, or the record is truncated or invalid msgpack
      */
     public byte @Nullable [] next() throws IOException {
         length = 0;
@@ -101,7 +100,10 @@ public final class StateStream {
         }
     }
 
-    /** Takes one header with its bytes and answers how many values belong to it (wire-rpc.md section 3.1). */
+    /**
+     * Consumes one header and its payload, and returns the number of nested values that follow (wire-rpc.md section
+     * 3.1).
+     */
     private long one() throws IOException {
         int type = take();
         if ((type & 0xf0) == 0x80) {
@@ -185,7 +187,7 @@ public final class StateStream {
         }
     }
 
-    /** Makes room; memory grows with what is there, not with what a length claims. */
+    /** Grows the buffer with the bytes actually read, not with a declared length. */
     private void reserve(int more) throws StateException {
         if (length + more > LONGEST_RECORD) {
             throw new StateException("a record is longer than " + LONGEST_RECORD + " bytes");
@@ -195,7 +197,7 @@ public final class StateStream {
         }
     }
 
-    /** Whether there is a byte more. */
+    /** Returns whether another byte is available. */
     private boolean fill() throws IOException {
         if (at < end) {
             return true;

@@ -28,12 +28,12 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Writes a state as the state of an archive: a header, then records, only of types that a Consul knows and in its
- * order (wire-rpc.md section 8.2). The same state gives the same bytes. Owned by one thread.
+ * Writes the state of a user snapshot: a header, then records of only the types that Consul knows, in its order
+ * (wire-rpc.md section 8.2). Equal states produce equal bytes. Not thread-safe.
  */
 public final class StateStreamWriter {
 
-    /** Records are gathered up to about this many bytes before they are handed on. */
+    /** The approximate number of bytes buffered between writes. */
     private static final int FRAME = 64 << 10;
 
     private final StateSnapshot state;
@@ -55,7 +55,7 @@ public final class StateStreamWriter {
         writer.flush();
     }
 
-    /** The index that an archive of a state has: at least 1, as Consul's. */
+    /** Returns the index of a snapshot of this state: at least 1, as in Consul. */
     public static @Unsigned long index(StateSnapshot state) {
         return Math.max(1, state.index());
     }
@@ -162,7 +162,7 @@ public final class StateStreamWriter {
         }
     }
 
-    /** What this state knows of Consul's index table; where it knows nothing, what came with an archive. */
+    /** Writes Consul's index table, merging the derived rows with those kept from a restore. */
     private void indexes() throws IOException {
         SortedMap<String, Long> known = ConsulIndexes.of(state);
         Cursor<KeptRecord> cursor =

@@ -1,4 +1,4 @@
-/** The whole state as a stream of bytes. */
+/** Serialization of the state for Raft snapshots and user snapshots. */
 @NullMarked
 package dev.praetor.state.snapshot;
 

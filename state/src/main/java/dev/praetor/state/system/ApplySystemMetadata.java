@@ -9,7 +9,7 @@ import dev.praetor.state.command.Refusal;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** Writes or removes a fact about the whole cluster. Answers nothing. */
+/** Writes or deletes a system metadata entry. Returns nothing. */
 public final class ApplySystemMetadata implements CommandHandler<SystemMetadataRequest> {
 
     @Override

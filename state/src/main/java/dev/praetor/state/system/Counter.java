@@ -3,10 +3,10 @@ package dev.praetor.state.system;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.table.RowForm;
 
-/** A single number of the state, by name. */
+/** A named number in the state. */
 public record Counter(String name, @Unsigned long value) {
 
-    /** Up to which index key tombstones were reaped. */
+    /** The index up to which key tombstones have been reaped. */
     public static final String KEYS_FLOOR = "keys-floor";
 
     /** When a service last lost its last instance. */
@@ -15,10 +15,10 @@ public record Counter(String name, @Unsigned long value) {
     /** When a node was last removed. */
     public static final String NODE_EXTINCTION = "node-extinction";
 
-    /** Up to which index marks of vanished subjects were reaped. */
+    /** The index up to which the marks of deleted subjects have been reaped. */
     public static final String MARKS_FLOOR = "marks-floor";
 
-    /** When the first token with all rights was made; under this name in Consul's index table too. */
+    /** The index of the ACL bootstrap. Consul's index table uses the same name. */
     public static final String ACL_BOOTSTRAP = "acl-token-bootstrap";
 
     static final RowForm<Counter> FORM = RowForm.of(

@@ -4,7 +4,7 @@ import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
 
-/** Reads and raises the numbers of the state. */
+/** Reads and raises counters. */
 public final class Counters {
 
     private static final byte[] KEYS_FLOOR = SystemTables.counterKey(Counter.KEYS_FLOOR);
@@ -12,12 +12,12 @@ public final class Counters {
 
     private Counters() {}
 
-    /** The lowest index of an answer about keys that may have been deleted. */
+    /** Returns the minimum index of a result about keys that may have been deleted. */
     public static @Unsigned long keysFloor(StateReader state) {
         return value(state, KEYS_FLOOR);
     }
 
-    /** The lowest index of an answer about a subject without a mark. */
+    /** Returns the minimum index of a result about a subject without a mark. */
     public static @Unsigned long marksFloor(StateReader state) {
         return value(state, MARKS_FLOOR);
     }
@@ -27,7 +27,7 @@ public final class Counters {
         return value(state, SystemTables.counterKey(name));
     }
 
-    /** Raises a number; one that is higher already stays. */
+    /** Raises a counter, unless it is already higher. */
     public static void raise(Transaction transaction, String name, @Unsigned long value) {
         if (Long.compareUnsigned(get(transaction, name), value) < 0) {
             transaction.put(SystemTables.COUNTERS, new Counter(name, value));

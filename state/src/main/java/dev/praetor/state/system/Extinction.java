@@ -3,7 +3,7 @@ package dev.praetor.state.system;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.table.RowForm;
 
-/** A subject vanished: its mark may be reaped once nobody can remember a higher index than the floor. */
+/** Records that a subject was deleted. Its mark can be reaped once the floor is raised to cover it. */
 public record Extinction(@Unsigned long index, MarkKind kind, String name) {
 
     static final RowForm<Extinction> FORM = RowForm.of(

@@ -4,9 +4,9 @@ import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.table.RowForm;
 
 /**
- * The index of the last change of what one kind of query answers about one subject.
+ * The index at which the result of one kind of query about one subject last changed.
  *
- * @param name the subject, in lower case but for the ID of a session
+ * @param name the subject, in lowercase except for session IDs
  */
 public record Mark(MarkKind kind, String name, @Unsigned long index) {
 

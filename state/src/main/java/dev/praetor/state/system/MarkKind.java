@@ -8,7 +8,7 @@ import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.tree.OrderedTree;
 
-/** What a mark is about: a kind of query and its subject. The codes stand in snapshots and never change. */
+/** The kind of query that a mark tracks. The codes are stored in snapshots and must not change. */
 public enum MarkKind {
     /** The instances of a service, with their nodes. */
     INSTANCES('i'),
@@ -28,7 +28,7 @@ public enum MarkKind {
     NODE_SESSIONS('s'),
     /** The coordinates of a node. */
     NODE_COORDINATES('o'),
-    /** A session, by its ID as it stands. */
+    /** A session, by its exact ID. */
     SESSION('e'),
     /** The checks in one status. */
     STATUS('t'),
@@ -77,7 +77,7 @@ public enum MarkKind {
         };
     }
 
-    /** The name under which the checks in a status are a part of their table, for interests. */
+    /** Returns the pseudo-table name that interests use for the checks with a status. */
     public static String statusTable(String status) {
         return "checks/" + status;
     }

@@ -10,21 +10,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The indexes of queries about subjects. Every command ends by raising the marks of all subjects it touched to its
- * own index; a query answers the mark of its subject, and the rows of this table in a change set say which queries
- * are to be evaluated again. So an answer changes exactly when its index rises.
+ * Tracks query indexes per subject. Every command ends by raising the marks of the subjects it touched to its own
+ * index. A query returns its subject's mark, and the marks in a change set determine which queries to evaluate again. A
+ * result therefore changes exactly when its index increases.
  */
 public final class Marks {
 
     private Marks() {}
 
-    /** The index of the answer to one kind of query about a subject, which is in lower case. */
+    /** Returns the index for one kind of query about a lowercase subject. */
     public static @Unsigned long index(StateReader state, MarkKind kind, String name) {
         Mark mark = state.table(SystemTables.MARKS).rows().get(SystemTables.markKey(kind, name));
         return mark == null ? Counters.marksFloor(state) : mark.index();
     }
 
-    /** Raises a mark to the index of the command at hand, after the rows of the subject were written. */
+    /** Raises a mark to the current command's index. Call this after writing the subject's rows. */
     public static void raise(Transaction transaction, MarkKind kind, String name) {
         Mark present = transaction.table(SystemTables.MARKS).rows().get(SystemTables.markKey(kind, name));
         if (present != null && present.index() == transaction.index()) {
@@ -36,7 +36,7 @@ public final class Marks {
         }
     }
 
-    /** Sets the mark of a subject as an archive has it, unless it is higher already or there is no such subject. */
+    /** Sets a mark from a snapshot, unless it is already higher or the subject does not exist. */
     public static void restore(Transaction transaction, MarkKind kind, String subject, @Unsigned long index) {
         String name = Names.lower(subject);
         Mark present = transaction.table(SystemTables.MARKS).rows().get(SystemTables.markKey(kind, name));
@@ -55,7 +55,7 @@ public final class Marks {
         }
     }
 
-    /** Forgets the marks of subjects that vanished at or before an index and raises the floor to it instead. */
+    /** Removes the marks of subjects deleted at or before an index, and raises the floor to it. */
     public static void reap(Transaction transaction, @Unsigned long upTo) {
         List<Extinction> old = new ArrayList<>();
         Cursor<Extinction> extinctions =

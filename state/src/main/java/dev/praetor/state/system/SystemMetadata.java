@@ -18,25 +18,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Facts about the whole cluster by name, as Consul has them. Their rows are kept records, those that this program writes too: archives carry them that way, and
- * an older program finds nothing new in a snapshot of the log.
+ * Consul's cluster-wide system metadata. All entries, including those that Praetor writes, are stored as kept records.
+ * User snapshots carry them in that encoding, and older versions find no unknown table in a Raft snapshot.
  */
 public final class SystemMetadata {
 
-    /** The type of their records in archives (wire-rpc.md section 8.2). */
+    /** The snapshot record type (wire-rpc.md section 8.2). */
     private static final int TYPE = 31;
 
     private static final byte[] NO_SCOPE = {};
 
     private SystemMetadata() {}
 
-    /** The fact of a name. */
+    /** Returns the entry with this key, or null. */
     public static @Nullable SystemMetadataEntry get(StateReader state, String key) {
         KeptRecord row = state.table(KeptTables.KEPT).rows().get(rowKey(key));
         return row == null ? null : entry(row);
     }
 
-    /** The facts whose names begin with a text, in the order of their names. */
+    /** Returns the entries whose keys start with a prefix, in key order. */
     public static List<SystemMetadataEntry> beginningWith(StateReader state, String prefix) {
         byte[] terminated = rowKey(prefix);
         Cursor<KeptRecord> rows =
@@ -64,7 +64,7 @@ public final class SystemMetadata {
         transaction.remove(KeptTables.KEPT, rowKey(key));
     }
 
-    /** {@code null} for a record of an archive whose key alone is as it should be: nobody looked at the rest when it came. */
+    /** Returns {@code null} for a malformed record. A restore validates only the key. */
     private static @Nullable SystemMetadataEntry entry(KeptRecord row) {
         try {
             return MsgpackReader.decode(row.value().array(), SystemMetadataEntryCodec.INSTANCE);
@@ -77,7 +77,7 @@ public final class SystemMetadata {
         return new KeyBuilder(KeptTables.prefix(TYPE)).raw(recordKey(key)).build();
     }
 
-    /** As records that come with an archive are told apart. */
+    /** Uses the same key as records restored from a snapshot. */
     private static byte[] recordKey(String key) {
         return new KeyBuilder(NO_SCOPE).text(key).build();
     }

@@ -3,7 +3,7 @@ package dev.praetor.state.system;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Table;
 
-/** The tables that the state keeps about itself. */
+/** The state's bookkeeping tables. */
 public final class SystemTables {
 
     public static final Table<Mark> MARKS =

@@ -1,4 +1,4 @@
-/** What the state keeps about itself: indexes of subjects, extinctions, floors. */
+/** Bookkeeping: per-subject indexes, extinctions and floors. */
 @NullMarked
 package dev.praetor.state.system;
 

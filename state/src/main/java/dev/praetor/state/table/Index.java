@@ -3,7 +3,7 @@ package dev.praetor.state.table;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A further order of a table's rows. */
+/** A secondary index of a table. */
 public final class Index<R> {
 
     private final int position;
@@ -14,12 +14,12 @@ public final class Index<R> {
         this.key = key;
     }
 
-    /** Its place among the indexes of its table. */
+    /** Returns its position among the table's indexes. */
     int position() {
         return position;
     }
 
-    /** The key of a row, unlike that of any other row; null when the index leaves the row out. */
+    /** Returns a row's unique key, or null if the index omits the row. */
     byte @Nullable [] key(R row) {
         return key.apply(row);
     }

@@ -22,13 +22,13 @@ public final class KeyBuilder {
         this(Scope.LOCAL.prefix());
     }
 
-    /** Goes on from the beginning of a key, scope included; the array stays as it is. */
+    /** Starts from a copy of a key prefix that includes the scope. */
     public KeyBuilder(byte[] start) {
         bytes = Arrays.copyOf(start, start.length + 48);
         length = start.length;
     }
 
-    /** Appends a name without regard to its case, terminated. */
+    /** Appends a case-insensitive name, terminated. */
     public KeyBuilder name(String name) {
         int start = length;
         reserve(name.length() + 1);
@@ -45,7 +45,7 @@ public final class KeyBuilder {
         return this;
     }
 
-    /** Appends a text as it stands, terminated. */
+    /** Appends a case-sensitive string, terminated. */
     public KeyBuilder text(String text) {
         int start = length;
         reserve(text.length() + 1);
@@ -75,7 +75,7 @@ public final class KeyBuilder {
         return this;
     }
 
-    /** Appends bytes as they stand, unterminated: the last part of a key, or one of fixed length. */
+    /** Appends unterminated bytes, for the last part of a key or a part of fixed length. */
     public KeyBuilder raw(byte[] part) {
         reserve(part.length);
         System.arraycopy(part, 0, bytes, length, part.length);
@@ -83,7 +83,7 @@ public final class KeyBuilder {
         return this;
     }
 
-    /** Appends an unsigned number in eight bytes, the highest first. */
+    /** Appends an unsigned number as eight big-endian bytes. */
     public KeyBuilder number(long number) {
         reserve(Long.BYTES);
         for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {

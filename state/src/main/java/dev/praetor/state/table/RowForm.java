@@ -6,7 +6,7 @@ import dev.praetor.model.wire.MsgpackWriter;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** The form of a row in an internal snapshot: one or more msgpack values. Stateless. */
+/** The encoding of a row in a Raft snapshot: one or more msgpack values. Stateless. */
 public interface RowForm<R> {
 
     void write(R row, MsgpackWriter out);
@@ -14,16 +14,16 @@ public interface RowForm<R> {
     /**
      * Reads one row.
      *
-     * @throws dev.praetor.model.wire.MsgpackException when the input is no such row
+     * @throws dev.praetor.model.wire.MsgpackException if it is malformed
      */
     R read(MsgpackReader in);
 
-    /** The form that the model gives a record. */
+    /** Adapts a model codec. */
     static <R> RowForm<R> of(Codec<R> codec) {
         return of((row, out) -> codec.writeMsgpack(row, out), codec::readMsgpack);
     }
 
-    /** A form made of its two directions. */
+    /** Combines a writer and a reader. */
     static <R> RowForm<R> of(BiConsumer<R, MsgpackWriter> writer, Function<MsgpackReader, R> reader) {
         return new RowForm<>() {
             @Override

@@ -1,9 +1,6 @@
 package dev.praetor.state.table;
 
-/**
- * What the keys of every table begin with: admin partition, namespace and the peer that a row was imported from.
- * Today only the defaults exist.
- */
+/** The prefix of every row key: admin partition, namespace and source peer. Only the default scope is in use. */
 public record Scope(String partition, String namespace, String peer) {
 
     /** The default partition and namespace of this cluster itself. */
@@ -11,7 +8,7 @@ public record Scope(String partition, String namespace, String peer) {
 
     private static final byte[] LOCAL_PREFIX = {0};
 
-    /** The bytes that keys of the scope begin with; none is a prefix of another. For reading only. */
+    /** Returns the scope's key prefix, which the caller must not modify. No scope's prefix starts with another's. */
     public byte[] prefix() {
         if (equals(LOCAL)) {
             return LOCAL_PREFIX;

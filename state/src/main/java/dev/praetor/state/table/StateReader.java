@@ -1,6 +1,6 @@
 package dev.praetor.state.table;
 
-/** All tables, for reading: a published snapshot, or the state in the midst of a command. */
+/** Read access to all tables, in a published snapshot or within a transaction. */
 public interface StateReader {
 
     <R> TableReader<R> table(Table<R> table);

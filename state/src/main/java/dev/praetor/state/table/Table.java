@@ -7,9 +7,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a table is: its name, the key of a row and the further orders. It holds no rows. Immutable once it is declared.
- */
+/** The definition of a table: its name, primary key and secondary indexes. Holds no rows. Immutable once declared. */
 public final class Table<R> {
 
     private final int position;
@@ -20,10 +18,10 @@ public final class Table<R> {
     private final List<Index<R>> indexes = new ArrayList<>();
 
     /**
-     * @param position its place among all tables
-     * @param name as in interests, and in Consul's index table where it has one
-     * @param form of a row in snapshots of the log
-     * @param measure the index of a row, by which {@link dev.praetor.state.tree.OrderedTree#mark} answers
+     * @param position its position among all tables
+     * @param name used in interests and, where applicable, in Consul's index table
+     * @param form the row encoding in Raft snapshots
+     * @param measure a row's modify index, which {@link dev.praetor.state.tree.OrderedTree#mark} aggregates
      */
     public Table(int position, String name, RowForm<R> form, Function<R, byte[]> key, ToLongFunction<R> measure) {
         this.position = position;
@@ -33,7 +31,7 @@ public final class Table<R> {
         this.measure = measure;
     }
 
-    /** Declares a further order; only while the table itself is declared. */
+    /** Declares a secondary index. Call this only while declaring the table. */
     public Index<R> index(Function<R, byte @Nullable []> indexKey) {
         Index<R> index = new Index<>(indexes.size(), indexKey);
         indexes.add(index);
@@ -48,7 +46,7 @@ public final class Table<R> {
         return name;
     }
 
-    /** How a row is written down in snapshots of the log. */
+    /** Returns the row encoding in Raft snapshots. */
     public RowForm<R> form() {
         return form;
     }

@@ -9,7 +9,7 @@ public interface TableReader<R> {
     /** All rows by their key. */
     OrderedTree<R> rows();
 
-    /** The rows in a further order. */
+    /** Returns the rows by a secondary index. */
     OrderedTree<R> rows(Index<R> index);
 
     /** The index of the last command that changed a row, 0 for none. */

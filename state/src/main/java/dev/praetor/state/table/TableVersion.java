@@ -6,7 +6,7 @@ import dev.praetor.state.tree.OrderedTree;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A table at one moment. Immutable, for any thread. */
+/** An immutable version of a table. */
 public final class TableVersion<R> implements TableReader<R> {
 
     private final Table<R> table;

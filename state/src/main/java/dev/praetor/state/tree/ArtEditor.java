@@ -5,12 +5,11 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tree under change. Owned by one thread.
+ * A mutable view of a tree. Not thread-safe.
  *
- * <p>Each branch that it copies or makes carries its token; such a branch is reachable from this editor only, so
- * further changes are made in place. {@link #freeze()} publishes the present version and takes a new token, and with
- * it every branch becomes immutable. So the price of a change is the copying of its path, paid once for all changes
- * between two versions.
+ * <p>Each branch that the editor copies or creates carries its token. Only this editor can reach such a branch, so
+ * later changes happen in place. {@link #freeze()} publishes the current version and takes a new token, which makes
+ * every branch immutable. A path is therefore copied only once for all changes between two versions.
  */
 public final class ArtEditor<V> extends OrderedTree<V> {
 
@@ -21,7 +20,7 @@ public final class ArtEditor<V> extends OrderedTree<V> {
     private int size;
     private Owner owner = new Owner();
 
-    /** The present version when it is published already. */
+    /** The current version, if it has been published. */
     private @Nullable ArtTree<V> frozen;
 
     ArtEditor(ArtTree<V> tree) {
@@ -42,7 +41,7 @@ public final class ArtEditor<V> extends OrderedTree<V> {
         return tree;
     }
 
-    /** Goes on from another version, usually an earlier one of this editor: what was changed since is undone. */
+    /** Resets to another version, usually an earlier one, discarding all later changes. */
     public void reset(ArtTree<V> tree) {
         owner = new Owner();
         root = tree.root();
@@ -109,18 +108,18 @@ public final class ArtEditor<V> extends OrderedTree<V> {
         return value(leaf);
     }
 
-    /** A branch over what is left of an old one and a new leaf, whose key leaves the old prefix after some bytes. */
+    /** Splits a branch whose prefix diverges from a new leaf's key after {@code matched} bytes. */
     private Inner split(Inner old, int matched, Leaf added, int depth, long mark) {
         Inner lower = old.owner == owner ? old : old.copy(owner);
         Inner upper = InnerSorted.small(owner, Arrays.copyOf(old.prefix, matched), Math.max(old.mark, mark));
         byte next = old.prefix[matched];
         lower.prefix = rest(old.prefix, matched + 1);
         upper.add(next, lower);
-        hang(upper, added, depth + matched);
+        attach(upper, added, depth + matched);
         return upper;
     }
 
-    /** A branch over two leaves that share the bytes before a depth and perhaps some after it. */
+    /** Creates a branch for two leaves whose keys share at least {@code depth} bytes. */
     private Inner fork(Leaf old, Leaf added, int depth, long mark) {
         int limit = Math.min(old.key.length, added.key.length);
         int shared = depth;
@@ -129,12 +128,12 @@ public final class ArtEditor<V> extends OrderedTree<V> {
         }
         byte[] prefix = shared == depth ? NO_BYTES : Arrays.copyOfRange(added.key, depth, shared);
         Inner branch = InnerSorted.small(owner, prefix, Math.max(Reads.markOf(old, measure), mark));
-        hang(branch, old, shared);
-        hang(branch, added, shared);
+        attach(branch, old, shared);
+        attach(branch, added, shared);
         return branch;
     }
 
-    private static void hang(Inner branch, Leaf leaf, int depth) {
+    private static void attach(Inner branch, Leaf leaf, int depth) {
         if (leaf.key.length == depth) {
             branch.leaf = leaf;
             return;
@@ -142,7 +141,7 @@ public final class ArtEditor<V> extends OrderedTree<V> {
         branch.add(leaf.key[depth], leaf);
     }
 
-    /** Removes an entry, and answers its value. */
+    /** Removes an entry and returns its value. */
     public @Nullable V remove(byte[] key) {
         Leaf found = Reads.find(root, key);
         if (found == null) {
@@ -161,7 +160,7 @@ public final class ArtEditor<V> extends OrderedTree<V> {
             depth += own.prefix.length;
             if (depth == key.length) {
                 own.leaf = null;
-                tidy(own, parent, via);
+                collapse(own, parent, via);
                 return value(found);
             }
             grandparent = parent;
@@ -179,12 +178,12 @@ public final class ArtEditor<V> extends OrderedTree<V> {
         if (holder != parent) {
             link(grandparent, viaGrandparent, holder);
         }
-        tidy(holder, grandparent, viaGrandparent);
+        collapse(holder, grandparent, viaGrandparent);
         return value(found);
     }
 
-    /** Replaces a branch that holds only one thing by that thing. */
-    private void tidy(Inner branch, @Nullable Inner parent, byte via) {
+    /** Collapses a branch that has only one child or only a leaf. */
+    private void collapse(Inner branch, @Nullable Inner parent, byte via) {
         if (branch.count == 0 && branch.leaf != null) {
             link(parent, via, branch.leaf);
             return;
@@ -206,7 +205,7 @@ public final class ArtEditor<V> extends OrderedTree<V> {
         }
     }
 
-    /** The branch itself when it may be changed, else a copy that has taken its place. */
+    /** Returns the branch if this editor owns it, otherwise replaces it with an owned copy. */
     private Inner own(Inner branch, @Nullable Inner parent, byte via) {
         if (branch.owner == owner) {
             return branch;

@@ -5,10 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A walk over entries in the order of their keys. Owned by its caller. One over an editor is good until the editor
- * changes.
- */
+/** An iterator over entries in key order. Not thread-safe. A cursor over an editor is valid until the next change. */
 public final class Cursor<V> {
 
     /** The slot of a branch that is not entered yet. */
@@ -43,7 +40,7 @@ public final class Cursor<V> {
         return cursor;
     }
 
-    /** Goes on with the entries of the whole tree from a bound on, whatever the walk began with. */
+    /** Repositions at the first entry at or after a bound, dropping any prefix restriction. */
     public void seek(byte[] bound) {
         depth = 0;
         pending = null;
@@ -78,7 +75,7 @@ public final class Cursor<V> {
         }
     }
 
-    /** Goes to the next entry, the first one at the beginning. False, and nothing to read, after the last one. */
+    /** Advances to the next entry, or to the first on the initial call. Returns false at the end. */
     public boolean next() {
         if (pending != null) {
             current = pending;
@@ -115,7 +112,7 @@ public final class Cursor<V> {
         return false;
     }
 
-    /** The key at hand, for reading only. */
+    /** Returns the current key, which the caller must not modify. */
     public byte[] key() {
         return here().key;
     }

@@ -3,12 +3,10 @@ package dev.praetor.state.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A branch of a tree: what all keys below share at this depth, at most one entry that ends here, and a child for each
- * next byte.
+ * An inner node: a shared key prefix, at most one entry that ends here, and a child per next byte.
  *
- * <p>Owned by the editor whose token is {@link #owner}: only that editor changes it, and only while the token is its
- * current one. A node with another or an older token is immutable, since a published tree may hold it. Children are
- * visited by slots, which come in the order of their bytes.
+ * <p>Only the editor whose current token is {@link #owner} may modify it. A node with any other token is immutable,
+ * because a published tree may hold it. Children are addressed by slots, which are in byte order.
  */
 abstract sealed class Inner extends Node permits InnerSorted, Inner48, Inner256 {
 
@@ -26,7 +24,7 @@ abstract sealed class Inner extends Node permits InnerSorted, Inner48, Inner256 
      */
     long mark;
 
-    /** How many children there are; the leaf is none. */
+    /** The number of children, excluding the leaf. */
     int count;
 
     Inner(Owner owner, byte[] prefix, @Nullable Leaf leaf, long mark) {
@@ -41,10 +39,10 @@ abstract sealed class Inner extends Node permits InnerSorted, Inner48, Inner256 
     /** Replaces the child of a byte that has one. */
     abstract void replace(byte next, Node child);
 
-    /** Adds a child for a byte that has none: this node, or a larger one that takes its place. */
+    /** Adds a child for an unused byte. Returns this node or its larger replacement. */
     abstract Inner add(byte next, Node child);
 
-    /** Removes the child of a byte that has one: this node, or a smaller one that takes its place. */
+    /** Removes an existing child. Returns this node or its smaller replacement. */
     abstract Inner remove(byte next);
 
     abstract Inner copy(Owner newOwner);

@@ -2,7 +2,7 @@ package dev.praetor.state.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/** A branch with a place for a child of every byte. A slot is the byte itself. */
+/** A branch with an array element for every byte. A slot is the byte itself. */
 final class Inner256 extends Inner {
 
     private static final int SHRINK_BELOW = 38;

@@ -8,7 +8,7 @@ final class InnerSorted extends Inner {
     private static final int SMALL = 4;
     private static final int LARGE = 16;
 
-    /** Lower than where it grew from, so that one entry that comes and goes does not convert it each time. */
+    /** Below the growth threshold, so that adding and removing one entry does not resize the node each time. */
     private static final int SHRINK_BELOW = 4;
 
     private final byte[] bytes;
@@ -32,7 +32,7 @@ final class InnerSorted extends Inner {
         return new InnerSorted(owner, prefix, null, mark, SMALL);
     }
 
-    /** What is left of a larger branch. */
+    /** Creates an empty 16-child branch to replace a larger one that is shrinking. */
     static InnerSorted large(Inner source) {
         return new InnerSorted(source.owner, source.prefix, source.leaf, source.mark, LARGE);
     }

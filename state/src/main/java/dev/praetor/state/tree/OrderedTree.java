@@ -5,8 +5,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries ordered by the unsigned bytes of their keys, for reading: a published tree, or the present state of an
- * editor. Any byte string is a key, also the empty one and one that another key begins with.
+ * Read access to entries in unsigned byte order, in a published tree or an editor. Any byte string is a valid key,
+ * including the empty one and prefixes of other keys.
  */
 public abstract sealed class OrderedTree<V> permits ArtTree, ArtEditor {
 
@@ -21,7 +21,7 @@ public abstract sealed class OrderedTree<V> permits ArtTree, ArtEditor {
         return value(Reads.find(root(), key));
     }
 
-    /** The value of the key that is the one array followed by the other, found without joining them. */
+    /** Looks up the concatenation of two arrays without joining them. */
     public final @Nullable V get(byte[] head, byte[] tail) {
         return value(Reads.find(root(), head, tail));
     }
@@ -41,7 +41,7 @@ public abstract sealed class OrderedTree<V> permits ArtTree, ArtEditor {
         return Reads.cover(root(), prefix) != null;
     }
 
-    /** How many of the first bytes of a key some entry's key begins with. */
+    /** Returns the length of the longest prefix of {@code key} that some entry's key starts with. */
     public final int shared(byte[] key) {
         return Reads.shared(root(), key);
     }
@@ -63,9 +63,8 @@ public abstract sealed class OrderedTree<V> permits ArtTree, ArtEditor {
     }
 
     /**
-     * At least the highest measure of all entries whose key begins with a prefix, in steps of the prefix's length; 0
-     * when there is none. It is exact but for entries that were removed or replaced since: their measures may still
-     * count.
+     * Returns an upper bound on the measures of the entries under a prefix, or 0 if there are none, in time linear in
+     * the prefix length. The bound is exact except that removed or replaced entries may still contribute.
      */
     public final long mark(byte[] prefix) {
         return Reads.mark(root(), prefix, measure());

@@ -1,4 +1,4 @@
 package dev.praetor.state.tree;
 
-/** The token of an editor for the changes between two versions; told apart by identity. */
+/** An editor's token for the changes between two versions, compared by identity. */
 final class Owner {}

@@ -63,7 +63,7 @@ final class Reads {
         return node instanceof Leaf leaf && leaf.startsWith(prefix) ? leaf : null;
     }
 
-    /** How many of the first bytes of a key some key below the root begins with. */
+    /** Returns the length of the longest prefix of {@code key} that some key under the root starts with. */
     static int shared(@Nullable Node root, byte[] key) {
         Node node = root;
         int depth = 0;

@@ -6,9 +6,9 @@ import dev.praetor.model.txn.TxnOp;
 interface Operation {
 
     /**
-     * Runs it and adds its results, if it has any.
+     * Runs the operation and adds any results.
      *
-     * @throws dev.praetor.state.command.Refusal with the text of its error when it fails
+     * @throws dev.praetor.state.command.Refusal if it fails
      */
     void run(TxnOp operation, TxnResults results);
 }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the operations of a transaction one after another, also past failures, so that all errors are told at once. */
+/** Runs the operations of a transaction in order, continuing after failures so that all errors are reported. */
 final class Operations {
 
     private Operations() {}

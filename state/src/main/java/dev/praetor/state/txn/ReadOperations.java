@@ -16,7 +16,7 @@ import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.table.StateReader;
 import org.jspecify.annotations.Nullable;
 
-/** The reading verbs of a transaction (http-api.md section 2.5.1), in a snapshot or in the midst of a command. */
+/** The read verbs of a transaction (http-api.md section 2.5.1), on a snapshot or within a command. */
 final class ReadOperations {
 
     private static final String GET = "get";
@@ -27,9 +27,7 @@ final class ReadOperations {
         this.state = state;
     }
 
-    /**
-     * Runs an operation if it reads; false, and nothing done, when it writes. The first family that is present counts.
-     */
+    /** Runs a read operation, or returns false for a write. The first operation type that is set applies. */
     boolean run(TxnOp operation, TxnResults results) {
         if (operation.kv() != null) {
             return key(operation.kv(), results);
@@ -52,25 +50,25 @@ final class ReadOperations {
     }
 
     private boolean key(TxnKVOp operation, TxnResults results) {
-        DirEntry asked = operation.dirEnt();
-        DirEntry present = KeyReads.get(state, asked.key());
+        DirEntry requested = operation.dirEnt();
+        DirEntry present = KeyReads.get(state, requested.key());
         switch (operation.verb()) {
-            case GET -> results.add(of(require(present, "", asked.key())));
-            case "get-or-empty" -> results.add(present == null ? withoutValue(asked) : of(present));
-            case "get-tree" -> results.addRange(KeyRange.of(state, asked.key()));
+            case GET -> results.add(of(require(present, "", requested.key())));
+            case "get-or-empty" -> results.add(present == null ? withoutValue(requested) : of(present));
+            case "get-tree" -> results.addRange(KeyRange.of(state, requested.key()));
             case "check-session" -> {
-                DirEntry held = require(present, "failed to check session, ", asked.key());
-                requireSession(held, asked);
+                DirEntry held = require(present, "failed to check session, ", requested.key());
+                requireSession(held, requested);
                 results.add(withoutValue(held));
             }
             case "check-index" -> {
-                DirEntry entry = require(present, "failed to check index, ", asked.key());
-                requireIndex(entry, asked);
+                DirEntry entry = require(present, "failed to check index, ", requested.key());
+                requireIndex(entry, requested);
                 results.add(withoutValue(entry));
             }
             case "check-not-exists" -> {
                 if (present != null) {
-                    throw new Refusal("key " + quoted(asked.key()) + " exists");
+                    throw new Refusal("key " + quoted(requested.key()) + " exists");
                 }
             }
             default -> {
@@ -87,29 +85,29 @@ final class ReadOperations {
         return present;
     }
 
-    private static void requireSession(DirEntry present, DirEntry asked) {
-        if (!present.session().equals(asked.session())) {
-            throw new Refusal("failed session check for key " + quoted(asked.key()) + ", current session "
-                    + GoQuote.quote(present.session()) + " != " + GoQuote.quote(asked.session()));
+    private static void requireSession(DirEntry present, DirEntry requested) {
+        if (!present.session().equals(requested.session())) {
+            throw new Refusal("failed session check for key " + quoted(requested.key()) + ", current session "
+                    + GoQuote.quote(present.session()) + " != " + GoQuote.quote(requested.session()));
         }
     }
 
-    private static void requireIndex(DirEntry present, DirEntry asked) {
+    private static void requireIndex(DirEntry present, DirEntry requested) {
         long current = present.raftIndex().modifyIndex();
-        long expected = asked.raftIndex().modifyIndex();
+        long expected = requested.raftIndex().modifyIndex();
         if (current != expected) {
-            throw new Refusal("failed index check for key " + quoted(asked.key()) + ", current modify index "
+            throw new Refusal("failed index check for key " + quoted(requested.key()) + ", current modify index "
                     + Long.toUnsignedString(current) + " != " + Long.toUnsignedString(expected));
         }
     }
 
     /** The node named by its ID, else by its name. */
-    Node node(Node asked) {
-        Node present = asked.id().isEmpty()
-                ? CatalogReads.node(state, asked.node())
-                : CatalogReads.nodeById(state, asked.id());
+    Node node(Node requested) {
+        Node present = requested.id().isEmpty()
+                ? CatalogReads.node(state, requested.node())
+                : CatalogReads.nodeById(state, requested.id());
         if (present == null) {
-            throw new Refusal("node " + GoQuote.quote(asked.node()) + " doesn't exist");
+            throw new Refusal("node " + GoQuote.quote(requested.node()) + " doesn't exist");
         }
         return present;
     }
@@ -122,22 +120,19 @@ final class ReadOperations {
         return present;
     }
 
-    HealthCheck check(HealthCheck asked) {
-        requireId(asked, "failed check lookup");
-        HealthCheck present = CatalogReads.check(state, asked.node(), asked.checkId());
+    HealthCheck check(HealthCheck requested) {
+        requireId(requested, "failed check lookup");
+        HealthCheck present = CatalogReads.check(state, requested.node(), requested.checkId());
         if (present == null) {
-            throw new Refusal("check " + GoQuote.quote(asked.checkId()) + " on node " + GoQuote.quote(asked.node())
-                    + " doesn't exist");
+            throw new Refusal("check " + GoQuote.quote(requested.checkId()) + " on node "
+                    + GoQuote.quote(requested.node()) + " doesn't exist");
         }
         return present;
     }
 
-    /**
-     * A check is looked up by node and ID, and neither may be missing; the text is what a lookup in Consul's store
-     * gives.
-     */
-    static void requireId(HealthCheck asked, String lookup) {
-        if (asked.node().isEmpty() || asked.checkId().isEmpty()) {
+    /** Requires a node name and check ID. The message matches that of a lookup in Consul's store. */
+    static void requireId(HealthCheck requested, String lookup) {
+        if (requested.node().isEmpty() || requested.checkId().isEmpty()) {
             throw new Refusal(lookup + ": index error: object is missing a value for this index");
         }
     }
@@ -150,7 +145,7 @@ final class ReadOperations {
         return new TxnResult(entry, null, null, null);
     }
 
-    /** As writes and checks answer a key. */
+    /** Returns the result of a write or check verb, which omits the value. */
     static TxnResult withoutValue(DirEntry entry) {
         return of(
                 new DirEntry(entry.lockIndex(), entry.key(), entry.flags(), null, entry.session(), entry.raftIndex()));

@@ -7,12 +7,12 @@ import dev.praetor.state.table.StateReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction of reads only: a function of one snapshot, on any thread. */
+/** A read-only transaction: a pure function of one snapshot. Thread-safe. */
 public final class ReadTransaction {
 
     private ReadTransaction() {}
 
-    /** Results of all operations, or the errors of those that failed; one that would write fails. */
+    /** Returns the results of all operations, or the errors of those that failed. A write operation fails. */
     public static TxnResponse run(StateReader state, @Nullable List<TxnOp> operations) {
         ReadOperations reads = new ReadOperations(state);
         return Operations.run(operations, (operation, results) -> {

@@ -24,7 +24,7 @@ import dev.praetor.state.session.SessionStore;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** All verbs of a transaction (http-api.md section 2.5.1), within a protected one. Runs on the apply thread. */
+/** Runs any transaction verb (http-api.md section 2.5.1) within a protected transaction, on the apply thread. */
 final class WriteOperations implements Operation {
 
     private final Transaction transaction;
@@ -212,8 +212,8 @@ final class WriteOperations implements Operation {
     }
 
     /**
-     * An object is fresh when its modify index is the expected one; 0 expects that there is none, where it may be
-     * created.
+     * Requires the modify index to match. Index 0 requires that the object does not exist, and is valid only if it may
+     * be created.
      */
     private static void requireFresh(@Nullable RaftIndex present, RaftIndex asked, boolean mayCreate, String what) {
         long expected = asked.modifyIndex();

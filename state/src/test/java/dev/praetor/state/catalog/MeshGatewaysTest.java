@@ -29,9 +29,12 @@ class MeshGatewaysTest {
                 List.of(new CheckServiceNode(node, service, List.of(check))));
     }
 
-    /** Seen on a 1.21.4: it restores an archive whose nodes have lost their places, and leaves what it told before. */
+    /**
+     * Observed on Consul 1.21.4: after restoring a snapshot whose nodes lost their locality, it leaves the federation
+     * state unchanged.
+     */
     @Test
-    void placesAndIndexesMakeNoDifference() {
+    void ignoresLocalityAndIndexes() {
         RaftIndex later = new RaftIndex(7, 9);
         assertThat(isSame(
                         NodeBuilder.from(NODE)
@@ -44,7 +47,7 @@ class MeshGatewaysTest {
     }
 
     @Test
-    void addressesPortsAndHealthDo() {
+    void comparesAddressesPortsAndHealth() {
         assertThat(isSame(NodeBuilder.from(NODE).address("10.0.0.2").build(), SERVICE, CHECK))
                 .isFalse();
         assertThat(isSame(NODE, NodeServiceBuilder.from(SERVICE).port(8444).build(), CHECK))
@@ -57,7 +60,7 @@ class MeshGatewaysTest {
     }
 
     @Test
-    void noChecksAreTheSameAsNone() {
+    void nullChecksEqualEmptyChecks() {
         assertThat(MeshGateways.areSame(
                         List.of(new CheckServiceNode(NODE, SERVICE, null)),
                         List.of(new CheckServiceNode(NODE, SERVICE, List.of()))))

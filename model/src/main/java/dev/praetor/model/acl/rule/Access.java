@@ -1,20 +1,23 @@
 package dev.praetor.model.acl.rule;
 
-/** What a request wants to do with a resource. */
+/** The kind of access that a request needs on a resource. */
 public enum Access {
     READ(Level.READ),
-    /** Keys only: to read all keys below a prefix, where the agent asks for more than {@link #READ} to do so. */
+    /**
+     * Keys only: reading all keys under a prefix, if the agent is configured to require more than {@link #READ} for
+     * that.
+     */
     LIST(Level.LIST),
     WRITE(Level.WRITE);
 
-    /** The lowest level that grants it. */
+    /** The lowest level that grants this access. */
     private final Level needed;
 
     Access(Level needed) {
         this.needed = needed;
     }
 
-    /** The name in requests and in refusals, such as {@code write}. */
+    /** Returns the name used in requests and permission errors, such as {@code write}. */
     public String text() {
         return needed.text();
     }

@@ -8,27 +8,30 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says which rule of some policies decides about something, and which one is missing. Decides as their {@link Authorizer} does. Immutable, for any thread. */
+/**
+ * Explains which rule in a set of policies decides an access check, and which rule is missing. Decisions match those of
+ * the {@link Authorizer} for the same policies. Immutable.
+ */
 public final class AccessExplainer {
 
     private static final String ALL = "*";
 
     private final List<NamedRules> policies;
     private final boolean allowByDefault;
-    private final Authorizer rights;
+    private final Authorizer authorizer;
 
     /**
-     * Explains the rights that policies give together.
+     * Creates an explainer for the combined policies.
      *
-     * @param allowByDefault as for {@link Authorizer#of}
+     * @param allowByDefault see {@link Authorizer#of}
      */
     public AccessExplainer(List<NamedRules> policies, boolean allowByDefault) {
         this.policies = List.copyOf(policies);
         this.allowByDefault = allowByDefault;
-        this.rights = with(null);
+        this.authorizer = with(null);
     }
 
-    /** The rights with one more policy. */
+    /** Returns an authorizer for the policies plus an optional extra rule set. */
     private Authorizer with(@Nullable RuleSet more) {
         return Authorizer.of(
                 Stream.concat(policies.stream().map(NamedRules::rules), Stream.ofNullable(more))
@@ -36,7 +39,7 @@ public final class AccessExplainer {
                 allowByDefault);
     }
 
-    /** What a rule is about: only one for each counts. */
+    /** The target of a rule. Only one rule applies per target. */
     private record Subject(boolean isPrefix, String name) {
 
         static Subject of(Rule rule) {
@@ -49,14 +52,14 @@ public final class AccessExplainer {
     }
 
     /**
-     * A rule that counts.
+     * An effective rule.
      *
-     * @param level what it grants, for intentions also by being about their service
+     * @param level the level it grants; for intentions, possibly derived from a service rule
      */
-    private record Found(NamedRules policy, Rule rule, Level level) {
+    private record EffectiveRule(NamedRules policy, Rule rule, Level level) {
 
-        /** Of two about the same, a denial wins, else the higher level. */
-        Found orStronger(Found other) {
+        /** Picks between two rules for the same target: deny wins, otherwise the higher level. */
+        EffectiveRule orStronger(EffectiveRule other) {
             return level.mergedWith(other.level) == level ? this : other;
         }
 
@@ -65,10 +68,10 @@ public final class AccessExplainer {
         }
     }
 
-    public AccessExplanation explain(AccessQuestion question) {
-        boolean allowed = question.isAllowedBy(rights);
-        Found found = deciding(question, allowed);
-        String missing = allowed ? "" : missing(question);
+    public AccessExplanation explain(AccessQuestion check) {
+        boolean allowed = check.isAllowedBy(authorizer);
+        EffectiveRule found = deciding(check, allowed);
+        String missing = allowed ? "" : missing(check);
         return found == null
                 ? new AccessExplanation(allowed, "", "", "", missing)
                 : new AccessExplanation(
@@ -79,65 +82,65 @@ public final class AccessExplainer {
                         missing);
     }
 
-    /** The rule that decides; {@code null} when none is about the name. */
-    private @Nullable Found deciding(AccessQuestion question, boolean allowed) {
-        Collection<Found> own = rulesAbout(question.resource());
+    /** Returns the deciding rule, or {@code null} if no rule matches the name. */
+    private @Nullable EffectiveRule deciding(AccessQuestion check, boolean allowed) {
+        Collection<EffectiveRule> own = rulesFor(check.resource());
         boolean likeOperator =
-                own.isEmpty() && (question.resource() == Resource.MESH || question.resource() == Resource.PEERING);
-        Collection<Found> all = likeOperator ? rulesAbout(Resource.OPERATOR) : own;
-        boolean every =
-                question.resource() == Resource.INTENTION && question.name().equals(ALL);
-        if (!every && !question.tree()) {
-            return nearest(all.stream(), question.name());
+                own.isEmpty() && (check.resource() == Resource.MESH || check.resource() == Resource.PEERING);
+        Collection<EffectiveRule> all = likeOperator ? rulesFor(Resource.OPERATOR) : own;
+        boolean every = check.resource() == Resource.INTENTION && check.name().equals(ALL);
+        if (!every && !check.tree()) {
+            return nearest(all.stream(), check.name());
         }
-        String prefix = every ? "" : question.name();
-        // One name is enough to read what is about all services. All else takes every name, and one that is refused is
-        // enough to refuse it.
-        boolean oneIsEnough = allowed == (every && question.access() == Access.READ);
+        String prefix = every ? "" : check.name();
+        // Reading wildcard intentions needs access to just one name. Every other check needs all names, so one denial
+        // is enough to deny it.
+        boolean oneIsEnough = allowed == (every && check.access() == Access.READ);
         return all.stream()
                 .filter(each -> oneIsEnough
                         && each.rule().name().startsWith(prefix)
-                        && question.access().isGrantedBy(each.level()) == allowed)
+                        && check.access().isGrantedBy(each.level()) == allowed)
                 .findFirst()
                 .orElseGet(() -> nearest(all.stream().filter(each -> each.rule().isPrefix()), prefix));
     }
 
-    /** The rule for just the name, else that for its longest prefix. */
-    private static @Nullable Found nearest(Stream<Found> all, String name) {
+    /** Returns the exact rule for the name, or else the longest prefix rule. */
+    private static @Nullable EffectiveRule nearest(Stream<EffectiveRule> all, String name) {
         return all.filter(each -> each.subject().covers(name))
-                .max(Comparator.comparing((Found each) -> !each.rule().isPrefix())
+                .max(Comparator.comparing((EffectiveRule each) -> !each.rule().isPrefix())
                         .thenComparingInt(each -> each.rule().name().length()))
                 .orElse(null);
     }
 
-    /** The rules that count for a resource. */
-    private Collection<Found> rulesAbout(Resource resource) {
-        Map<Subject, Found> found = new LinkedHashMap<>();
+    /** Returns the effective rules for a resource. */
+    private Collection<EffectiveRule> rulesFor(Resource resource) {
+        Map<Subject, EffectiveRule> found = new LinkedHashMap<>();
         for (NamedRules policy : policies) {
             for (Rule rule : policy.rules().rules()) {
                 if (rule.resource() == resource) {
-                    found.merge(Subject.of(rule), new Found(policy, rule, rule.level()), Found::orStronger);
+                    found.merge(
+                            Subject.of(rule), new EffectiveRule(policy, rule, rule.level()), EffectiveRule::orStronger);
                 }
             }
         }
         if (resource == Resource.INTENTION) {
-            // Rules about a service count for its intentions when none is about those.
-            for (Found service : rulesAbout(Resource.SERVICE)) {
+            // A service rule also covers the service's intentions unless they have their own rule.
+            for (EffectiveRule service : rulesFor(Resource.SERVICE)) {
                 Level level = service.level() == Level.DENY ? Level.DENY : Level.READ;
-                found.putIfAbsent(service.subject(), new Found(service.policy(), service.rule(), level));
+                found.putIfAbsent(service.subject(), new EffectiveRule(service.policy(), service.rule(), level));
             }
         }
         return found.values();
     }
 
-    private String missing(AccessQuestion question) {
-        for (String candidate : RuleText.candidates(question)) {
+    private String missing(AccessQuestion check) {
+        for (String candidate : RuleText.candidates(check)) {
             try {
-                if (question.isAllowedBy(with(RuleSet.parse(candidate)))) {
+                if (check.isAllowedBy(with(RuleSet.parse(candidate)))) {
                     return candidate;
                 }
             } catch (RulesException unwritable) {
-                // A name that no rule can hold.
+                // The name cannot be expressed in a rule.
             }
         }
         return "";

@@ -1,11 +1,12 @@
 package dev.praetor.model.acl.rule;
 
 /**
- * Why something is allowed or not.
+ * Explains why an access is allowed or denied.
  *
- * @param policy the one whose rule decides; empty when no rule does
- * @param rule that rule as one would write it, empty likewise
- * @param level what that rule grants, such as {@code read}; empty likewise
- * @param missing the smallest rule that would allow it besides those that are there; empty when it is allowed, and when a denial for just this name stands in the way
+ * @param policy the policy with the deciding rule; empty if no rule matches
+ * @param rule the deciding rule in policy syntax, or empty
+ * @param level the level that rule grants, such as {@code read}, or empty
+ * @param missing the narrowest additional rule that would allow the access; empty if it is already allowed, or if an
+ *     explicit deny for this name blocks it
  */
 public record AccessExplanation(boolean allowed, String policy, String rule, String level, String missing) {}

@@ -3,17 +3,17 @@ package dev.praetor.model.acl.rule;
 import dev.praetor.model.acl.ACLAuthorizationRequest;
 
 /**
- * Whether something is allowed.
+ * A permission to check.
  *
- * @param name as {@link Authorizer#allows} takes it
- * @param tree whether all keys that begin with the name are meant, as for a recursive delete
+ * @param name see {@link Authorizer#allows}
+ * @param tree whether the check covers all keys under the name, as for a recursive delete
  */
 public record AccessQuestion(Resource resource, Access access, String name, boolean tree) {
 
     /**
-     * The question that a client asks.
+     * Converts a client's authorization request.
      *
-     * @throws IllegalArgumentException with Consul's text when there is no such resource or access
+     * @throws IllegalArgumentException with Consul's message if the resource or access is unknown
      */
     public static AccessQuestion of(ACLAuthorizationRequest request) {
         Resource resource = Resource.of(request.resource());
@@ -32,8 +32,7 @@ public record AccessQuestion(Resource resource, Access access, String name, bool
                 "Invalid access level for " + request.resource() + " resource: " + request.access());
     }
 
-    /** The answer for a set of rights. */
-    public boolean isAllowedBy(Authorizer rights) {
-        return tree ? rights.allowsKeyTree(name) : rights.allows(resource, access, name);
+    public boolean isAllowedBy(Authorizer authorizer) {
+        return tree ? authorizer.allowsKeyTree(name) : authorizer.allows(resource, access, name);
     }
 }

@@ -6,12 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names on which an access is allowed, in the order of their bytes, so that whoever goes through many names can pass over those that are hidden without
- * looking at each. Immutable, for any thread.
+ * The names on which an access is allowed, in byte order. Lets a scan skip hidden ranges without checking each name.
+ * Immutable.
  */
 public final class AllowedNames {
 
-    /** Where what is allowed changes, ascending: it is allowed from the first one to before the second, from the third to before the fourth, and so on. */
+    /**
+     * The range boundaries, ascending. Access is allowed from the first (inclusive) to the second (exclusive), from the
+     * third to the fourth, and so on.
+     */
     private final List<byte[]> bounds;
 
     private AllowedNames(List<byte[]> bounds) {
@@ -22,7 +25,7 @@ public final class AllowedNames {
         return new Walk(tree, access).names();
     }
 
-    /** The first name from a given one on that is allowed, the given one itself if it is; {@code null} when there is none. */
+    /** Returns the first allowed name at or after {@code name}, or {@code null} if there is none. */
     public byte @Nullable [] from(byte[] name) {
         int next = next(name);
         if (next % 2 == 1) {
@@ -31,13 +34,13 @@ public final class AllowedNames {
         return next < bounds.size() ? bounds.get(next) : null;
     }
 
-    /** The first name from an allowed one on that is not allowed; {@code null} when there is none. */
+    /** Returns the first denied name after the allowed {@code name}, or {@code null} if there is none. */
     public byte @Nullable [] until(byte[] name) {
         int next = next(name);
         return next < bounds.size() ? bounds.get(next) : null;
     }
 
-    /** The place of the first bound behind a name. */
+    /** Returns the index of the first bound greater than {@code name}. */
     private int next(byte[] name) {
         int from = 0;
         int to = bounds.size();
@@ -52,7 +55,7 @@ public final class AllowedNames {
         return from;
     }
 
-    /** Goes through the tree of rules in the order of names. */
+    /** Traverses the rule tree in name order. */
     private static final class Walk {
 
         private static final int LETTERS = 256;
@@ -61,10 +64,10 @@ public final class AllowedNames {
         private final Access access;
         private final List<byte[]> bounds = new ArrayList<>();
 
-        /** The name at hand. */
+        /** The current name. */
         private byte[] name = new byte[16];
 
-        /** For the name at hand and each that it goes on from: the node, its next child, and the next letter that nothing was said of. */
+        /** Per prefix of the current name: the node, its next child, and the next byte not yet covered. */
         private int[] nodes = new int[17];
 
         private int[] children = new int[17];
@@ -84,7 +87,7 @@ public final class AllowedNames {
                 boolean last = child == tree.firstChild(node + 1);
                 int letter = last ? LETTERS : tree.letter(child);
                 if (letters[depth] < letter) {
-                    sayNext(letters[depth], tree.beyond(node));
+                    recordNext(letters[depth], tree.beyond(node));
                 }
                 if (last) {
                     depth--;
@@ -114,8 +117,8 @@ public final class AllowedNames {
             }
         }
 
-        /** Says what holds from the name at hand with one letter more on. */
-        private void sayNext(int letter, Level level) {
+        /** Records the level that starts at the current name extended by one byte. */
+        private void recordNext(int letter, Level level) {
             if (changes(level)) {
                 byte[] next = Arrays.copyOf(name, depth + 1);
                 next[depth] = (byte) letter;

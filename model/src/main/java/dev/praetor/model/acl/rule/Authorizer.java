@@ -7,14 +7,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a set of rights allows (semantics.md 11.2 and 11.3). Two are equal when they allow the same. Immutable, for any thread.
+ * Makes access decisions for a set of permissions (semantics.md 11.2 and 11.3). Two authorizers are equal if they allow
+ * the same things. Immutable.
  *
- * <p>The rule for exactly a name counts, else that for its longest prefix, else the default. A decision takes a time that grows with the length of the name
- * only, and allocates nothing.
+ * <p>An exact rule takes precedence, then the longest prefix rule, then the default. A decision is linear in the length
+ * of the name and does not allocate.
  */
 public final class Authorizer {
 
-    /** What requests call the intentions of all services. */
+    /** The wildcard that stands for the intentions of all services. */
     private static final String ALL_INTENTIONS = "*";
 
     private static final Authorizer EVERYTHING = everyResource(Level.WRITE);
@@ -30,9 +31,9 @@ public final class Authorizer {
     }
 
     /**
-     * The rights that policies give together. Where several have a rule for the same name, a denial wins, else the higher level.
+     * Combines policies. If several have a rule for the same name, deny wins, otherwise the higher level.
      *
-     * @param allowByDefault whether that is allowed which no rule is about, but for {@link Resource#ACL}, which always takes a rule
+     * @param allowByDefault whether to allow access that no rule covers; {@link Resource#ACL} always requires a rule
      */
     public static Authorizer of(Collection<RuleSet> policies, boolean allowByDefault) {
         Map<Resource, RuleTreeBuilder> rules = new EnumMap<>(Resource.class);
@@ -54,17 +55,20 @@ public final class Authorizer {
         return new Authorizer(trees);
     }
 
-    /** The rights of the policy global-management: everything. */
+    /** Returns the permissions of the global-management policy, which allows everything. */
     public static Authorizer everything() {
         return EVERYTHING;
     }
 
-    /** The rights without any rule where the default is to deny: none. */
+    /** Returns the permissions of an empty rule set with a default policy of deny. */
     public static Authorizer nothing() {
         return NOTHING;
     }
 
-    /** The rights without any rule where the default is to allow: everything but {@link Resource#ACL}, on which snapshots depend too. */
+    /**
+     * Returns the permissions of an empty rule set with a default policy of allow: everything except
+     * {@link Resource#ACL}, which snapshots also require.
+     */
     public static Authorizer byDefault() {
         return BY_DEFAULT;
     }
@@ -78,10 +82,11 @@ public final class Authorizer {
     }
 
     /**
-     * Whether a request may go on.
+     * Returns whether the access is allowed.
      *
-     * @param name of the node, key, service, event or query; of a session, its node's; of an intention, that of the service it leads to. The empty text
-     *     for a resource without names. To read the intentions of {@code *} takes the right to read those of any service, to write them that of all.
+     * @param name the node, key, service, event or query name; for a session, its node; for an intention, its
+     *     destination service; empty for unnamed resources. Reading the intentions of {@code *} requires read access to
+     *     those of any service, and writing them requires write access to those of all services.
      */
     public boolean allows(Resource resource, Access access, String name) {
         if (resource == Resource.INTENTION && name.equals(ALL_INTENTIONS)) {
@@ -90,37 +95,43 @@ public final class Authorizer {
         return access.isGrantedBy(tree(resource).level(name));
     }
 
-    /** The same for a name in bytes, such as that of a key, which need not be UTF-8. */
+    /** Returns whether the access is allowed on a binary name, such as a key, which need not be UTF-8. */
     public boolean allows(Resource resource, Access access, byte[] name) {
         return access.isGrantedBy(tree(resource).level(name));
     }
 
-    /** Whether all keys that begin with a prefix may be written, such as nobody has yet among them: what a recursive delete takes. */
+    /**
+     * Returns whether all keys under a prefix are writable, including keys that do not exist yet. A recursive delete
+     * requires this.
+     */
     public boolean allowsKeyTree(String prefix) {
         return Access.WRITE.isGrantedBy(tree(Resource.KEY).lowestBelow(prefix));
     }
 
-    /** The same for a prefix in bytes, which need not be UTF-8. */
+    /** Like {@link #allowsKeyTree(String)}, for a binary prefix that need not be UTF-8. */
     public boolean allowsKeyTree(byte[] prefix) {
         return Access.WRITE.isGrantedBy(tree(Resource.KEY).lowestBelow(prefix));
     }
 
-    /** Whether the access is allowed on every name, such as nobody has yet among them. */
+    /** Returns whether the access is allowed on every possible name. */
     public boolean allowsAll(Resource resource, Access access) {
         return access.isGrantedBy(tree(resource).lowest());
     }
 
-    /** Whether the access is allowed on at least one name, be it one that nobody has yet. */
+    /** Returns whether the access is allowed on at least one possible name. */
     public boolean allowsAny(Resource resource, Access access) {
         return access.isGrantedBy(tree(resource).highest());
     }
 
-    /** All names on which the access is allowed. Made anew by each call, in a time that grows with the rules. */
+    /**
+     * Returns all names on which the access is allowed. Each call recomputes them, in time linear in the size of the
+     * rules.
+     */
     public AllowedNames allowedNames(Resource resource, Access access) {
         return AllowedNames.of(tree(resource), access);
     }
 
-    /** An estimate of the heap that this authorizer takes, for caches that are bounded in bytes. */
+    /** Estimates the heap usage, for caches that are bounded in bytes. */
     public long retainedBytes() {
         long bytes = 128;
         for (RuleTree tree : trees.values()) {
@@ -133,7 +144,7 @@ public final class Authorizer {
         return of(trees, resource);
     }
 
-    /** Every resource has its part. */
+    /** The map has an entry for every resource. */
     private static <T> T of(Map<Resource, T> parts, Resource resource) {
         return Objects.requireNonNull(parts.get(resource));
     }

@@ -4,7 +4,7 @@ import dev.praetor.base.go.GoQuote;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A kind of rule that names something, such as <code>key "a" { policy = "read" }</code> and the same with {@code key_prefix}. */
+/** A kind of named rule block, such as <code>key "a" { policy = "read" }</code> or its {@code key_prefix} variant. */
 record BlockKind(Resource resource, boolean isPrefix) {
 
     /** In the order in which Consul checks them. */
@@ -19,12 +19,12 @@ record BlockKind(Resource resource, boolean isPrefix) {
             .flatMap(resource -> Stream.of(new BlockKind(resource, false), new BlockKind(resource, true)))
             .toList();
 
-    /** What begins such a block. */
+    /** Returns the keyword that opens the block. */
     String key() {
         return isPrefix ? resource.text() + "_prefix" : resource.text();
     }
 
-    /** How Consul's errors show a rule of this kind: as the Go struct that holds it there. */
+    /** Formats a rule as a Go struct literal, as Consul's errors do. */
     String print(String name, String policy, String intentions) {
         String struct = switch (resource) {
             case AGENT -> "AgentRule{Node:%s, Policy:%s}";

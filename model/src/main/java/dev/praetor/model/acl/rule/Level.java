@@ -3,7 +3,7 @@ package dev.praetor.model.acl.rule;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a rule grants. Each level grants what those before it grant. */
+/** The access level that a rule grants. Each level includes the preceding ones. */
 enum Level {
     DENY,
     READ,
@@ -16,7 +16,7 @@ enum Level {
         return text;
     }
 
-    /** The level with this name, in any case; {@code null} when there is none. */
+    /** Returns the level with this name, ignoring case, or {@code null} if there is none. */
     static @Nullable Level of(String text) {
         for (Level level : values()) {
             if (level.text.equalsIgnoreCase(text)) {
@@ -26,7 +26,7 @@ enum Level {
         return null;
     }
 
-    /** What holds when two policies have a rule for the same name: a denial wins, else the higher level (semantics.md 11.2). */
+    /** Merges the levels of two rules for the same name: deny wins, otherwise the higher level (semantics.md 11.2). */
     Level mergedWith(Level other) {
         if (this == DENY || other == DENY) {
             return DENY;

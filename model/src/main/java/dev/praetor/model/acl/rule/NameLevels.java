@@ -3,11 +3,11 @@ package dev.praetor.model.acl.rule;
 import java.util.Arrays;
 
 /**
- * What rules say about a name.
+ * The levels that the rules assign to a name.
  *
- * @param name UTF-8
+ * @param name in UTF-8
  * @param at the level of the name itself
- * @param beyond the level of longer names that begin with it and have no nearer rule
+ * @param beyond the level of longer names with this prefix that have no more specific rule
  */
 record NameLevels(byte[] name, Level at, Level beyond) {
 

@@ -1,4 +1,4 @@
 package dev.praetor.model.acl.rule;
 
-/** The rules of a policy with its name. */
+/** A policy's name and rules. */
 public record NamedRules(String policy, RuleSet rules) {}

@@ -2,7 +2,10 @@ package dev.praetor.model.acl.rule;
 
 import org.jspecify.annotations.Nullable;
 
-/** The templated policies that there are (http-api.md rows 34 to 36), in the order of their IDs. Their texts are shown to users and are Consul's. */
+/**
+ * The built-in policy templates (http-api.md rows 34 to 36), ordered by ID. Their rules and descriptions are
+ * user-visible and match Consul's.
+ */
 public enum PolicyTemplate {
     SERVICE(
             "builtin/service",
@@ -105,7 +108,7 @@ public enum PolicyTemplate {
 
     private static final String VARIABLE = "{{.Name}}";
 
-    /** JSON schema of the variables of a template that has one. */
+    /** The JSON schema for templates that have a variable. */
     private static final String SCHEMA = """
         {
         \t"type": "object",
@@ -134,7 +137,7 @@ public enum PolicyTemplate {
         this.description = description;
     }
 
-    /** The template with this name, such as {@code builtin/dns}; {@code null} when there is none. */
+    /** Returns the template with this name, such as {@code builtin/dns}, or {@code null} if there is none. */
     public static @Nullable PolicyTemplate of(String templateName) {
         for (PolicyTemplate template : values()) {
             if (template.templateName.equals(templateName)) {
@@ -154,7 +157,7 @@ public enum PolicyTemplate {
         return "00000000-0000-0000-0000-00000000000" + number;
     }
 
-    /** Rules with the place where the name stands. */
+    /** Returns the rules, with a placeholder for the name. */
     public String template() {
         return template;
     }

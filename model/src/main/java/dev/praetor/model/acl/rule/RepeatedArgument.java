@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a key that has a value twice in the same braces, as in {@code acl = "deny" acl = "write"}: rules do not allow it, other HCL does. Blocks may
- * repeat. One text of valid HCL, used by one thread.
+ * Detects a key that is assigned twice in one block, as in {@code acl = "deny" acl = "write"}. HCL allows this, but ACL
+ * rules do not. Blocks may repeat. Each instance scans one valid HCL document. Not thread-safe.
  */
 final class RepeatedArgument {
 
@@ -23,9 +23,9 @@ final class RepeatedArgument {
     }
 
     /**
-     * The fault in Consul's words; {@code null} when there is none.
+     * Returns Consul's error message for the first duplicate, or {@code null} if there is none.
      *
-     * @param text valid HCL. JSON texts have no such fault: there the last value counts.
+     * @param text valid HCL. JSON input never fails, because the last value wins there.
      */
     static @Nullable String find(String text) {
         return text.stripLeading().startsWith("{") ? null : new RepeatedArgument(text.replace("\r\n", "\n")).find();
@@ -39,7 +39,7 @@ final class RepeatedArgument {
             if (character == '=') {
                 String key = text.substring(start, end);
                 if (!keys.element().add(key)) {
-                    return "The argument " + GoQuote.quote(key) + " at " + place(start)
+                    return "The argument " + GoQuote.quote(key) + " at " + position(start)
                             + " was already set. Each argument can only be defined once";
                 }
                 at++;
@@ -68,7 +68,7 @@ final class RepeatedArgument {
         return character > ' ' && "={}[],#/<".indexOf(character) < 0;
     }
 
-    /** A key, a number or a text in quotes. */
+    /** Skips a key, number or quoted string. */
     private void skipWord() {
         if (text.charAt(at) == '"') {
             skipQuoted();
@@ -79,7 +79,7 @@ final class RepeatedArgument {
         }
     }
 
-    /** Quotes within <code>${ }</code> do not end the text. */
+    /** Quotes inside <code>${ }</code> do not end the string. */
     private void skipQuoted() {
         int braces = 0;
         at++;
@@ -108,7 +108,10 @@ final class RepeatedArgument {
         }
     }
 
-    /** To the end of the line with the anchor. A line that is shorter than the anchor with its dash does not count as that. */
+    /**
+     * Skips to the end of the closing anchor line. A line shorter than the anchor plus its dash does not close the
+     * heredoc.
+     */
     private void skipHeredoc() {
         int lineEnd = text.indexOf('\n', at);
         String opening = text.substring(at + 2, lineEnd);
@@ -121,7 +124,7 @@ final class RepeatedArgument {
         at = lineEnd;
     }
 
-    /** Whether a line holds only the anchor, with or without spaces in front. */
+    /** Returns whether a line holds only the anchor, optionally indented. */
     private boolean isAnchor(int lineStart, int lineEnd, String anchor) {
         int start = lineStart;
         while (start < lineEnd && text.charAt(start) <= ' ') {
@@ -134,8 +137,8 @@ final class RepeatedArgument {
         return end - start == anchor.length() && text.startsWith(anchor, start);
     }
 
-    /** Line and column, from 1. */
-    private String place(int index) {
+    /** Returns the 1-based line and column. */
+    private String position(int index) {
         int line = 1;
         int lineStart = 0;
         for (int before = 0; before < index; before++) {

@@ -3,7 +3,7 @@ package dev.praetor.model.acl.rule;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What rules are about (semantics.md section B). */
+/** The resource types that ACL rules cover (semantics.md section B). */
 public enum Resource {
     ACL,
     AGENT,
@@ -21,12 +21,12 @@ public enum Resource {
 
     private final String text = name().toLowerCase(Locale.ROOT);
 
-    /** The name in requests and in refusals, such as {@code key}. */
+    /** Returns the name used in requests and permission errors, such as {@code key}. */
     public String text() {
         return text;
     }
 
-    /** The resource with this name, in lower case; {@code null} when there is none. */
+    /** Returns the resource with this lowercase name, or {@code null} if there is none. */
     public static @Nullable Resource of(String text) {
         for (Resource resource : values()) {
             if (resource.text.equals(text)) {

@@ -18,9 +18,11 @@ public final class RuleSet {
     }
 
     /**
-     * Reads the rules of a policy, HCL or JSON (semantics.md 11.1). Resources, keys and levels may be written in any case; anything unknown is ignored with a warning.
+     * Parses policy rules in HCL or JSON (semantics.md 11.1). Resources, keys and levels are case-insensitive. Anything
+     * unknown is ignored with a warning.
      *
-     * @throws RulesException with Consul's text, from {@code Failed to parse ACL rules: …} or {@code Invalid … policy: …} on
+     * @throws RulesException with Consul's message, starting at {@code Failed to parse ACL rules: …} or {@code Invalid
+     *     … policy: …}
      */
     public static RuleSet parse(String rules) throws RulesException {
         return RulesReader.read(rules);
@@ -45,12 +47,15 @@ public final class RuleSet {
         }
     }
 
-    /** What is accepted but has no effect, such as a misspelled rule. Each message is one line of ASCII. */
+    /**
+     * Returns warnings about parts that are accepted but have no effect, such as a misspelled rule. Each is one line of
+     * ASCII.
+     */
     public List<String> warnings() {
         return warnings;
     }
 
-    /** An estimate of the heap that the rules take, for caches that are bounded in bytes. */
+    /** Estimates the heap usage, for caches that are bounded in bytes. */
     public long retainedBytes() {
         return 64
                 + rules.stream()
@@ -58,7 +63,7 @@ public final class RuleSet {
                         .sum();
     }
 
-    /** In no particular order; the same name may come several times. */
+    /** Returns the rules in no particular order. A name may occur more than once. */
     List<Rule> rules() {
         return rules;
     }

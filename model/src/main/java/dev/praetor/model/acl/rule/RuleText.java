@@ -3,22 +3,22 @@ package dev.praetor.model.acl.rule;
 import dev.praetor.base.go.GoQuote;
 import java.util.List;
 
-/** Rules as one writes them in a policy. Pure. */
+/** Formats rules in policy syntax. Pure. */
 final class RuleText {
 
     private static final String ALL = "*";
 
     private RuleText() {}
 
-    /** A text in quotes as HCL reads it back. */
+    /** Quotes a string so that HCL parses it back unchanged. */
     static String quoted(String text) {
         return GoQuote.quote(text).replace("${", "\\x24{");
     }
 
     /**
-     * The text of a rule.
+     * Formats a rule.
      *
-     * @param all the rules that it stands among: one about intentions is written with that about their service
+     * @param all the enclosing rule set, needed because an intention rule is written inside its service rule
      */
     static String of(Rule rule, RuleSet all) {
         if (rule.resource() != Resource.INTENTION) {
@@ -54,27 +54,27 @@ final class RuleText {
         };
     }
 
-    /** Rules that may allow something, the one that allows the least first. For a folder that is the rule for all that is in it. */
-    static List<String> candidates(AccessQuestion question) {
-        String level = question.access().text();
-        if (!hasNames(question.resource())) {
-            return List.of(text(question.resource(), true, "", level, ""));
+    /** Returns rules that might allow the access, narrowest first. For a key folder, the prefix rule comes first. */
+    static List<String> candidates(AccessQuestion check) {
+        String level = check.access().text();
+        if (!hasNames(check.resource())) {
+            return List.of(text(check.resource(), true, "", level, ""));
         }
-        if (question.resource() == Resource.INTENTION) {
-            boolean all = question.name().equals(ALL);
+        if (check.resource() == Resource.INTENTION) {
+            boolean all = check.name().equals(ALL);
             return List.of(text(
                     Resource.SERVICE,
                     all,
-                    all ? "" : question.name(),
+                    all ? "" : check.name(),
                     "read",
-                    question.access() == Access.READ ? "" : level));
+                    check.access() == Access.READ ? "" : level));
         }
-        String exact = text(question.resource(), false, question.name(), level, "");
-        String prefix = text(question.resource(), true, question.name(), level, "");
-        boolean folder = question.tree()
-                || question.access() == Access.LIST
-                || question.name().isEmpty()
-                || question.name().endsWith("/");
+        String exact = text(check.resource(), false, check.name(), level, "");
+        String prefix = text(check.resource(), true, check.name(), level, "");
+        boolean folder = check.tree()
+                || check.access() == Access.LIST
+                || check.name().isEmpty()
+                || check.name().endsWith("/");
         return folder ? List.of(prefix, exact) : List.of(exact);
     }
 }

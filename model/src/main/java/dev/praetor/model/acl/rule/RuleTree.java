@@ -3,11 +3,12 @@ package dev.praetor.model.acl.rule;
 import java.util.Arrays;
 
 /**
- * The rules about one resource, as a tree with a node for each byte of their names (UTF-8). A name is followed byte by byte from the root: the cost is
- * that of its length, whatever the number of rules, and nothing is allocated. Immutable.
+ * The rules for one resource, as a trie over the UTF-8 bytes of their names. A lookup is linear in the length of the
+ * name, regardless of the number of rules, and does not allocate. Immutable.
  *
- * <p>Nodes are numbers. The children of a node are in a row, those of node {@code n} from {@code children[n]} to before {@code children[n + 1]}, and
- * sorted by their byte. Following a name ends at a place: a node, or {@code ~node} where the name goes on behind that node and no rule's name does.
+ * <p>Nodes are array indexes. The children of node {@code n} are contiguous, from {@code children[n]} (inclusive) to
+ * {@code children[n + 1]} (exclusive), sorted by byte. A lookup ends at a position: a node, or {@code ~node} if the
+ * name leaves the trie after that node.
  */
 final class RuleTree {
 
@@ -20,7 +21,7 @@ final class RuleTree {
     private final Level[] at;
     private final Level[] beyond;
 
-    /** The lowest level of all names that begin with that of a node. */
+    /** Per node, the lowest level of all names with that prefix. */
     private final Level[] lowest;
 
     private final Level highest;
@@ -34,12 +35,12 @@ final class RuleTree {
         this.highest = highest(at, beyond);
     }
 
-    /** The same level for every name. */
+    /** Returns a tree that gives every name the same level. */
     static RuleTree of(Level level) {
         return new RuleTree(new byte[1], new int[] {1, 1}, new Level[] {level}, new Level[] {level});
     }
 
-    /** An estimate of the heap that the tree takes: five arrays, with an element per node in each. */
+    /** Estimates the heap usage: five arrays, each with one element per node. */
     long retainedBytes() {
         return 144 + 17L * at.length;
     }
@@ -71,28 +72,28 @@ final class RuleTree {
     }
 
     Level level(String name) {
-        return level(place(name));
+        return level(position(name));
     }
 
     Level level(byte[] name) {
-        return level(place(name));
+        return level(position(name));
     }
 
-    private Level level(int place) {
-        return place < 0 ? beyond[~place] : at[place];
+    private Level level(int position) {
+        return position < 0 ? beyond[~position] : at[position];
     }
 
-    /** The lowest level of all names that begin with a prefix. */
+    /** Returns the lowest level of all names with a prefix. */
     Level lowestBelow(String prefix) {
-        return lowestBelow(place(prefix));
+        return lowestBelow(position(prefix));
     }
 
     Level lowestBelow(byte[] prefix) {
-        return lowestBelow(place(prefix));
+        return lowestBelow(position(prefix));
     }
 
-    private Level lowestBelow(int place) {
-        return place < 0 ? beyond[~place] : lowest[place];
+    private Level lowestBelow(int position) {
+        return position < 0 ? beyond[~position] : lowest[position];
     }
 
     Level lowest() {
@@ -104,7 +105,7 @@ final class RuleTree {
         return Byte.toUnsignedInt(letters[node]);
     }
 
-    /** The first child of a node. Its last one stands before the first of the next node. */
+    /** Returns a node's first child. Its children end where those of the next node begin. */
     int firstChild(int node) {
         return children[node];
     }
@@ -114,7 +115,7 @@ final class RuleTree {
         return at[node];
     }
 
-    /** The level of names that go on behind a node where no rule's name does. */
+    /** Returns the level of names that leave the trie after a node. */
     Level beyond(int node) {
         return beyond[node];
     }
@@ -123,48 +124,48 @@ final class RuleTree {
         return highest;
     }
 
-    private int place(byte[] name) {
-        int place = ROOT;
-        for (int index = 0; index < name.length && place >= 0; index++) {
-            place = next(place, name[index]);
+    private int position(byte[] name) {
+        int position = ROOT;
+        for (int index = 0; index < name.length && position >= 0; index++) {
+            position = next(position, name[index]);
         }
-        return place;
+        return position;
     }
 
-    private int place(String name) {
-        int place = ROOT;
-        for (int index = 0; index < name.length() && place >= 0; index++) {
+    private int position(String name) {
+        int position = ROOT;
+        for (int index = 0; index < name.length() && position >= 0; index++) {
             char character = name.charAt(index);
             if (character < 0x80) {
-                place = next(place, character);
+                position = next(position, character);
             } else {
                 int point = name.codePointAt(index);
-                place = nextBeyondAscii(place, point);
+                position = nextNonAscii(position, point);
                 index += Character.charCount(point) - 1;
             }
         }
-        return place;
+        return position;
     }
 
-    /** Follows the UTF-8 bytes of a character. A lone surrogate, which UTF-8 cannot say, counts as U+FFFD. */
-    private int nextBeyondAscii(int from, int character) {
+    /** Follows the UTF-8 bytes of a character. A lone surrogate, which UTF-8 cannot encode, is treated as U+FFFD. */
+    private int nextNonAscii(int from, int character) {
         int point = character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE ? 0xfffd : character;
         if (point < 0x800) {
             return next(next(from, 0xc0 | (point >> 6)), 0x80 | (point & 0x3f));
         }
-        int place = point < 0x10000
+        int position = point < 0x10000
                 ? next(from, 0xe0 | (point >> 12))
                 : next(next(from, 0xf0 | (point >> 18)), 0x80 | ((point >> 12) & 0x3f));
-        return next(next(place, 0x80 | ((point >> 6) & 0x3f)), 0x80 | (point & 0x3f));
+        return next(next(position, 0x80 | ((point >> 6) & 0x3f)), 0x80 | (point & 0x3f));
     }
 
-    /** The place one byte further. Once no rule's name goes on, none does later. */
-    private int next(int place, int letter) {
-        if (place < 0) {
-            return place;
+    /** Advances by one byte. A position that has left the trie stays unchanged. */
+    private int next(int position, int letter) {
+        if (position < 0) {
+            return position;
         }
-        int from = children[place];
-        int to = children[place + 1];
+        int from = children[position];
+        int to = children[position + 1];
         while (from < to) {
             int middle = (from + to) >>> 1;
             int difference = (letters[middle] & 0xff) - (letter & 0xff);
@@ -177,7 +178,7 @@ final class RuleTree {
                 to = middle;
             }
         }
-        return ~place;
+        return ~position;
     }
 
     @Override

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Collects the rules about one resource and makes a tree of them. Rules that change nothing are left out, so that equal rights give equal trees. Used by
- * one thread.
+ * Builds a {@link RuleTree} from the rules for one resource. Redundant rules are dropped, so equal permissions produce
+ * equal trees. Not thread-safe.
  */
 final class RuleTreeBuilder {
 
@@ -36,7 +36,9 @@ final class RuleTreeBuilder {
         return exact.isEmpty() && prefixes.isEmpty();
     }
 
-    /** Adds what rules about services say about their intentions, for those whose intentions have no rule of their own (semantics.md 11.3). */
+    /**
+     * Derives intention rules from service rules, for services without an explicit intention rule (semantics.md 11.3).
+     */
     void addIntentions(RuleTreeBuilder services) {
         services.exact.forEach((name, level) -> exact.putIfAbsent(name, ofIntentions(level)));
         services.prefixes.forEach((name, level) -> prefixes.putIfAbsent(name, ofIntentions(level)));
@@ -47,7 +49,7 @@ final class RuleTreeBuilder {
     }
 
     /**
-     * The tree.
+     * Builds the tree.
      *
      * @param otherwise the level of names without a rule
      */
@@ -55,7 +57,7 @@ final class RuleTreeBuilder {
         return isEmpty() ? RuleTree.of(otherwise) : RuleTreeLayout.tree(needed(otherwise), otherwise);
     }
 
-    /** The names whose rules say something else than the rule for the next shorter prefix, sorted by their bytes. */
+    /** Returns the names whose levels differ from those inherited from the next shorter prefix, in byte order. */
     private List<NameLevels> needed(Level otherwise) {
         List<NameLevels> needed = new ArrayList<>();
         Deque<NameLevels> shorter = new ArrayDeque<>();

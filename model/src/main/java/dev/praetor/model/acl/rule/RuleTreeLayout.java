@@ -4,8 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Numbers the nodes of a {@link RuleTree}, level by level from the root, so that the children of a node are in a row. Each node stands for the names that
- * begin alike, which are in a row too. Takes a time in proportion to the length of all names. Used by one thread.
+ * Numbers the nodes of a {@link RuleTree} breadth-first, so that each node's children are contiguous. Each node covers
+ * a contiguous range of the sorted names, which share a prefix. Runs in time linear in the total length of the names.
+ * Not thread-safe.
  */
 final class RuleTreeLayout {
 
@@ -15,13 +16,13 @@ final class RuleTreeLayout {
     private final Level[] at;
     private final Level[] beyond;
 
-    /** How many bytes lead to a node. */
+    /** The depth of each node in bytes. */
     private final int[] depths;
 
-    /** The first of the names that a node stands for. */
+    /** The start of each node's range of names. */
     private final int[] starts;
 
-    /** Behind the last of these names. */
+    /** The end of that range, exclusive. */
     private final int[] ends;
 
     /** The number of the next node. */
@@ -40,10 +41,10 @@ final class RuleTreeLayout {
     }
 
     /**
-     * The tree.
+     * Builds the tree.
      *
-     * @param names each once, sorted by their bytes
-     * @param otherwise the level of names that begin with none of them
+     * @param names distinct and in byte order
+     * @param otherwise the level of names that none of them is a prefix of
      */
     static RuleTree tree(List<NameLevels> names, Level otherwise) {
         RuleTreeLayout layout = new RuleTreeLayout(names);
@@ -55,7 +56,7 @@ final class RuleTreeLayout {
         return new RuleTree(layout.letters, layout.children, layout.at, layout.beyond);
     }
 
-    /** A node for the empty name and one for each beginning of a name. */
+    /** Counts the nodes: the root and one per distinct prefix. */
     private static int size(List<NameLevels> names) {
         int size = 1;
         byte[] before = new byte[0];

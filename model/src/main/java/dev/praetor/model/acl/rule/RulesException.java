@@ -1,6 +1,6 @@
 package dev.praetor.model.acl.rule;
 
-/** A text holds no rules of a policy. The message is Consul's and names the fault; nothing of the text counts. */
+/** Thrown for invalid policy rules. The message is Consul's. None of the rules take effect. */
 public final class RulesException extends Exception {
 
     private static final long serialVersionUID = 1;

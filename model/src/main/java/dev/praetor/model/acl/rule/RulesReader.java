@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Makes rules of a policy's text. Checks them in Consul's order, as its errors name the first fault. Used by one thread. */
+/** Parses policy rules. Validates them in Consul's order, because only the first error is reported. Not thread-safe. */
 final class RulesReader {
 
-    /** Resources without names whose rule is checked after all others. That for {@code acl} is checked first. */
+    /** The unnamed resources that are validated last. {@code acl} is validated first. */
     private static final List<Resource> LAST =
             List.of(Resource.KEYRING, Resource.OPERATOR, Resource.MESH, Resource.PEERING);
 
@@ -53,18 +53,18 @@ final class RulesReader {
         Map<String, Object> tree;
         try {
             tree = Hcl.parse(text.getBytes(StandardCharsets.UTF_8));
-        } catch (HclException fault) {
-            throw unreadable(fault.text());
+        } catch (HclException error) {
+            throw parseError(error.text());
         }
         String repeated = RepeatedArgument.find(text);
         if (repeated != null) {
-            throw unreadable(repeated);
+            throw parseError(repeated);
         }
         return tree;
     }
 
-    private static RulesException unreadable(String fault) {
-        return new RulesException("Failed to parse ACL rules: " + fault);
+    private static RulesException parseError(String error) {
+        return new RulesException("Failed to parse ACL rules: " + error);
     }
 
     private void readScalar(Resource resource) throws RulesException {
@@ -76,7 +76,7 @@ final class RulesReader {
         if (level == null) {
             throw new RulesException("Invalid " + resource.text() + " policy: " + GoQuote.quote(policy));
         }
-        // Consul takes such a level and does nothing with it. A denial is meant all the same.
+        // Consul accepts a level that is not in lowercase, but ignores it. Honor a deny anyway.
         if (level == Level.DENY || policy.equals(level.text())) {
             rules.add(Rule.ofAll(resource, level));
         } else {
@@ -93,12 +93,12 @@ final class RulesReader {
                     }
                 }
             } else if (!value.equals(List.of())) {
-                throw unreadable("root." + kind.key() + ": unknown slice type: " + typeName(value));
+                throw parseError("root." + kind.key() + ": unknown slice type: " + typeName(value));
             }
         }
     }
 
-    /** Without braces around it a value is taken as if it stood in braces of its own, under its key. */
+    /** A value without braces is treated as a block of its own, named after its key. */
     private void readNamed(BlockKind kind, String name, Object value) throws RulesException {
         List<Map<String, Object>> bodies = value instanceof HclBlocks blocks ? blocks : List.of(Map.of(name, value));
         if (!(value instanceof HclBlocks)) {
@@ -141,19 +141,19 @@ final class RulesReader {
         return level == Level.LIST && !mayBeList ? null : level;
     }
 
-    /** The text of a field, empty without one. Of several, whose keys differ in case, the last one counts. */
+    /** Returns a field's value, or an empty string. If several keys differ only in case, the last one wins. */
     private static String field(Map<String, Object> fields, String key, String path) throws RulesException {
         String text = "";
         for (Object value : values(fields, key)) {
             if (!(value instanceof String || value instanceof Long)) {
-                throw unreadable(path + "." + key + ": unknown type for string " + typeName(value));
+                throw parseError(path + "." + key + ": unknown type for string " + typeName(value));
             }
             text = value.toString();
         }
         return text;
     }
 
-    /** The values under a key, in any case. */
+    /** Returns the values for a key, ignoring case. */
     private static List<Object> values(Map<String, Object> fields, String key) {
         return fields.entrySet().stream()
                 .filter(field -> field.getKey().equalsIgnoreCase(key))
@@ -161,7 +161,7 @@ final class RulesReader {
                 .toList();
     }
 
-    /** What Consul's errors call a value. */
+    /** Returns the Go type name that Consul's errors use for a value. */
     private static String typeName(Object value) {
         return switch (value) {
             case HclBlocks blocks -> "*ast.ObjectList";

@@ -7,15 +7,16 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The policies that identities and templated policies stand for (semantics.md 11.8, http-api.md row 36). Nobody stores them: tokens and previews show them
- * as made here. A service identity is the template {@link PolicyTemplate#SERVICE}, a node identity {@link PolicyTemplate#NODE}.
+ * Generates the policies for identities and templated policies (semantics.md 11.8, http-api.md row 36). They are never
+ * stored; expanded tokens and previews generate them on demand. A service identity uses {@link PolicyTemplate#SERVICE},
+ * and a node identity {@link PolicyTemplate#NODE}.
  */
 public final class SyntheticPolicies {
 
     private static final int MAX_NAME_LENGTH = 256;
     private static final Pattern IDENTITY_NAME = Pattern.compile("[a-z0-9](?:[a-z0-9_-]*[a-z0-9])?");
 
-    /** Consul appends the start value of a hash to the rules instead of hashing them. */
+    /** Consul appends a hash's initial value to the rules instead of hashing them. */
     private static final String ID_END = "6c62272e07bb014262b821756295c58d";
 
     private static final String NAME = "synthetic-policy-";
@@ -23,31 +24,31 @@ public final class SyntheticPolicies {
     private SyntheticPolicies() {}
 
     /**
-     * The rules of such a policy.
+     * Renders a template's rules.
      *
-     * @param name of the service, node or gateway; ignored by templates without {@link PolicyTemplate#hasName}
+     * @param name the service, node or gateway name; ignored unless {@link PolicyTemplate#hasName}
      */
     public static String rules(PolicyTemplate template, String name) {
         return template.template().replace("{{.Name}}", inQuotes(name));
     }
 
-    /** A gateway may have any name: quotes in it must not end the text that they stand in. */
+    /** Escapes a name. A gateway name may contain quotes, which must not end the enclosing string. */
     private static String inQuotes(String name) {
         String quoted = RuleText.quoted(name);
         return quoted.substring(1, quoted.length() - 1);
     }
 
-    /** The ID that belongs to rules made here. It grows with them. */
+    /** Returns the policy ID for generated rules. Its length grows with the rules. */
     public static String id(String rules) {
         return HexFormat.of().formatHex(rules.getBytes(StandardCharsets.UTF_8)) + ID_END;
     }
 
-    /** The name that belongs to rules made here. */
+    /** Returns the policy name for generated rules. */
     public static String name(String rules) {
         return NAME + id(rules);
     }
 
-    /** Whether a policy has such a name. */
+    /** Returns whether a name is that of a synthetic policy. */
     public static boolean isSynthetic(String name) {
         return name.startsWith(NAME) && name.endsWith(ID_END);
     }
@@ -57,34 +58,34 @@ public final class SyntheticPolicies {
     }
 
     /**
-     * What is wrong with the variables of a templated policy, in Consul's words; {@code null} when nothing is. Callers put in front what the variables are
-     * part of.
+     * Validates the variables of a templated policy. Returns Consul's error message, to which callers prepend the
+     * context, or {@code null} if they are valid.
      *
-     * @param name the variable, empty when it was not given; {@code null} when there were no variables at all, not even none in braces
+     * @param name the variable; empty if it was omitted, {@code null} if the whole variables object was omitted
      */
     public static @Nullable String fault(PolicyTemplate template, @Nullable String name) {
         if (!template.hasName()) {
             return null;
         }
         if (name == null) {
-            return schemaFault("Invalid type. Expected: object, given: null");
+            return schemaError("Invalid type. Expected: object, given: null");
         }
         return switch (template) {
-            case SERVICE -> isIdentityName(name) ? null : "service identity " + GoQuote.quote(name) + nameFault();
-            case NODE -> isIdentityName(name) ? null : "node identity " + GoQuote.quote(name) + " " + nameFault();
-            default -> name.isEmpty() ? schemaFault("name is required") : null;
+            case SERVICE -> isIdentityName(name) ? null : "service identity " + GoQuote.quote(name) + nameError();
+            case NODE -> isIdentityName(name) ? null : "node identity " + GoQuote.quote(name) + " " + nameError();
+            default -> name.isEmpty() ? schemaError("name is required") : null;
         };
     }
 
-    private static String schemaFault(String fault) {
+    private static String schemaError(String fault) {
         return "1 error occurred:\n\t* " + fault + "\n\n";
     }
 
-    private static String nameFault() {
+    private static String nameError() {
         return " has an invalid name. Only lowercase alphanumeric characters, '-' and '_' are allowed";
     }
 
-    /** Whether a service or node identity may have this name. */
+    /** Returns whether a name is valid for a service or node identity. */
     public static boolean isIdentityName(String name) {
         return name.length() <= MAX_NAME_LENGTH && IDENTITY_NAME.matcher(name).matches();
     }

@@ -1,4 +1,4 @@
-/** What a token may do: rules of policies, and the decisions that follow from them (semantics.md section 11). Pure. */
+/** ACL policy rules and authorization decisions (semantics.md section 11). Pure. */
 @NullMarked
 package dev.praetor.model.acl.rule;
 

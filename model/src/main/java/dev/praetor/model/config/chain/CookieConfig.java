@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 import java.time.Duration;
 
-/** The cookie that a proxy makes where there is none. */
+/** The cookie that a proxy generates if the request has none. */
 @GoStruct("CookieConfig")
 public record CookieConfig(
         @OmitEmpty boolean session,

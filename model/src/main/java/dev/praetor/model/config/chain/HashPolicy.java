@@ -6,11 +6,11 @@ import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What of a request decides which instance gets it.
+ * Selects the part of a request that is hashed to choose an instance.
  *
  * @param field {@code header}, {@code cookie} or {@code query_parameter}
- * @param fieldValue its name
- * @param terminal whether later policies do not count when this one found something
+ * @param fieldValue the name of that header, cookie or parameter
+ * @param terminal whether to skip later policies if this one produces a hash
  */
 @GoStruct("HashPolicy")
 public record HashPolicy(

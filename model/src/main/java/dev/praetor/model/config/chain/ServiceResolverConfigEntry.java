@@ -14,11 +14,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which instances answer for a service: kind {@code service-resolver}.
+ * A {@code service-resolver} entry, which selects the instances that serve a service.
  *
- * @param subsets by name
- * @param redirect to another service, in place of all else
- * @param failover by subset; {@code *} for all others
+ * @param subsets keyed by name
+ * @param redirect sends all traffic to another service, overriding the other settings
+ * @param failover keyed by subset; {@code *} is the default
  */
 @GoStruct("ServiceResolverConfigEntry")
 public record ServiceResolverConfigEntry(

@@ -3,7 +3,7 @@ package dev.praetor.model.config.chain;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 
-/** One place where requests go when no instance is healthy. */
+/** A failover destination. */
 @GoStruct("ServiceResolverFailoverTarget")
 public record ServiceResolverFailoverTarget(
         @OmitEmpty String service,

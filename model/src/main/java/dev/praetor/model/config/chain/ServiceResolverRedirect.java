@@ -3,7 +3,7 @@ package dev.praetor.model.config.chain;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 
-/** The service that answers in place of another. */
+/** The destination of a redirect. */
 @GoStruct("ServiceResolverRedirect")
 public record ServiceResolverRedirect(
         @OmitEmpty String service,

@@ -3,7 +3,7 @@ package dev.praetor.model.config.chain;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 
-/** Some of the instances of a service. */
+/** A subset of a service's instances. */
 @GoStruct("ServiceResolverSubset")
 public record ServiceResolverSubset(
         @OmitEmpty String filter, @OmitEmpty boolean onlyPassing) {}

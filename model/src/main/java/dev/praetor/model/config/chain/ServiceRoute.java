@@ -4,7 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** Which requests go where. */
+/** A request match and its destination. */
 @GoStruct("ServiceRoute")
 public record ServiceRoute(
         @OmitEmpty @Nullable ServiceRouteMatch match,

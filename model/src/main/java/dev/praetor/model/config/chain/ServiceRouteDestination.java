@@ -11,10 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where requests go and how they are changed.
+ * The destination of a route, and how requests are modified.
  *
- * @param service empty for the one that was asked for
- * @param prefixRewrite what stands in place of the path or beginning that matched
+ * @param service empty for the requested service
+ * @param prefixRewrite replaces the matched path or prefix
  */
 @GoStruct("ServiceRouteDestination")
 public record ServiceRouteDestination(

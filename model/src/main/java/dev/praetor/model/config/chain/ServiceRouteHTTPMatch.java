@@ -5,7 +5,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an HTTP request has to have. At most one of the three paths is given. */
+/** Match criteria for an HTTP request. At most one path field is set. */
 @GoStruct("ServiceRouteHTTPMatch")
 public record ServiceRouteHTTPMatch(
         @OmitEmpty String pathExact,

@@ -3,7 +3,7 @@ package dev.praetor.model.config.chain;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 
-/** What a header has to be. */
+/** Match criteria for a header. */
 @GoStruct("ServiceRouteHTTPMatchHeader")
 public record ServiceRouteHTTPMatchHeader(
         String name,

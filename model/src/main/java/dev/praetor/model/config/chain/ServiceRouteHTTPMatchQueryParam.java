@@ -3,7 +3,7 @@ package dev.praetor.model.config.chain;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 
-/** What a query parameter has to be. */
+/** Match criteria for a query parameter. */
 @GoStruct("ServiceRouteHTTPMatchQueryParam")
 public record ServiceRouteHTTPMatchQueryParam(
         String name,

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** Which requests a route is for. */
+/** Match criteria for a route. */
 @GoStruct("ServiceRouteMatch")
 public record ServiceRouteMatch(
         @Key("HTTP") @OmitEmpty @Nullable ServiceRouteHTTPMatch http) {}

@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests for a service elsewhere by their path, headers or parameters: kind {@code service-router}.
+ * A {@code service-router} entry, which routes requests by path, header or query parameter.
  *
- * @param routes the first that matches counts
+ * @param routes the first match wins
  */
 @GoStruct("ServiceRouterConfigEntry")
 public record ServiceRouterConfigEntry(

@@ -6,10 +6,10 @@ import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One share of the requests and where it goes.
+ * A share of the traffic and its destination.
  *
- * @param weight in percent, rounded to hundredths; all shares together are 100
- * @param service empty for the one that was asked for
+ * @param weight a percentage, rounded to hundredths; all weights sum to 100
+ * @param service empty for the requested service
  */
 @GoStruct("ServiceSplit")
 public record ServiceSplit(

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Sends shares of the requests for a service elsewhere: kind {@code service-splitter}. */
+/** A {@code service-splitter} entry, which splits traffic by weight. */
 @GoStruct("ServiceSplitterConfigEntry")
 public record ServiceSplitterConfigEntry(
         String kind,

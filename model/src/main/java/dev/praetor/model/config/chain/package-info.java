@@ -1,4 +1,4 @@
-/** Configuration entries that say which instances answer for a service: routers, splitters and resolvers. */
+/** Discovery chain config entries: routers, splitters and resolvers. */
 @NullMarked
 package dev.praetor.model.config.chain;
 

@@ -5,10 +5,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One finding about an entry.
+ * A status condition of an entry.
  *
  * @param status {@code True}, {@code False} or {@code Unknown}
- * @param resource that it is about
+ * @param resource the resource that the condition refers to
  */
 @GoStruct("Condition")
 public record Condition(

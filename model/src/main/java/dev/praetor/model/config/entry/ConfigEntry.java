@@ -5,25 +5,25 @@ import dev.praetor.model.wire.Unsigned;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A configuration entry: settings for a service, a gateway or the whole mesh, kept by servers under a kind and a name. */
+/** A config entry: settings for a service, a gateway or the whole mesh, identified by kind and name. */
 public interface ConfigEntry {
 
-    /** Which settings it has; one of those of {@code EntryKind}. */
+    /** Returns one of the kinds in {@code EntryKind}. */
     String kind();
 
-    /** What it is for; of some kinds there is one entry, whose name is fixed. */
+    /** Returns the name, which is fixed for singleton kinds. */
     String name();
 
-    /** Free pairs of whoever wrote it. */
+    /** Returns the user-defined metadata. */
     @Nullable
     Map<String, String> meta();
 
-    /** The same for entries that say the same, whatever their indexes are; 0 where it was not computed. */
+    /** Returns a hash of the content, excluding the indexes, or 0 if it has not been computed. */
     @Unsigned
     long hash();
 
     RaftIndex raftIndex();
 
-    /** The same entry with what servers add. */
+    /** Returns a copy with the server-assigned hash and indexes. */
     ConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex);
 }

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where a service outside of the mesh is. */
+/** The location of a service outside the mesh. */
 @Filterable
 @GoStruct("DestinationConfig")
 public record DestinationConfig(

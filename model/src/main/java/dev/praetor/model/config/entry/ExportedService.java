@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service, or all, and who may see it.
+ * An exported service and its consumers.
  *
  * @param name {@code *} for all services
  */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which services other clusters may see: the one entry of kind {@code exported-services}. */
+/** The singleton {@code exported-services} entry, which lists the services visible to other clusters. */
 @GoStruct("ExportedServicesConfigEntry")
 public record ExportedServicesConfigEntry(
         @JsonOnly String kind,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Changes to the headers of a request or an answer. */
+/** Modifications to request or response headers. */
 @GoStruct("HTTPHeaderModifiers")
 public record HTTPHeaderModifiers(
         @OmitEmpty @Nullable Map<String, String> add,

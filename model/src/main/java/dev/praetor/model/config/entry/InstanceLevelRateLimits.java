@@ -6,7 +6,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Limits of each instance. */
+/** Per-instance rate limits. */
 @Filterable
 @GoStruct("InstanceLevelRateLimits")
 public record InstanceLevelRateLimits(

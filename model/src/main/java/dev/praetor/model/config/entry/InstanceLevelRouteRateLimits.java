@@ -4,7 +4,7 @@ import dev.praetor.model.filter.Filterable;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 
-/** Limits of each instance for requests to some paths. */
+/** Per-instance rate limits for matching paths. */
 @Filterable
 @GoStruct("InstanceLevelRouteRateLimits")
 public record InstanceLevelRouteRateLimits(

@@ -11,9 +11,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of the whole mesh: the one entry of kind {@code mesh}.
+ * The singleton {@code mesh} entry, with mesh-wide settings.
  *
- * @param allowEnablingPermissiveMutualTls whether services and proxies may take connections without mutual TLS too
+ * @param allowEnablingPermissiveMutualTls whether services and proxies may opt in to accepting connections without
+ *     mutual TLS
  */
 @GoStruct("MeshConfigEntry")
 public record MeshConfigEntry(
@@ -35,7 +36,7 @@ public record MeshConfigEntry(
         kind = KIND;
     }
 
-    /** There is one, and it has no other name. */
+    /** The singleton is named after its kind. */
     @Override
     public String name() {
         return KIND;

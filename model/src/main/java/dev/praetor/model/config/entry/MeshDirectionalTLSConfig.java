@@ -6,7 +6,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** TLS of connections in one direction. */
+/** TLS settings for one direction. */
 @GoStruct("MeshDirectionalTLSConfig")
 public record MeshDirectionalTLSConfig(
         @Key("TLSMinVersion") @OmitEmpty String tlsMinVersion,

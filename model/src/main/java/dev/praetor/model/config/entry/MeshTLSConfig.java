@@ -4,7 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** TLS between proxies. */
+/** TLS settings for connections between proxies. */
 @GoStruct("MeshTLSConfig")
 public record MeshTLSConfig(
         @OmitEmpty @Nullable MeshDirectionalTLSConfig incoming,

@@ -9,13 +9,13 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a proxy leaves out an instance that answers badly.
+ * Outlier detection: when a proxy ejects a failing instance.
  *
- * @param interval between two looks
- * @param maxFailures in a row
- * @param enforcingConsecutive5xx with which probability the instance is left out, in percent
- * @param maxEjectionPercent how many instances may be left out at once
- * @param baseEjectionTime how long the first time
+ * @param interval the time between sweeps
+ * @param maxFailures consecutive failures before ejection
+ * @param enforcingConsecutive5xx the probability of ejection, in percent
+ * @param maxEjectionPercent the share of instances that may be ejected at once
+ * @param baseEjectionTime the duration of the first ejection
  */
 @Filterable
 @GoStruct("PassiveHealthCheck")

@@ -17,9 +17,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defaults of all proxies: the one entry of kind {@code proxy-defaults}.
+ * The singleton {@code proxy-defaults} entry, with defaults for all proxies.
  *
- * @param config of Envoy, free-form
+ * @param config free-form Envoy settings
  */
 @GoStruct(value = "ProxyConfigEntry", droppedKeys = "Protocol")
 public record ProxyConfigEntry(

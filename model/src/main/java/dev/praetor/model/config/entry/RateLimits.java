@@ -3,7 +3,7 @@ package dev.praetor.model.config.entry;
 import dev.praetor.model.filter.Filterable;
 import dev.praetor.model.wire.GoStruct;
 
-/** Limits on requests: Consul Enterprise has them. */
+/** Request rate limits, a Consul Enterprise feature. */
 @Filterable
 @GoStruct("RateLimits")
 public record RateLimits(InstanceLevelRateLimits instanceLevel) {}

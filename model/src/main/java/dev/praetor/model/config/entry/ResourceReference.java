@@ -3,9 +3,9 @@ package dev.praetor.model.config.entry;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * Names another entry, or one listener of it.
+ * A reference to another entry or to one of its listeners.
  *
- * @param sectionName of the listener; empty for all of it
+ * @param sectionName the listener name; empty for the whole entry
  */
 @GoStruct("ResourceReference")
 public record ResourceReference(String kind, String name, String sectionName) {}

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Clusters with the same services, kind {@code sameness-group}: Consul Enterprise has them. It is read so that it can be refused. */
+/** A {@code sameness-group} entry, a Consul Enterprise feature. It is parsed only so that it can be rejected. */
 @GoStruct("SamenessGroupConfigEntry")
 public record SamenessGroupConfigEntry(
         @JsonOnly String kind,

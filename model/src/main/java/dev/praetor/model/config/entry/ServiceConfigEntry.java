@@ -17,12 +17,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defaults for all instances of a service and their proxies: kind {@code service-defaults}.
+ * A {@code service-defaults} entry, with defaults for a service's instances and their proxies.
  *
- * @param protocol what its instances speak; empty for {@code tcp}
- * @param externalSni the name that a service outside of the mesh expects in TLS
- * @param destination for services outside of the mesh: where they are
- * @param maxInboundConnections of one proxy; 0 for no limit
+ * @param protocol empty means {@code tcp}
+ * @param externalSni the TLS server name of a service outside the mesh
+ * @param destination the location of a service outside the mesh
+ * @param maxInboundConnections per proxy; 0 for no limit
  * @param balanceInboundConnections empty or {@code exact_balance}
  */
 @Filterable

@@ -4,7 +4,7 @@ import dev.praetor.model.wire.Alias;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 
-/** A cluster that may see a service. */
+/** A cluster to which a service is exported. */
 @GoStruct("ServiceConsumer")
 public record ServiceConsumer(
         @OmitEmpty String partition,

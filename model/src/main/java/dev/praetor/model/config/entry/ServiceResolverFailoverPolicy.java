@@ -5,7 +5,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** In which order other places are tried. */
+/** The order in which failover targets are tried. */
 @GoStruct("ServiceResolverFailoverPolicy")
 public record ServiceResolverFailoverPolicy(
         @OmitEmpty String mode, @OmitEmpty @Nullable List<String> regions) {}

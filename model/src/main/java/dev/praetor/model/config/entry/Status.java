@@ -4,6 +4,6 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of an entry that a controller acts on. */
+/** The status that a controller reports for an entry. */
 @GoStruct("Status")
 public record Status(@Nullable List<Condition> conditions) {}

@@ -3,9 +3,9 @@ package dev.praetor.model.config.entry;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * Settings of proxies in transparent mode.
+ * Mesh-wide transparent proxy settings.
  *
- * @param meshDestinationsOnly whether applications reach nothing outside of the mesh
+ * @param meshDestinationsOnly whether to block traffic to destinations outside the mesh
  */
 @GoStruct("TransparentProxyMeshConfig")
 public record TransparentProxyMeshConfig(boolean meshDestinationsOnly) {}

@@ -8,10 +8,10 @@ import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one or all services are dialed.
+ * Connection settings for one upstream or for all.
  *
- * @param name of the service; empty in defaults
- * @param peer that it is imported from
+ * @param name the upstream service; empty in defaults
+ * @param peer the peer it is imported from
  */
 @Filterable
 @GoStruct("UpstreamConfig")

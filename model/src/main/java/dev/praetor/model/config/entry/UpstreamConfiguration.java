@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How instances of a service dial others.
+ * The upstream settings of a service.
  *
- * @param overrides for single services, each with its name
- * @param defaults for all others, without a name
+ * @param overrides settings for named upstreams
+ * @param defaults settings for all other upstreams
  */
 @Filterable
 @GoStruct("UpstreamConfiguration")

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** How much a proxy sends to another service at the same time; absent for Envoy's own limits. */
+/** Concurrency limits for an upstream. Unset fields use Envoy's defaults. */
 @Filterable
 @GoStruct("UpstreamLimits")
 public record UpstreamLimits(

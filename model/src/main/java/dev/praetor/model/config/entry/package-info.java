@@ -1,4 +1,4 @@
-/** Configuration entries about services, proxies and the whole mesh, and what entries of all kinds share. */
+/** Config entries for services, proxies and the mesh, and types shared by all kinds. */
 @NullMarked
 package dev.praetor.model.config.entry;
 

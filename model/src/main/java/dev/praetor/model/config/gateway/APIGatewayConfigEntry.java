@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The ports of a gateway whose routes are entries of their own: kind {@code api-gateway}. */
+/** An {@code api-gateway} entry, which defines listeners. Routes are separate entries. */
 @GoStruct("APIGatewayConfigEntry")
 public record APIGatewayConfigEntry(
         String kind,

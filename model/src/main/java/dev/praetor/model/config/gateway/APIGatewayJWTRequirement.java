@@ -2,6 +2,6 @@ package dev.praetor.model.config.gateway;
 
 import dev.praetor.model.wire.GoStruct;
 
-/** The tokens that a request has to bring. Its fields are Consul Enterprise's. */
+/** A JWT requirement. Its fields exist only in Consul Enterprise. */
 @GoStruct("APIGatewayJWTRequirement")
 public record APIGatewayJWTRequirement() {}

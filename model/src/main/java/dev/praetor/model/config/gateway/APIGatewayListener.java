@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** A port of an API gateway. */
+/** A listener of an API gateway. */
 @GoStruct("APIGatewayListener")
 public record APIGatewayListener(
         String name,

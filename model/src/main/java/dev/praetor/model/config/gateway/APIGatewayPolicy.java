@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** What requests at a port have to prove: Consul Enterprise asks for it. */
+/** The authentication policy of a listener, a Consul Enterprise feature. */
 @GoStruct("APIGatewayPolicy")
 public record APIGatewayPolicy(
         @Key("JWT") @OmitEmpty @Nullable APIGatewayJWTRequirement jwt) {}

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** TLS of a port of an API gateway. */
+/** The TLS settings of an API gateway listener. */
 @GoStruct("APIGatewayTLSConfiguration")
 public record APIGatewayTLSConfiguration(
         @Nullable List<ResourceReference> certificates,

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The routes and certificates that an API gateway has found: kind {@code bound-api-gateway}. Only servers write it. */
+/** A {@code bound-api-gateway} entry, with the routes and certificates bound to a gateway. Only servers write it. */
 @GoStruct("BoundAPIGatewayConfigEntry")
 public record BoundAPIGatewayConfigEntry(
         String kind,

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What belongs to one port of an API gateway. */
+/** The routes and certificates bound to one listener. */
 @GoStruct("BoundAPIGatewayListener")
 public record BoundAPIGatewayListener(
         String name,

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The form of a map whose keys are structs in msgpack, and names in JSON. */
+/** Encodes a map whose keys are structs in msgpack and names in JSON. */
 public final class BoundServicesCodec implements Codec<BoundServices> {
 
     public static final BoundServicesCodec INSTANCE = new BoundServicesCodec();

@@ -10,10 +10,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of a certificate on the machine of an API gateway: kind {@code file-system-certificate}.
+ * A {@code file-system-certificate} entry, which refers to files on the gateway's host.
  *
- * @param certificate path of the certificate
- * @param privateKey path of the key
+ * @param certificate the certificate path
+ * @param privateKey the key path
  */
 @GoStruct("FileSystemCertificateConfigEntry")
 public record FileSystemCertificateConfigEntry(

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** TLS of a gateway or one port of it. */
+/** The TLS settings of a gateway or listener. */
 @GoStruct("GatewayTLSConfig")
 public record GatewayTLSConfig(
         boolean enabled,

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How requests are changed and answered. */
+/** Filters applied to requests. */
 @GoStruct("HTTPFilters")
 public record HTTPFilters(
         @Nullable List<HTTPHeaderFilter> headers,

@@ -2,6 +2,6 @@ package dev.praetor.model.config.gateway;
 
 import dev.praetor.model.wire.GoStruct;
 
-/** What a header has to be. */
+/** Match criteria for a header. */
 @GoStruct("HTTPHeaderMatch")
 public record HTTPHeaderMatch(String match, String name, String value) {}

@@ -4,7 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an HTTP request has to have. */
+/** Match criteria for an HTTP request. */
 @GoStruct("HTTPMatch")
 public record HTTPMatch(
         @Nullable List<HTTPHeaderMatch> headers,

@@ -2,6 +2,6 @@ package dev.praetor.model.config.gateway;
 
 import dev.praetor.model.wire.GoStruct;
 
-/** What a path has to be. */
+/** Match criteria for a path. */
 @GoStruct("HTTPPathMatch")
 public record HTTPPathMatch(String match, String value) {}

@@ -2,6 +2,6 @@ package dev.praetor.model.config.gateway;
 
 import dev.praetor.model.wire.GoStruct;
 
-/** What a query parameter has to be. */
+/** Match criteria for a query parameter. */
 @GoStruct("HTTPQueryMatch")
 public record HTTPQueryMatch(String match, String name, String value) {}

@@ -4,6 +4,6 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How answers are changed. */
+/** Filters applied to responses. */
 @GoStruct("HTTPResponseFilters")
 public record HTTPResponseFilters(@Nullable List<HTTPHeaderFilter> headers) {}

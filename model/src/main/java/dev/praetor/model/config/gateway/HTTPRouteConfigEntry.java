@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which HTTP requests at API gateways go where: kind {@code http-route}.
+ * An {@code http-route} entry, which routes HTTP requests at API gateways.
  *
  * @param parents the gateways
  */

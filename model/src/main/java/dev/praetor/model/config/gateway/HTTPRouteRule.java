@@ -4,7 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Some HTTP requests, and the services that get them. */
+/** Request matches and the services that they are routed to. */
 @GoStruct("HTTPRouteRule")
 public record HTTPRouteRule(
         HTTPFilters filters,

@@ -2,6 +2,6 @@ package dev.praetor.model.config.gateway;
 
 import dev.praetor.model.wire.GoStruct;
 
-/** A service that gets a share of the requests. */
+/** A weighted destination of an HTTP route. */
 @GoStruct("HTTPService")
 public record HTTPService(String name, int weight, HTTPFilters filters, HTTPResponseFilters responseFilters) {}

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a gateway into the mesh listens for: kind {@code ingress-gateway}. */
+/** An {@code ingress-gateway} entry, which defines listeners for traffic entering the mesh. */
 @GoStruct("IngressGatewayConfigEntry")
 public record IngressGatewayConfigEntry(
         String kind,

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A port of a gateway and the services behind it. */
+/** A listener of an ingress gateway and the services behind it. */
 @GoStruct("IngressListener")
 public record IngressListener(
         int port,

@@ -11,10 +11,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service behind a port of a gateway.
+ * A service behind an ingress listener.
  *
- * @param name {@code *} for all services that speak the protocol
- * @param hosts whose requests it gets
+ * @param name {@code *} for all services that use the listener's protocol
+ * @param hosts the host names routed to the service
  */
 @GoStruct("IngressService")
 public record IngressService(

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
-/** Limits of a gateway toward each service. */
+/** An ingress gateway's default limits per upstream service. */
 @GoStruct("IngressServiceConfig")
 public record IngressServiceConfig(
         @Unsigned long maxConnections,

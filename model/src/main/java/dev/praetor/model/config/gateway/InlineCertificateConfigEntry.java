@@ -9,7 +9,7 @@ import dev.praetor.model.wire.Unsigned;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A certificate for API gateways with its key, as PEM: kind {@code inline-certificate}. */
+/** An {@code inline-certificate} entry, with a PEM certificate and key for API gateways. */
 @GoStruct("InlineCertificateConfigEntry")
 public record InlineCertificateConfigEntry(
         String kind,
@@ -35,7 +35,7 @@ public record InlineCertificateConfigEntry(
                 .build();
     }
 
-    /** Never shows the key. */
+    /** Omits the private key. */
     @Override
     public String toString() {
         return "InlineCertificateConfigEntry[name=" + name + "]";

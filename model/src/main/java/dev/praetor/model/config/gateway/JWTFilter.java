@@ -2,6 +2,6 @@ package dev.praetor.model.config.gateway;
 
 import dev.praetor.model.wire.GoStruct;
 
-/** The tokens that a request has to bring. Its fields are Consul Enterprise's. */
+/** A JWT filter. Its fields exist only in Consul Enterprise. */
 @GoStruct("JWTFilter")
 public record JWTFilter() {}

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 
 /**
- * A service behind a terminating gateway, and how the gateway speaks TLS with it.
+ * A service behind a terminating gateway, with the TLS settings for connecting to it.
  *
  * @param name {@code *} for all services without a proxy
  */

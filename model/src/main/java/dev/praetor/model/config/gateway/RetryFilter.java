@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Unsigned;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** When a request is sent again. */
+/** The retry policy of a route. */
 @GoStruct("RetryFilter")
 public record RetryFilter(
         @Unsigned long numRetries,

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where connections at API gateways go: kind {@code tcp-route}.
+ * A {@code tcp-route} entry, which routes connections at API gateways.
  *
  * @param parents the gateways
  */

@@ -2,6 +2,6 @@ package dev.praetor.model.config.gateway;
 
 import dev.praetor.model.wire.GoStruct;
 
-/** A service that gets connections. */
+/** The destination of a TCP route. */
 @GoStruct("TCPService")
 public record TCPService(String name) {}

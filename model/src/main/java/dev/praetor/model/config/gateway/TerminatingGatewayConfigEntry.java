@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The services outside of the mesh that a gateway leads to: kind {@code terminating-gateway}. */
+/** A {@code terminating-gateway} entry, which lists the services outside the mesh that a gateway fronts. */
 @GoStruct("TerminatingGatewayConfigEntry")
 public record TerminatingGatewayConfigEntry(
         String kind,

@@ -2,6 +2,6 @@ package dev.praetor.model.config.gateway;
 
 import dev.praetor.model.wire.GoStruct;
 
-/** What stands in place of the path that matched. */
+/** The replacement for a matched path. */
 @GoStruct("URLRewrite")
 public record URLRewrite(String path) {}

@@ -1,4 +1,4 @@
-/** Configuration entries about gateways into and out of the mesh, with their routes and certificates. */
+/** Config entries for gateways, their routes and their certificates. */
 @NullMarked
 package dev.praetor.model.config.gateway;
 

@@ -3,7 +3,7 @@ package dev.praetor.model.config.intention;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 
-/** What a header has to be. */
+/** Match criteria for a header. */
 @GoStruct("IntentionHTTPHeaderPermission")
 public record IntentionHTTPHeaderPermission(
         String name,

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A claim that a token has to have. */
+/** A required JWT claim. */
 @GoStruct("IntentionJWTClaimVerification")
 public record IntentionJWTClaimVerification(
         @OmitEmpty @Nullable List<String> path, @OmitEmpty String value) {}

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Names a provider of tokens, and what the token has to claim. */
+/** A JWT provider and the claims to verify. */
 @GoStruct("IntentionJWTProvider")
 public record IntentionJWTProvider(
         @OmitEmpty String name, @OmitEmpty @Nullable List<IntentionJWTClaimVerification> verifyClaims) {}

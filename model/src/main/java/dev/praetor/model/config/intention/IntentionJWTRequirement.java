@@ -5,6 +5,6 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The tokens of which a request has to bring one. */
+/** Requires a JWT from one of the listed providers. */
 @GoStruct("IntentionJWTRequirement")
 public record IntentionJWTRequirement(@OmitEmpty @Nullable List<IntentionJWTProvider> providers) {}

@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** Whether some requests are let through. */
+/** Allows or denies matching requests. */
 @GoStruct("IntentionPermission")
 public record IntentionPermission(
         String action,

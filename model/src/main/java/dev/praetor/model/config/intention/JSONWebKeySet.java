@@ -4,7 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** The keys that tokens are signed with. One of the two is given. */
+/** The keys that verify JWT signatures. Exactly one field is set. */
 @GoStruct("JSONWebKeySet")
 public record JSONWebKeySet(
         @OmitEmpty @Nullable LocalJWKS local,

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** How Envoy reaches the server with the keys. */
+/** How Envoy connects to the JWKS server. */
 @GoStruct("JWKSCluster")
 public record JWKSCluster(
         @OmitEmpty String discoveryType,

@@ -4,7 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** When keys are fetched again. */
+/** The retry policy for fetching keys. */
 @GoStruct("JWKSRetryPolicy")
 public record JWKSRetryPolicy(
         @OmitEmpty int numRetries, @OmitEmpty @Nullable RetryPolicyBackOff retryPolicyBackOff) {}

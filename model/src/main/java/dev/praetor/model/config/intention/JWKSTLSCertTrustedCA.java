@@ -5,7 +5,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** A certificate, in one of four ways. */
+/** A trusted CA certificate, from one of four sources. */
 @GoStruct("JWKSTLSCertTrustedCA")
 public record JWKSTLSCertTrustedCA(
         @OmitEmpty String filename,

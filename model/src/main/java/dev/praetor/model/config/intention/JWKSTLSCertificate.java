@@ -5,7 +5,7 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** Whom Envoy trusts there. */
+/** The CA that Envoy trusts for the JWKS server. */
 @GoStruct("JWKSTLSCertificate")
 public record JWKSTLSCertificate(
         @OmitEmpty @Nullable JWKSTLSCertProviderInstance caCertificateProviderInstance,

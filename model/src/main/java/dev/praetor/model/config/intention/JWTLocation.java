@@ -4,7 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
-/** Where a request has its token. One of the three is given. */
+/** The location of the JWT in a request. Exactly one field is set. */
 @GoStruct("JWTLocation")
 public record JWTLocation(
         @OmitEmpty @Nullable JWTLocationHeader header,

@@ -4,10 +4,10 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 
 /**
- * The header that has the token.
+ * The header that carries the JWT.
  *
- * @param valuePrefix what stands before the token
- * @param forward whether the service gets the header too
+ * @param valuePrefix the prefix before the token
+ * @param forward whether the header is forwarded to the service
  */
 @GoStruct("JWTLocationHeader")
 public record JWTLocationHeader(

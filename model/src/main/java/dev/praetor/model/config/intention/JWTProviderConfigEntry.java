@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Where tokens come from, and how they are checked: kind {@code jwt-provider}. */
+/** A {@code jwt-provider} entry, which defines how JWTs are located and verified. */
 @GoStruct("JWTProviderConfigEntry")
 public record JWTProviderConfigEntry(
         @OmitEmpty String kind,

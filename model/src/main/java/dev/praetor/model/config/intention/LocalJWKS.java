@@ -5,9 +5,9 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
 
 /**
- * Keys given here, or in a file on the machines of the proxies.
+ * A key set given inline or in a file on the proxy's host.
  *
- * @param jwks the keys in base64
+ * @param jwks the key set in base64
  */
 @GoStruct("LocalJWKS")
 public record LocalJWKS(

@@ -4,7 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 import java.time.Duration;
 
-/** How long to wait in between. */
+/** The backoff between retries. */
 @GoStruct("RetryPolicyBackOff")
 public record RetryPolicyBackOff(
         @OmitEmpty Duration baseInterval, @OmitEmpty Duration maxInterval) {}

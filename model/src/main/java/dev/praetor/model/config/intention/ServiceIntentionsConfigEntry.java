@@ -15,10 +15,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may connect to a service: kind {@code service-intentions}.
+ * A {@code service-intentions} entry, which controls access to a destination service.
  *
  * @param name {@code *} for all services
- * @param sources the most exact first
+ * @param sources in descending order of precedence
  */
 @GoStruct("ServiceIntentionsConfigEntry")
 public record ServiceIntentionsConfigEntry(
@@ -45,7 +45,7 @@ public record ServiceIntentionsConfigEntry(
                 .build();
     }
 
-    /** The names of all providers of tokens that it needs. */
+    /** Returns the names of all JWT providers that the entry refers to. */
     public SortedSet<String> providers() {
         SortedSet<String> names = new TreeSet<>();
         addProviders(jwt, names);

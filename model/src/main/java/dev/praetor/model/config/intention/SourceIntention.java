@@ -9,11 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether one service may connect to another.
+ * Controls whether one source service may connect.
  *
- * @param action {@code allow} or {@code deny}; empty when there are permissions
- * @param precedence higher for names than for {@code *}; servers compute it
- * @param legacyId by which old clients name it
+ * @param action {@code allow} or {@code deny}; empty if there are permissions
+ * @param precedence computed by the servers; higher for exact names than for {@code *}
+ * @param legacyId the ID used by the legacy intentions API
  */
 @GoStruct("SourceIntention")
 public record SourceIntention(

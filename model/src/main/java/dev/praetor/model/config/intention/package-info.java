@@ -1,4 +1,4 @@
-/** Configuration entries that say who may connect to a service, and who vouches for requests. */
+/** Config entries for intentions and JWT providers. */
 @NullMarked
 package dev.praetor.model.config.intention;
 

@@ -69,7 +69,7 @@ final class ApiGatewayRules {
         return each == '-' || each >= '0' && each <= '9' || each >= 'a' && each <= 'z' || each >= 'A' && each <= 'Z';
     }
 
-    /** Listeners on one port are one for the gateway. */
+    /** The gateway merges listeners that share a port. */
     private static void requirePorts(List<APIGatewayListener> listeners) {
         Map<Integer, APIGatewayListener> byPort = new HashMap<>();
         for (APIGatewayListener listener : listeners) {

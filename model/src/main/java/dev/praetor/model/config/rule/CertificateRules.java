@@ -34,7 +34,7 @@ final class CertificateRules {
         return entry;
     }
 
-    /** The files are on the machines of gateways, and may come later. */
+    /** The files are on the gateway hosts and need not exist yet. */
     static FileSystemCertificateConfigEntry checked(FileSystemCertificateConfigEntry entry) {
         Given.requireNone(Given.metaFaults(entry.meta()));
         return entry;

@@ -6,7 +6,10 @@ import dev.praetor.model.config.gateway.GatewayTLSSDSConfig;
 import dev.praetor.model.config.gateway.IngressListener;
 import dev.praetor.model.config.gateway.IngressService;
 
-/** Rules for where Envoy fetches certificates of an ingress gateway: what a service leaves out is that of its port, or else of the gateway. */
+/**
+ * Validates the SDS settings of an ingress gateway. A service inherits unset fields from its listener, and then from
+ * the gateway.
+ */
 final class CertificateSources {
 
     private static final GatewayTLSSDSConfig NONE = new GatewayTLSSDSConfig("", "");

@@ -1,6 +1,6 @@
 package dev.praetor.model.config.rule;
 
-/** An entry is not what one of its kind has to be; the message says why, in Consul's words. */
+/** Thrown for an invalid config entry, with Consul's message. */
 public final class EntryException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -9,7 +9,6 @@ public final class EntryException extends RuntimeException {
         super(message, null, false, false);
     }
 
-    /** The message. */
     public String text() {
         return String.valueOf(getMessage());
     }

@@ -19,15 +19,15 @@ import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntry;
 import dev.praetor.model.config.intention.JWTProviderConfigEntry;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 
-/** Checks an entry that somebody wants to write, and gives it the form in which it is stored. */
+/** Validates and normalizes a config entry before it is written. */
 public final class EntryRules {
 
     private EntryRules() {}
 
     /**
-     * The entry with defaults filled in and texts of which the case does not matter in one case.
+     * Returns the entry with defaults filled in and case-insensitive values normalized.
      *
-     * @throws EntryException when it is not what one of its kind has to be
+     * @throws EntryException if the entry is invalid
      */
     public static ConfigEntry checked(ConfigEntry entry) {
         ConfigEntry checked = ofKind(entry);
@@ -36,9 +36,9 @@ public final class EntryRules {
     }
 
     /**
-     * The same for intentions that old clients write one by one, by an ID each.
+     * Like {@link #checked}, for intentions written by ID through the legacy API.
      *
-     * @throws EntryException when it is not what an entry of intentions has to be
+     * @throws EntryException if the entry is invalid
      */
     public static ServiceIntentionsConfigEntry checkedWithIds(ServiceIntentionsConfigEntry intentions) {
         return IntentionRules.checked(intentions, true);

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What the rules of several kinds need. */
+/** Helpers shared by the config entry validators. */
 final class Given {
 
-    /** All services. */
+    /** The wildcard service name. */
     static final String ALL = "*";
 
     private static final int META_PAIRS = 64;
@@ -26,7 +26,7 @@ final class Given {
         return given == null ? List.of() : given;
     }
 
-    /** The list with each part changed; {@code null} stays. */
+    /** Maps each element, or returns {@code null} for a null list. */
     static <T> @Nullable List<T> each(@Nullable List<T> given, UnaryOperator<T> change) {
         return given == null ? null : given.stream().map(change).toList();
     }
@@ -39,42 +39,42 @@ final class Given {
         return count;
     }
 
-    static void require(boolean right, String fault) {
-        if (!right) {
-            throw new EntryException(fault);
+    static void require(boolean valid, String message) {
+        if (!valid) {
+            throw new EntryException(message);
         }
     }
 
-    static void requireNone(List<String> faults) {
-        if (!faults.isEmpty()) {
-            throw new EntryException(GoErrors.together(faults));
+    static void requireNone(List<String> errors) {
+        if (!errors.isEmpty()) {
+            throw new EntryException(GoErrors.together(errors));
         }
     }
 
     static List<String> metaFaults(@Nullable Map<String, String> meta) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         if (meta == null) {
-            return faults;
+            return errors;
         }
         if (meta.size() > META_PAIRS) {
-            faults.add("Meta exceeds maximum element count " + META_PAIRS);
+            errors.add("Meta exceeds maximum element count " + META_PAIRS);
         }
         new TreeMap<>(meta).forEach((key, value) -> {
             if (bytes(key) > META_KEY_BYTES) {
-                faults.add("Meta key " + GoQuote.quote(key) + " exceeds maximum length " + META_KEY_BYTES);
+                errors.add("Meta key " + GoQuote.quote(key) + " exceeds maximum length " + META_KEY_BYTES);
             }
             if (bytes(value) > META_VALUE_BYTES) {
-                faults.add("Meta value for key " + GoQuote.quote(key) + " exceeds maximum length " + META_VALUE_BYTES);
+                errors.add("Meta value for key " + GoQuote.quote(key) + " exceeds maximum length " + META_VALUE_BYTES);
             }
         });
-        return faults;
+        return errors;
     }
 
     static int bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    /** Whether a name may stand in DNS, as Go's library sees it: labels of 1 to 63 characters. */
+    /** Returns whether a name is a valid DNS name by Go's rules: labels of 1 to 63 characters. */
     static boolean isDomainName(String name) {
         String labels = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
         if (labels.isEmpty()) {

@@ -1,13 +1,13 @@
 package dev.praetor.model.config.rule;
 
-/** Rules for host names that may stand for several. */
+/** Rules for wildcard host names. */
 final class Hosts {
 
     private static final String ANY_LABEL = "*.";
 
     private Hosts() {}
 
-    /** Whether a star is the whole first label, or there is none. */
+    /** Returns whether the host has no wildcard, or only one that is the entire first label. */
     static boolean hasStarOnlyInFront(String host) {
         String rest = host.startsWith(ANY_LABEL) ? host.substring(ANY_LABEL.length()) : host;
         return !rest.contains(Given.ALL);

@@ -23,7 +23,9 @@ final class HttpMethods {
         return Given.each(methods, method -> method.toUpperCase(Locale.ROOT));
     }
 
-    /** @param place what errors begin with */
+    /**
+     * @param place the prefix for error messages
+     */
     static void require(String place, @Nullable List<String> methods) {
         Set<String> seen = new HashSet<>();
         for (String method : Given.list(methods)) {
@@ -32,7 +34,7 @@ final class HttpMethods {
         }
     }
 
-    /** Requires that at most one of three forms of a path is given, and answers whether one is. */
+    /** Requires at most one of the three path matchers, and returns whether one is set. */
     static boolean requirePath(String place, String gap, String exact, String prefix, String regex) {
         Given.require(
                 exact.isEmpty() || exact.startsWith("/"),

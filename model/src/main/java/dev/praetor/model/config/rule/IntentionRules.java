@@ -25,7 +25,10 @@ final class IntentionRules {
 
     private IntentionRules() {}
 
-    /** @param withIds whether old clients wrote the entry, source by source: each then has an ID, times and meta of its own */
+    /**
+     * @param withIds whether the entry was written through the legacy API, where each source has its own ID, timestamps
+     *     and metadata
+     */
     static ServiceIntentionsConfigEntry checked(ServiceIntentionsConfigEntry given, boolean withIds) {
         Given.require(!given.name().isEmpty(), "Name is required");
         requireName("", given.name());

@@ -7,7 +7,7 @@ import dev.praetor.model.config.chain.LoadBalancer;
 import java.util.List;
 import java.util.Set;
 
-/** Rules for the choice among instances that a {@code service-resolver} sets. */
+/** Rules for the load balancer settings of a {@code service-resolver}. */
 final class LoadBalancerRules {
 
     private static final String RING = "ring_hash";

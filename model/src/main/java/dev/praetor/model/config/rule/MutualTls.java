@@ -3,7 +3,7 @@ package dev.praetor.model.config.rule;
 import dev.praetor.base.go.GoQuote;
 import java.util.Set;
 
-/** Whether proxies take connections without mutual TLS. */
+/** Validates the mutual TLS mode. */
 final class MutualTls {
 
     private static final Set<String> MODES = Set.of("", "strict", "permissive");

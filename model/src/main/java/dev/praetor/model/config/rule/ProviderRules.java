@@ -43,11 +43,11 @@ final class ProviderRules {
         if (keys.remote() != null) {
             require(keys.remote());
         }
-        List<String> faults = Given.list(entry.locations()).stream()
-                .map(ProviderRules::fault)
-                .filter(fault -> !fault.isEmpty())
+        List<String> errors = Given.list(entry.locations()).stream()
+                .map(ProviderRules::error)
+                .filter(error -> !error.isEmpty())
                 .toList();
-        Given.requireNone(faults);
+        Given.requireNone(errors);
         Given.require(
                 entry.forwarding() == null || !entry.forwarding().headerName().isEmpty(),
                 "Header name required for forwarding config");
@@ -83,7 +83,7 @@ final class ProviderRules {
         }
     }
 
-    /** Whether it is a whole address, or the path of one. */
+    /** Returns whether the string is an absolute URI or an absolute path. */
     private static boolean isUri(String text) {
         try {
             return text.startsWith("/") || new URI(text).isAbsolute();
@@ -100,16 +100,16 @@ final class ProviderRules {
         if (tls == null) {
             return;
         }
-        JWKSTLSCertTrustedCA authority = tls.trustedCa();
+        JWKSTLSCertTrustedCA trustedCa = tls.trustedCa();
         Given.require(
-                Given.count(tls.caCertificateProviderInstance() != null, authority != null) == 1,
+                Given.count(tls.caCertificateProviderInstance() != null, trustedCa != null) == 1,
                 "must specify exactly one of: CaCertificateProviderInstance or TrustedCA for JKWS' TLSCertificates");
-        if (authority != null) {
+        if (trustedCa != null) {
             int ways = Given.count(
-                    !authority.filename().isEmpty(),
-                    !authority.environmentVariable().isEmpty(),
-                    !authority.inlineString().isEmpty(),
-                    authority.inlineBytes() != null && authority.inlineBytes().array().length > 0);
+                    !trustedCa.filename().isEmpty(),
+                    !trustedCa.environmentVariable().isEmpty(),
+                    !trustedCa.inlineString().isEmpty(),
+                    trustedCa.inlineBytes() != null && trustedCa.inlineBytes().array().length > 0);
             Given.require(
                     ways == 1,
                     "must specify exactly one of: Filename, EnvironmentVariable, InlineString or InlineBytes"
@@ -117,7 +117,7 @@ final class ProviderRules {
         }
     }
 
-    private static String fault(JWTLocation location) {
+    private static String error(JWTLocation location) {
         if (Given.count(location.header() != null, location.queryParam() != null, location.cookie() != null) != 1) {
             return "must set exactly one of: JWT location header, query param or cookie";
         }

@@ -37,10 +37,10 @@ final class ResolverRules {
         Given.require(!entry.name().isEmpty(), "Name is required");
         Given.requireNone(Given.metaFaults(entry.meta()));
         sorted(entry.subsets()).forEach(ResolverRules::requireSubset);
-        String standard = entry.defaultSubset();
+        String defaultSubset = entry.defaultSubset();
         Given.require(
-                standard.isEmpty() || isSubset(standard),
-                "DefaultSubset " + GoQuote.quote(standard) + " is not a valid subset");
+                defaultSubset.isEmpty() || isSubset(defaultSubset),
+                "DefaultSubset " + GoQuote.quote(defaultSubset) + " is not a valid subset");
         ProxyDefaultsRules.requireNoPriority(entry.prioritizeByLocality());
         Map<String, ServiceResolverFailover> failovers = sorted(entry.failover());
         if (entry.redirect() != null) {
@@ -74,11 +74,11 @@ final class ResolverRules {
         }
         try {
             Filter.compile(subset.filter(), CheckServiceNodeSelectors.ALL);
-        } catch (FilterException wrong) {
-            // Only its syntax counts here: the filter is for instances, which may have other fields then.
+        } catch (FilterException e) {
+            // Reject only syntax errors. The filter is evaluated later against instances, which may have other fields.
             Given.require(
-                    !wrong.isSyntax(),
-                    "Filter for subset " + GoQuote.quote(name) + " is not a valid expression: " + wrong.text());
+                    !e.isSyntax(),
+                    "Filter for subset " + GoQuote.quote(name) + " is not a valid expression: " + e.text());
         }
     }
 
@@ -90,11 +90,11 @@ final class ResolverRules {
                         .allMatch(each -> each == '-' || each >= '0' && each <= '9' || each >= 'a' && each <= 'z');
     }
 
-    private void requireRedirect(ServiceResolverRedirect to, boolean fails) {
+    private void requireRedirect(ServiceResolverRedirect to, boolean hasFailover) {
         requireUnset("Redirect: ", "Partition", to.partition());
         requireUnset("Redirect: ", "Namespace", to.namespace());
         requireUnset("Redirect: ", "SamenessGroup", to.samenessGroup());
-        Given.require(!fails, "Redirect and Failover cannot both be set");
+        Given.require(!hasFailover, "Redirect and Failover cannot both be set");
         boolean peer = !to.peer().isEmpty();
         boolean subset = !to.serviceSubset().isEmpty();
         Given.require(

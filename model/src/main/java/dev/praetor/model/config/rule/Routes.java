@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Rules for the gateways that routes name. */
+/** Rules for the parent gateways of routes. */
 final class Routes {
 
     private Routes() {}
 
-    /** The reference, of a kind when it does not say one. */
+    /** Returns the reference with its kind defaulted. */
     static ResourceReference withKind(ResourceReference reference, String kind) {
         return reference.kind().isEmpty()
                 ? new ResourceReference(kind, reference.name(), reference.sectionName())

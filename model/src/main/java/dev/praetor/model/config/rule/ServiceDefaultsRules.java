@@ -37,33 +37,33 @@ final class ServiceDefaultsRules {
                 !entry.name().equals(Given.ALL),
                 "service-defaults name must be the name of a service, and not a wildcard");
         MutualTls.requireMode(entry.mutualTlsMode());
-        Given.requireNone(faults(entry));
+        Given.requireNone(errors(entry));
         return entry;
     }
 
-    private static List<String> faults(ServiceConfigEntry entry) {
-        List<String> faults = Given.metaFaults(entry.meta());
+    private static List<String> errors(ServiceConfigEntry entry) {
+        List<String> errors = Given.metaFaults(entry.meta());
         if (!PROTOCOLS.contains(entry.protocol())) {
-            faults.add("invalid value for protocol: " + entry.protocol());
+            errors.add("invalid value for protocol: " + entry.protocol());
         }
         if (!BALANCES.contains(entry.balanceInboundConnections())) {
-            faults.add("invalid value for balance_inbound_connections: " + entry.balanceInboundConnections());
+            errors.add("invalid value for balance_inbound_connections: " + entry.balanceInboundConnections());
         }
         if (entry.upstreamConfig() != null && entry.destination() != null) {
-            faults.add("UpstreamConfig and Destination are mutually exclusive for service defaults");
-            return faults;
+            errors.add("UpstreamConfig and Destination are mutually exclusive for service defaults");
+            return errors;
         }
         if (entry.upstreamConfig() != null) {
-            addUpstreamFaults(entry.upstreamConfig(), faults);
+            addUpstreamErrors(entry.upstreamConfig(), errors);
         }
         if (entry.destination() != null) {
-            addDestinationFaults(entry.destination(), faults);
+            addDestinationErrors(entry.destination(), errors);
         }
         if (entry.rateLimits() != null) {
-            faults.add("invalid rate_limits config. Rate limiting is a consul enterprise feature");
+            errors.add("invalid rate_limits config. Rate limiting is a consul enterprise feature");
         }
-        faults.addAll(ExtensionRules.faults(entry.envoyExtensions()));
-        return faults;
+        errors.addAll(ExtensionRules.faults(entry.envoyExtensions()));
+        return errors;
     }
 
     private static @Nullable UpstreamConfiguration normal(@Nullable UpstreamConfiguration given) {
@@ -83,54 +83,54 @@ final class ServiceDefaultsRules {
                 .build();
     }
 
-    private static void addUpstreamFaults(UpstreamConfiguration upstreams, List<String> faults) {
+    private static void addUpstreamErrors(UpstreamConfiguration upstreams, List<String> errors) {
         for (UpstreamConfig override : Given.list(upstreams.overrides())) {
-            String fault = nameFault(override);
-            if (fault.isEmpty()) {
-                fault = settingsFault(override);
+            String error = nameError(override);
+            if (error.isEmpty()) {
+                error = settingsError(override);
             }
-            if (!fault.isEmpty()) {
+            if (!error.isEmpty()) {
                 String place = override.peer().isEmpty() ? "" : override.peer() + "/";
-                faults.add("error in upstream override for " + place + override.name() + ":: " + fault);
+                errors.add("error in upstream override for " + place + override.name() + ":: " + error);
             }
         }
         UpstreamConfig defaults = upstreams.defaults();
         if (defaults != null) {
-            String fault = defaults.name().isEmpty() ? settingsFault(defaults) : "Name must be empty";
-            if (!fault.isEmpty()) {
-                faults.add("error in upstream defaults: " + fault);
+            String error = defaults.name().isEmpty() ? settingsError(defaults) : "Name must be empty";
+            if (!error.isEmpty()) {
+                errors.add("error in upstream defaults: " + error);
             }
         }
     }
 
-    private static String nameFault(UpstreamConfig override) {
+    private static String nameError(UpstreamConfig override) {
         if (override.name().isEmpty()) {
             return "Name is required";
         }
         return override.name().equals(Given.ALL) ? "Wildcard name is not supported" : "";
     }
 
-    private static String settingsFault(UpstreamConfig upstream) {
-        List<String> faults = new ArrayList<>();
+    private static String settingsError(UpstreamConfig upstream) {
+        List<String> errors = new ArrayList<>();
         if (upstream.passiveHealthCheck() != null) {
-            String fault = checkFault(upstream.passiveHealthCheck());
-            if (!fault.isEmpty()) {
-                faults.add("passive health check " + fault);
+            String error = checkError(upstream.passiveHealthCheck());
+            if (!error.isEmpty()) {
+                errors.add("passive health check " + error);
             }
         }
         if (upstream.limits() != null) {
-            String fault = limitFault(upstream.limits());
-            if (!fault.isEmpty()) {
-                faults.add(fault + " cannot be negative");
+            String error = limitError(upstream.limits());
+            if (!error.isEmpty()) {
+                errors.add(error + " cannot be negative");
             }
         }
         if (!BALANCES.contains(upstream.balanceOutboundConnections())) {
-            faults.add("invalid value for balance_outbound_connections: " + upstream.balanceOutboundConnections());
+            errors.add("invalid value for balance_outbound_connections: " + upstream.balanceOutboundConnections());
         }
-        return faults.isEmpty() ? "" : GoErrors.together(faults);
+        return errors.isEmpty() ? "" : GoErrors.together(errors);
     }
 
-    private static String checkFault(PassiveHealthCheck check) {
+    private static String checkError(PassiveHealthCheck check) {
         if (check.interval().isNegative()) {
             return "interval cannot be negative";
         }
@@ -145,7 +145,7 @@ final class ServiceDefaultsRules {
                 : "";
     }
 
-    private static String limitFault(UpstreamLimits limits) {
+    private static String limitError(UpstreamLimits limits) {
         if (isNegative(limits.maxConnections())) {
             return "max connections";
         }
@@ -159,23 +159,23 @@ final class ServiceDefaultsRules {
         return limit != null && limit < 0;
     }
 
-    private static void addDestinationFaults(DestinationConfig destination, List<String> faults) {
+    private static void addDestinationErrors(DestinationConfig destination, List<String> errors) {
         List<String> addresses = Given.list(destination.addresses());
         if (addresses.isEmpty()) {
-            faults.add("Destination must contain at least one valid address");
+            errors.add("Destination must contain at least one valid address");
         }
         Set<String> seen = new HashSet<>();
         for (String address : addresses) {
             if (!seen.add(address)) {
-                faults.add("Duplicate address '" + address + "' is not allowed");
+                errors.add("Duplicate address '" + address + "' is not allowed");
             } else if (GoAddress.parse(address) == null
                     && (address.contains(Given.ALL) || !Given.isDomainName(address))) {
-                faults.add("Destination address '" + address + "' is invalid Could not validate address " + address
+                errors.add("Destination address '" + address + "' is invalid Could not validate address " + address
                         + " as an IP or Hostname");
             }
         }
         if (destination.port() < 1 || destination.port() > HIGHEST_PORT) {
-            faults.add("Invalid Port number " + destination.port());
+            errors.add("Invalid Port number " + destination.port());
         }
     }
 }

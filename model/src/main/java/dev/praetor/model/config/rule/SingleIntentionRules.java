@@ -4,41 +4,41 @@ import dev.praetor.model.intention.Intention;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rules for an intention that an old client writes by an ID. All faults are told at once. */
+/** Validates an intention written by ID through the legacy API. Reports all errors at once. */
 public final class SingleIntentionRules {
 
     private SingleIntentionRules() {}
 
     /**
-     * Lets an intention pass that may be written.
+     * Validates an intention.
      *
-     * @throws EntryException when it is not what an intention has to be
+     * @throws EntryException if it is invalid
      */
     public static void check(Intention intention) {
-        List<String> faults = new ArrayList<>();
-        addNameFaults(faults, "SourceName", intention.sourceName());
-        addNameFaults(faults, "DestinationName", intention.destinationName());
+        List<String> errors = new ArrayList<>();
+        addNameErrors(errors, "SourceName", intention.sourceName());
+        addNameErrors(errors, "DestinationName", intention.destinationName());
         if (Given.bytes(intention.description()) > Given.META_VALUE_BYTES) {
-            faults.add("Description exceeds maximum length " + Given.META_VALUE_BYTES);
+            errors.add("Description exceeds maximum length " + Given.META_VALUE_BYTES);
         }
-        faults.addAll(Given.metaFaults(intention.meta()));
+        errors.addAll(Given.metaFaults(intention.meta()));
         if (!IntentionRules.ACTIONS.contains(intention.action())) {
-            faults.add("Action must be set to 'allow' or 'deny'");
+            errors.add("Action must be set to 'allow' or 'deny'");
         }
         if (!Given.list(intention.permissions()).isEmpty()) {
-            faults.add("Permissions must not be set when using the legacy APIs");
+            errors.add("Permissions must not be set when using the legacy APIs");
         }
         if (!intention.sourceType().equals(Intention.CONSUL)) {
-            faults.add("SourceType must be set to 'consul'");
+            errors.add("SourceType must be set to 'consul'");
         }
-        Given.requireNone(faults);
+        Given.requireNone(errors);
     }
 
-    private static void addNameFaults(List<String> faults, String field, String name) {
+    private static void addNameErrors(List<String> errors, String field, String name) {
         if (name.isEmpty()) {
-            faults.add(field + " must be set");
+            errors.add(field + " must be set");
         } else if (!name.equals(Given.ALL) && name.contains(Given.ALL)) {
-            faults.add(field + ": wildcard character '*' cannot be used with partial values");
+            errors.add(field + ": wildcard character '*' cannot be used with partial values");
         }
     }
 }

@@ -30,7 +30,7 @@ final class TlsRules {
 
     private TlsRules() {}
 
-    /** The first fault; empty when there is none. */
+    /** Returns the first error, or an empty string. */
     static String fault(String lowest, String highest, @Nullable List<String> suites) {
         for (String version : List.of(lowest, highest)) {
             if (!version.isEmpty() && !version.equals(ANY) && !VERSIONS.contains(version)) {

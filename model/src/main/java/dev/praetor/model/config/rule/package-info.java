@@ -1,4 +1,7 @@
-/** What an entry has to be, whatever the others are (semantics.md section 12). Each kind has a class; faults have Consul's words. */
+/**
+ * Stateless validation of config entries, with one class per kind and Consul's error messages (semantics.md section
+ * 12).
+ */
 @NullMarked
 package dev.praetor.model.config.rule;
 

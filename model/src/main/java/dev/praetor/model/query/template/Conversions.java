@@ -5,12 +5,12 @@ import dev.praetor.base.go.GoParseException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How values of one type pass for another one where that is needed. */
+/** Implicit type conversions. */
 final class Conversions {
 
     private Conversions() {}
 
-    /** The formula with a value of another type; {@code null} when there is no way. */
+    /** Converts a formula to another type, or returns {@code null} if there is no conversion. */
     static @Nullable Formula to(Type wanted, Formula formula) {
         if (formula.type() == wanted) {
             return formula;

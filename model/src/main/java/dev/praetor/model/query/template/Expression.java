@@ -2,12 +2,12 @@ package dev.praetor.model.query.template;
 
 import java.util.List;
 
-/** An expression as it is written, each with the place that errors name. */
+/** The syntax tree of a template. Each node has a position for error messages. */
 sealed interface Expression {
 
     Position position();
 
-    /** A value that is written out. */
+    /** A literal. */
     record Constant(Type type, Object value, Position position) implements Expression {}
 
     record Variable(String name, Position position) implements Expression {}
@@ -23,6 +23,6 @@ sealed interface Expression {
     record Choice(Expression condition, Expression whenTrue, Expression whenFalse, Position position)
             implements Expression {}
 
-    /** Text with expressions in it. */
+    /** A string with interpolations. */
     record Joined(List<Expression> parts, Position position) implements Expression {}
 }

@@ -3,10 +3,9 @@ package dev.praetor.model.query.template;
 import java.util.function.Function;
 
 /**
- * An expression whose type is known.
+ * A type-checked expression.
  *
- * @param type of its value
- * @param evaluation finds its value; throws {@link TemplateException} when it has none
+ * @param evaluation computes the value, or throws {@link TemplateException}
  */
 record Formula(Type type, Function<Scope, Object> evaluation) {
 

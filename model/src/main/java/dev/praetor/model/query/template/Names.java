@@ -2,7 +2,7 @@ package dev.praetor.model.query.template;
 
 import java.util.List;
 
-/** Looks whether all names in an expression mean something. */
+/** Checks that all variables and functions in an expression are defined. */
 final class Names {
 
     private Names() {}

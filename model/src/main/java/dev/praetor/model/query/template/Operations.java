@@ -3,12 +3,16 @@ package dev.praetor.model.query.template;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 
-/** Calculations, comparisons and logic. Both sides of an operation always have a value, that of {@code &&} and {@code ||} too. */
+/**
+ * Arithmetic, comparison and logical operators. Both operands are always evaluated, even for {@code &&} and {@code ||}.
+ */
 final class Operations {
 
     private Operations() {}
 
-    /** @throws TemplateException without a place, when the operands do not fit */
+    /**
+     * @throws TemplateException without a position, if the operand types are invalid
+     */
     static Formula of(String operator, Formula left, Formula right) {
         return switch (operator) {
             case "&&" -> logic(left, right, (first, second) -> first && second);

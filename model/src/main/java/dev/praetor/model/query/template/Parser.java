@@ -5,10 +5,10 @@ import dev.praetor.base.go.GoParseException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parses a text with expressions. Owned by one thread. */
+/** Parses a template string. Not thread-safe. */
 final class Parser {
 
-    /** The operators, those that bind least first. */
+    /** The operators, from lowest to highest precedence. */
     private static final List<List<String>> OPERATORS = List.of(
             List.of("||"),
             List.of("&&"),
@@ -17,11 +17,11 @@ final class Parser {
             List.of("+", "-"),
             List.of("*", "/", "%"));
 
-    /** How deep expressions may stand within each other, which bounds the stack that they need: Consul has no bound. */
-    private static final int DEEPEST = 100;
+    /** The maximum nesting depth, which bounds stack usage. Consul has no limit. */
+    private static final int MAX_DEPTH = 100;
 
-    /** How many operations a text may have, for the same reason. */
-    private static final int MOST_OPERATIONS = 500;
+    /** The maximum number of operations per string, for the same reason. */
+    private static final int MAX_OPERATIONS = 500;
 
     private final Scanner tokens;
     private int depth;
@@ -62,7 +62,7 @@ final class Parser {
         return plain ? parts.getFirst() : new Expression.Joined(List.copyOf(parts), start);
     }
 
-    /** A dollar sign is written twice where it would begin an expression; within quotes there are backslashes too. */
+    /** Resolves {@code $$} and, inside quotes, backslash escapes. */
     private static String unescaped(Token token) {
         String raw = token.content();
         StringBuilder text = new StringBuilder(raw.length());
@@ -95,7 +95,7 @@ final class Parser {
     }
 
     private Expression expression() {
-        if (depth == DEEPEST) {
+        if (depth == MAX_DEPTH) {
             throw error(tokens.peek().position(), "expressions nest too deeply");
         }
         depth++;
@@ -116,7 +116,7 @@ final class Parser {
         return new Expression.Choice(condition, whenTrue, expression(), start);
     }
 
-    /** Operations of a level and those that bind more, from left to right. */
+    /** Parses left-associative operations of this precedence level or higher. */
     private Expression operations(int level) {
         if (level == OPERATORS.size()) {
             return operand();
@@ -125,7 +125,7 @@ final class Parser {
         Expression left = operations(level + 1);
         for (Token next = tokens.peek(); isOneOf(OPERATORS.get(level), next); next = tokens.peek()) {
             operationCount++;
-            if (operationCount > MOST_OPERATIONS) {
+            if (operationCount > MAX_OPERATIONS) {
                 throw error(next.position(), "too many operations");
             }
             tokens.read();
@@ -156,7 +156,7 @@ final class Parser {
     }
 
     private Expression quoted() {
-        if (depth == DEEPEST) {
+        if (depth == MAX_DEPTH) {
             throw error(tokens.peek().position(), "expressions nest too deeply");
         }
         return joined(TokenKind.STRING, TokenKind.CLOSING_QUOTE);
@@ -172,7 +172,7 @@ final class Parser {
     /** {@code -x} is {@code 0 - x}, {@code !x} is {@code false == x}. */
     private Expression negated(Expression.Constant left, String operator) {
         tokens.read();
-        if (depth == DEEPEST) {
+        if (depth == MAX_DEPTH) {
             throw error(left.position(), "expressions nest too deeply");
         }
         depth++;

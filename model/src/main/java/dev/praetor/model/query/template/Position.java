@@ -1,6 +1,6 @@
 package dev.praetor.model.query.template;
 
-/** A place in a text; lines and characters count from 1. */
+/** A 1-based line and column. */
 record Position(int line, int column) {
 
     @Override

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Cuts a text with expressions into tokens. Owned by one thread. */
+/** Tokenizes a template string. Not thread-safe. */
 final class Scanner {
 
     private static final List<String> LONG_OPERATORS = List.of("!=", "<=", ">=", "==", "&&", "||");
@@ -16,7 +16,7 @@ final class Scanner {
     private int line = 1;
     private int column = 1;
 
-    /** How many expressions are open around this place: within one, text stands between quotes. */
+    /** The number of enclosing interpolations. Inside one, literal text is quoted. */
     private int depth;
 
     private boolean inExpression;
@@ -25,7 +25,7 @@ final class Scanner {
         this.text = text;
     }
 
-    /** The next token, which stays the next one. Behind the last one comes the end, again and again. */
+    /** Returns the next token without consuming it. At the end of the input, always returns the end token. */
     Token peek() {
         if (ready.isEmpty()) {
             if (inExpression) {
@@ -50,7 +50,7 @@ final class Scanner {
         return new Position(line, column);
     }
 
-    /** Moves on by ASCII characters of one line. */
+    /** Consumes a token of ASCII characters on one line. */
     private Token taken(TokenKind kind, int length) {
         Token token = new Token(kind, text.substring(at, at + length), position());
         at += length;
@@ -61,12 +61,12 @@ final class Scanner {
     private void add(Token token) {
         ready.add(token);
         if (token.kind() == TokenKind.INVALID) {
-            // What follows would be no better.
+            // Stop at the first invalid token.
             ready.add(new Token(TokenKind.END_OF_TEXT, "", position()));
         }
     }
 
-    /** Text up to an expression, a closing quote or the end, and what it ends with. */
+    /** Scans literal text and its terminator: an interpolation, a closing quote or the end. */
     private void text() {
         int start = at;
         Position from = position();

@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The texts of what a query searches for: all of them may hold expressions. */
+/** Visits the strings of a service query, all of which may contain interpolations. */
 final class ServiceTexts {
 
     private ServiceTexts() {}
 
     /**
-     * The same with other texts, one after the other as errors are looked for.
+     * Returns a copy with every string mapped, in the order in which errors are reported.
      *
-     * @param change gets the path of a text, such as {@code .Tags[0]}, and the text
+     * @param change receives the path, such as {@code .Tags[0]}, and the string
      */
     static ServiceQuery replaced(ServiceQuery service, BinaryOperator<String> change) {
         return new ServiceQueryBuilder()

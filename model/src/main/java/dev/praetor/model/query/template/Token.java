@@ -2,7 +2,7 @@ package dev.praetor.model.query.template;
 
 import dev.praetor.base.go.GoQuote;
 
-/** A part of a text, as it stands there. */
+/** A token with its source text. */
 record Token(TokenKind kind, String content, Position position) {
 
     boolean isOperator(String operator) {

@@ -19,6 +19,6 @@ enum TokenKind {
     OPERATOR,
     /** The end of the whole text. */
     END_OF_TEXT,
-    /** What means nothing. */
+    /** Unrecognized input. */
     INVALID
 }

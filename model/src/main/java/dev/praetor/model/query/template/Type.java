@@ -19,12 +19,12 @@ enum Type {
         this.name = name;
     }
 
-    /** How most errors name it. */
+    /** Returns the name used in most errors. */
     String goName() {
         return "Type" + name;
     }
 
-    /** How errors about arguments and choices name it. */
+    /** Returns the name used in errors about arguments and conditionals. */
     String description() {
         return "type " + name.toLowerCase(Locale.ROOT);
     }

@@ -3,15 +3,15 @@ package dev.praetor.model.query.template;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the types of expressions, and with them how their values are found. */
+/** Type-checks expressions and compiles them to formulas. */
 final class Typing {
 
     private Typing() {}
 
     /**
-     * The formula of an expression whose names are known.
+     * Compiles an expression whose names have been checked.
      *
-     * @throws TemplateException {@code At column 3, line 1: …} when types do not fit
+     * @throws TemplateException {@code At column 3, line 1: …} on a type mismatch
      */
     static Formula of(Expression expression) {
         return switch (expression) {
@@ -66,7 +66,7 @@ final class Typing {
                     choice.position(),
                     "condition must be type bool, not " + condition.type().description());
         }
-        // A text gives way to the other side's type.
+        // A string branch is converted to the other branch's type.
         Type type = whenTrue.type() == Type.STRING ? whenFalse.type() : whenTrue.type();
         Formula first = Conversions.to(type, whenTrue);
         Formula second = Conversions.to(type, whenFalse);

@@ -1,6 +1,6 @@
 /**
- * Templates of prepared queries: texts with expressions such as {@code ${match(1)}}, and what they come to for a name (semantics.md row 9.3). The
- * language and its errors are those of Consul, whose library for it is called HIL.
+ * Parses and renders prepared query templates, such as {@code ${match(1)}} (semantics.md row 9.3). The language and its
+ * errors match Consul's HIL.
  */
 @NullMarked
 package dev.praetor.model.query.template;

@@ -9,9 +9,7 @@ import dev.praetor.model.wire.Unsigned;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A check as it is sent.
- */
+/** A check in the request body. */
 @GoStruct("api.HealthCheck")
 record CheckBody(
         String node,

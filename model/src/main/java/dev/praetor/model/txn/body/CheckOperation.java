@@ -4,9 +4,7 @@ import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.GoType;
 
-/**
- * A check operation as it is sent.
- */
+/** A check operation in the request body. */
 @GoStruct("api.CheckTxnOp")
 record CheckOperation(@GoType("api.CheckOp") String verb, CheckBody check) {
 

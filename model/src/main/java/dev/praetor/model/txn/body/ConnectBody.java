@@ -4,9 +4,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The mesh part of a service as it is sent; taken and dropped.
- */
+/** The mesh settings of a service in the request body; accepted but ignored. */
 @GoStruct("api.AgentServiceConnect")
 record ConnectBody(
         @Key("Native") boolean connectNative, @Nullable Object sidecarService) {}

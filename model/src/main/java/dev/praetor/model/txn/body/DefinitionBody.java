@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a check is run, as it is sent. UDP and session name are taken and dropped.
+ * A check definition in the request body. UDP and the session name are accepted but ignored.
  *
- * @param intervalDuration wins over the interval, as the other two of its kind do
+ * @param intervalDuration overrides the interval; the other two {@code Duration} fields work the same way
  */
 @GoStruct(
         value = "api.HealthCheckDefinition",

@@ -10,10 +10,10 @@ import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key/value operation as it is sent.
+ * A KV operation in the request body.
  *
- * @param index what the key's ModifyIndex is compared with
- * @param namespace taken and ignored
+ * @param index compared with the key's ModifyIndex
+ * @param namespace accepted but ignored
  */
 @GoStruct("api.KVTxnOp")
 record KeyOperation(

@@ -10,9 +10,7 @@ import dev.praetor.model.wire.Unsigned;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A node as it is sent. Partition and locality are taken and dropped.
- */
+/** A node in the request body. Partition and locality are accepted but ignored. */
 @GoStruct("api.Node")
 record NodeBody(
         @Key("ID") String id,

@@ -4,9 +4,7 @@ import dev.praetor.model.txn.TxnNodeOp;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.GoType;
 
-/**
- * A node operation as it is sent.
- */
+/** A node operation in the request body. */
 @GoStruct("api.NodeTxnOp")
 record NodeOperation(@GoType("api.NodeOp") String verb, NodeBody node) {
 

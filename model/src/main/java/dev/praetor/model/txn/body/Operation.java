@@ -5,9 +5,7 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One operation as it is sent: the families that are present.
- */
+/** One operation in the request body. */
 @GoStruct("api.TxnOp")
 record Operation(
         @Key("KV") @Nullable KeyOperation kv,

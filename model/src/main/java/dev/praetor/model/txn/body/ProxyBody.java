@@ -11,9 +11,7 @@ import dev.praetor.model.wire.Key;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The proxy of a service as it is sent, of which names, ports, gateway mode and transparent proxy are kept.
- */
+/** A proxy in the request body. Only names, ports, the gateway mode and transparent proxy settings are kept. */
 @GoStruct("api.AgentServiceConnectProxyConfig")
 record ProxyBody(
         @Nullable Object envoyExtensions,

@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A service as it is sent. Socket path, locality and connect are taken and dropped, as is most of the proxy.
- */
+/** A service in the request body. Socket path, locality, connect and most proxy settings are accepted but ignored. */
 @GoStruct("api.AgentService")
 record ServiceBody(
         @GoType("api.ServiceKind") String kind,

@@ -4,9 +4,7 @@ import dev.praetor.model.txn.TxnServiceOp;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.GoType;
 
-/**
- * A service operation as it is sent.
- */
+/** A service operation in the request body. */
 @GoStruct("api.ServiceTxnOp")
 record ServiceOperation(@GoType("api.ServiceOp") String verb, String node, ServiceBody service) {
 

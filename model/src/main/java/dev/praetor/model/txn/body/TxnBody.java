@@ -17,11 +17,10 @@ public final class TxnBody {
     private TxnBody() {}
 
     /**
-     * The operations that a body asks for, in order; {@code null} asks for none. The index that a compare-and-set names
-     * is the
-     * ModifyIndex of its row.
+     * Decodes the operations in order; JSON {@code null} is an empty list. A check-and-set index becomes the row's
+     * ModifyIndex.
      *
-     * @throws JsonException with Go's words, without the {@code Failed to parse body: } that the endpoint puts in front
+     * @throws JsonException with Go's message, without the {@code Failed to parse body: } prefix that the endpoint adds
      */
     public static List<TxnOp> decode(byte[] body) {
         return JsonReader.decode(body, OPERATIONS, JsonMode.STRICT, List.of(), DecodeBudget.forRequest()).stream()

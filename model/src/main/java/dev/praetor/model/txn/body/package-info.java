@@ -1,6 +1,6 @@
 /**
- * The JSON body of {@code PUT /v1/txn}. Its types are those of Consul's client, not of its server, and drop much of
- * what they take.
+ * The JSON body of {@code PUT /v1/txn}. These types mirror Consul's client rather than its server, and ignore many of
+ * the fields they accept.
  */
 @NullMarked
 package dev.praetor.model.txn.body;

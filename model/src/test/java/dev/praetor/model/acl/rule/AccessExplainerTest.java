@@ -8,12 +8,14 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is said of random policies agrees with what they allow. {@code -Dpraetor.seed=N} takes others. */
+/**
+ * Checks that explanations agree with the authorizer on random policies. Set the seed with {@code -Dpraetor.seed=N}.
+ */
 class AccessExplainerTest {
 
     private final long seed = Long.getLong("praetor.seed", 1);
 
-    private static Authorizer rights(List<NamedRules> policies, String more, boolean allowByDefault)
+    private static Authorizer authorizer(List<NamedRules> policies, String more, boolean allowByDefault)
             throws RulesException {
         RuleSet added = RuleSet.parse(more);
         return Authorizer.of(
@@ -40,7 +42,7 @@ class AccessExplainerTest {
     }
 
     @Test
-    void theRuleAloneDecidesTheSameAndTheMissingOneAllows() throws RulesException {
+    void decidingRuleMatchesAuthorizerAndMissingRuleGrantsAccess() throws RulesException {
         Random random = new Random(seed);
         for (int round = 0; round < 100; round++) {
             NaiveRights naive = NaiveRights.random(random);
@@ -49,21 +51,24 @@ class AccessExplainerTest {
                 policies.add(new NamedRules("policy-" + policies.size(), RuleSet.parse(text)));
             }
             AccessExplainer explainer = new AccessExplainer(policies, naive.allowByDefault());
-            Authorizer rights = rights(policies, "", naive.allowByDefault());
+            Authorizer authorizer = authorizer(policies, "", naive.allowByDefault());
             for (AccessQuestion question : questions()) {
-                AccessExplanation told = explainer.explain(question);
-                String what = "seed %d round %d: %s with %s: %s".formatted(seed, round, question, naive, told);
-                boolean allowed = question.isAllowedBy(rights);
-                assertThat(told.allowed()).as(what).isEqualTo(allowed);
-                assertThat(told.policy().isEmpty())
+                AccessExplanation explanation = explainer.explain(question);
+                String what = "seed %d round %d: %s with %s: %s".formatted(seed, round, question, naive, explanation);
+                boolean allowed = question.isAllowedBy(authorizer);
+                assertThat(explanation.allowed()).as(what).isEqualTo(allowed);
+                assertThat(explanation.policy().isEmpty())
                         .as(what)
-                        .isEqualTo(told.rule().isEmpty());
-                boolean byDefault = told.rule().isEmpty() ? naive.allowByDefault() : !allowed;
-                assertThat(question.isAllowedBy(rights(List.of(), told.rule(), byDefault)))
+                        .isEqualTo(explanation.rule().isEmpty());
+                boolean byDefault = explanation.rule().isEmpty() ? naive.allowByDefault() : !allowed;
+                assertThat(question.isAllowedBy(authorizer(List.of(), explanation.rule(), byDefault)))
                         .as(what)
                         .isEqualTo(allowed);
-                boolean helps = question.isAllowedBy(rights(policies, told.missing(), naive.allowByDefault()));
-                assertThat(helps).as(what).isEqualTo(allowed || !told.missing().isEmpty());
+                boolean helps =
+                        question.isAllowedBy(authorizer(policies, explanation.missing(), naive.allowByDefault()));
+                assertThat(helps)
+                        .as(what)
+                        .isEqualTo(allowed || !explanation.missing().isEmpty());
             }
         }
     }
@@ -75,7 +80,7 @@ class AccessExplainerTest {
     }
 
     @Test
-    void writesRulesAsPeopleDo() throws RulesException {
+    void formatsRulesInPolicySyntax() throws RulesException {
         String rules = "key_prefix \"app/\" { policy = \"read\" }";
         assertThat(explain(rules, Resource.KEY, Access.WRITE, "app/x"))
                 .isEqualTo(new AccessExplanation(false, "ops", rules, "read", "key \"app/x\" { policy = \"write\" }"));
@@ -87,7 +92,7 @@ class AccessExplainerTest {
     }
 
     @Test
-    void noRuleHelpsAgainstADenialOfJustTheName() throws RulesException {
+    void suggestsNoRuleAgainstAnExactDeny() throws RulesException {
         assertThat(explain("key \"app/x\" { policy = \"deny\" }", Resource.KEY, Access.READ, "app/x")
                         .missing())
                 .isEmpty();

@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Random policies allow what a naive reading of them says. {@code -Dpraetor.seed=N} takes others. */
+/** Compares the authorizer with a naive model on random policies. Set the seed with {@code -Dpraetor.seed=N}. */
 class AuthorizerModelTest {
 
     private final long seed = Long.getLong("praetor.seed", 1);
@@ -24,39 +24,39 @@ class AuthorizerModelTest {
     }
 
     @Test
-    void decidesAsTheNaiveReading() throws RulesException {
+    void matchesTheNaiveModel() throws RulesException {
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
             NaiveRights naive = NaiveRights.random(random);
-            Authorizer rights = authorizer(naive);
+            Authorizer authorizer = authorizer(naive);
             for (Resource resource : Resource.values()) {
                 for (Access access : Access.values()) {
                     String what = "seed %d round %d: %s:%s with %s".formatted(seed, round, resource, access, naive);
-                    checkNames(rights, naive, resource, access, what);
+                    checkNames(authorizer, naive, resource, access, what);
                 }
             }
         }
     }
 
     private static void checkNames(
-            Authorizer rights, NaiveRights naive, Resource resource, Access access, String what) {
+            Authorizer authorizer, NaiveRights naive, Resource resource, Access access, String what) {
         int allowed = 0;
         for (String name : NaiveRights.NAMES) {
             boolean expected = naive.allows(resource, access, name);
             allowed += expected ? 1 : 0;
-            if (rights.allows(resource, access, name) != expected
-                    || rights.allows(resource, access, name.getBytes(StandardCharsets.UTF_8)) != expected) {
+            if (authorizer.allows(resource, access, name) != expected
+                    || authorizer.allows(resource, access, name.getBytes(StandardCharsets.UTF_8)) != expected) {
                 throw new AssertionError(what + " on '" + name + "' should be " + expected);
             }
         }
-        assertThat(rights.allowsAny(resource, access)).as(what).isEqualTo(allowed > 0);
-        assertThat(rights.allowsAll(resource, access)).as(what).isEqualTo(allowed == NaiveRights.NAMES.size());
+        assertThat(authorizer.allowsAny(resource, access)).as(what).isEqualTo(allowed > 0);
+        assertThat(authorizer.allowsAll(resource, access)).as(what).isEqualTo(allowed == NaiveRights.NAMES.size());
     }
 
     @Test
     void findsTheNextNameThatIsAllowed() throws RulesException {
         Random random = new Random(seed);
-        // Some stand where a name goes on with the lowest byte, with one below and one above all letters of rules.
+        // Also extend each name with the lowest byte, and with characters below and above all those in rules.
         List<byte[]> names = NaiveRights.NAMES.stream()
                 .flatMap(name -> Stream.of(name, name + "\0", name + "A", name + "\uffff"))
                 .map(name -> name.getBytes(StandardCharsets.UTF_8))
@@ -64,14 +64,14 @@ class AuthorizerModelTest {
                 .toList();
         for (int round = 0; round < 200; round++) {
             NaiveRights naive = NaiveRights.random(random);
-            Authorizer rights = authorizer(naive);
+            Authorizer authorizer = authorizer(naive);
             for (Access access : Access.values()) {
-                AllowedNames allowed = rights.allowedNames(Resource.KEY, access);
+                AllowedNames allowed = authorizer.allowedNames(Resource.KEY, access);
                 byte[] expected = null;
                 for (byte[] name : names.reversed()) {
-                    expected = rights.allows(Resource.KEY, access, name) ? name : expected;
+                    expected = authorizer.allows(Resource.KEY, access, name) ? name : expected;
                     byte[] found = allowed.from(name);
-                    assertThat(found == null || rights.allows(Resource.KEY, access, found))
+                    assertThat(found == null || authorizer.allows(Resource.KEY, access, found))
                             .isTrue();
                     assertThat(names.stream()
                                     .filter(each -> found != null && Arrays.compareUnsigned(each, found) >= 0)
@@ -91,21 +91,21 @@ class AuthorizerModelTest {
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
             NaiveRights naive = NaiveRights.random(random);
-            Authorizer rights = authorizer(naive);
+            Authorizer authorizer = authorizer(naive);
             for (String prefix : NaiveRights.NAMES) {
                 boolean expected = NaiveRights.NAMES.stream()
                         .filter(name -> name.startsWith(prefix))
                         .allMatch(name -> naive.allows(Resource.KEY, Access.WRITE, name));
-                assertThat(rights.allowsKeyTree(prefix))
+                assertThat(authorizer.allowsKeyTree(prefix))
                         .as("seed %d round %d: '%s' with %s", seed, round, prefix, naive)
                         .isEqualTo(expected)
-                        .isEqualTo(rights.allowsKeyTree(prefix.getBytes(StandardCharsets.UTF_8)));
+                        .isEqualTo(authorizer.allowsKeyTree(prefix.getBytes(StandardCharsets.UTF_8)));
             }
         }
     }
 
     @Test
-    void equalsThatWhichAllowsTheSame() throws RulesException {
+    void equivalentAuthorizersAreEqual() throws RulesException {
         Random random = new Random(seed);
         int equal = 0;
         for (int round = 0; round < 1_000; round++) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What rules allow (semantics.md 11.2 and 11.3). */
+/** Tests authorization decisions (semantics.md 11.2 and 11.3). */
 class AuthorizerTest {
 
     private static Authorizer denying(String... policies) {
@@ -31,18 +31,18 @@ class AuthorizerTest {
     }
 
     @Test
-    void ruleForTheNameWinsOverThatForItsLongestPrefix() {
-        Authorizer rights = denying("""
+    void exactRuleWinsOverLongestPrefix() {
+        Authorizer authorizer = denying("""
             key_prefix "" { policy = "read" }
             key_prefix "app/" { policy = "write" }
             key "app/secret" { policy = "deny" }
             """);
-        assertThat(rights.allows(Resource.KEY, Access.READ, "other")).isTrue();
-        assertThat(rights.allows(Resource.KEY, Access.WRITE, "other")).isFalse();
-        assertThat(rights.allows(Resource.KEY, Access.WRITE, "app/one")).isTrue();
-        assertThat(rights.allows(Resource.KEY, Access.READ, "app/secret")).isFalse();
-        assertThat(rights.allows(Resource.KEY, Access.WRITE, "app/secret2")).isTrue();
-        assertThat(rights.allows(Resource.NODE, Access.READ, "other")).isFalse();
+        assertThat(authorizer.allows(Resource.KEY, Access.READ, "other")).isTrue();
+        assertThat(authorizer.allows(Resource.KEY, Access.WRITE, "other")).isFalse();
+        assertThat(authorizer.allows(Resource.KEY, Access.WRITE, "app/one")).isTrue();
+        assertThat(authorizer.allows(Resource.KEY, Access.READ, "app/secret")).isFalse();
+        assertThat(authorizer.allows(Resource.KEY, Access.WRITE, "app/secret2")).isTrue();
+        assertThat(authorizer.allows(Resource.NODE, Access.READ, "other")).isFalse();
     }
 
     @Test
@@ -56,7 +56,7 @@ class AuthorizerTest {
     }
 
     @Test
-    void accessControlIsNeverAllowedByDefault() {
+    void aclResourceIsNeverAllowedByDefault() {
         assertThat(Authorizer.byDefault().allows(Resource.ACL, Access.READ, "")).isFalse();
         assertThat(Authorizer.byDefault().allows(Resource.OPERATOR, Access.WRITE, ""))
                 .isTrue();
@@ -68,27 +68,27 @@ class AuthorizerTest {
     }
 
     @Test
-    void meshAndPeeringFollowTheOperatorWithoutRuleOfTheirOwn() {
-        Authorizer rights = allowing("operator = \"read\" mesh = \"write\"");
-        assertThat(rights.allows(Resource.MESH, Access.WRITE, "")).isTrue();
-        assertThat(rights.allows(Resource.PEERING, Access.WRITE, "")).isFalse();
-        assertThat(rights.allows(Resource.PEERING, Access.READ, "")).isTrue();
-        assertThat(rights.allows(Resource.KEYRING, Access.WRITE, "")).isTrue();
+    void meshAndPeeringFallBackToOperator() {
+        Authorizer authorizer = allowing("operator = \"read\" mesh = \"write\"");
+        assertThat(authorizer.allows(Resource.MESH, Access.WRITE, "")).isTrue();
+        assertThat(authorizer.allows(Resource.PEERING, Access.WRITE, "")).isFalse();
+        assertThat(authorizer.allows(Resource.PEERING, Access.READ, "")).isTrue();
+        assertThat(authorizer.allows(Resource.KEYRING, Access.WRITE, "")).isTrue();
     }
 
     @Test
     void intentionsFollowTheRuleOfTheirService() {
-        Authorizer rights = denying("service \"a\" { policy = \"write\" }", """
+        Authorizer authorizer = denying("service \"a\" { policy = \"write\" }", """
             service "b" { policy = "deny" intentions = "write" }
             """);
-        assertThat(rights.allows(Resource.INTENTION, Access.READ, "a")).isTrue();
-        assertThat(rights.allows(Resource.INTENTION, Access.WRITE, "a")).isFalse();
-        assertThat(rights.allows(Resource.INTENTION, Access.WRITE, "b")).isTrue();
-        assertThat(rights.allows(Resource.INTENTION, Access.READ, "c")).isFalse();
+        assertThat(authorizer.allows(Resource.INTENTION, Access.READ, "a")).isTrue();
+        assertThat(authorizer.allows(Resource.INTENTION, Access.WRITE, "a")).isFalse();
+        assertThat(authorizer.allows(Resource.INTENTION, Access.WRITE, "b")).isTrue();
+        assertThat(authorizer.allows(Resource.INTENTION, Access.READ, "c")).isFalse();
     }
 
     @Test
-    void intentionsOfTheWildcardTakeRightsOnAnyToReadAndOnAllToWrite() {
+    void wildcardIntentionsNeedAnyReadAndAllWrite() {
         Authorizer some = denying("service \"a\" { policy = \"read\" intentions = \"write\" }");
         assertThat(some.allows(Resource.INTENTION, Access.READ, "*")).isTrue();
         assertThat(some.allows(Resource.INTENTION, Access.WRITE, "*")).isFalse();
@@ -98,45 +98,45 @@ class AuthorizerTest {
     }
 
     @Test
-    void keyTreeMayBeWrittenWhenNothingInItMayNot() {
-        Authorizer rights = denying("""
+    void keyTreeIsWritableOnlyIfEveryKeyIs() {
+        Authorizer authorizer = denying("""
             key_prefix "a/" { policy = "write" }
             key "a/b/locked" { policy = "read" }
             """);
-        assertThat(rights.allowsKeyTree("a/")).isFalse();
-        assertThat(rights.allowsKeyTree("a/b")).isFalse();
-        assertThat(rights.allowsKeyTree("a/b/locked")).isFalse();
-        assertThat(rights.allowsKeyTree("a/b/locked2")).isTrue();
-        assertThat(rights.allowsKeyTree("a/c")).isTrue();
-        assertThat(rights.allowsKeyTree("a")).isFalse();
+        assertThat(authorizer.allowsKeyTree("a/")).isFalse();
+        assertThat(authorizer.allowsKeyTree("a/b")).isFalse();
+        assertThat(authorizer.allowsKeyTree("a/b/locked")).isFalse();
+        assertThat(authorizer.allowsKeyTree("a/b/locked2")).isTrue();
+        assertThat(authorizer.allowsKeyTree("a/c")).isTrue();
+        assertThat(authorizer.allowsKeyTree("a")).isFalse();
         assertThat(denying("key \"a\" { policy = \"write\" }").allowsKeyTree("a"))
                 .isFalse();
     }
 
     @Test
-    void allAndAnyNamesIncludeSuchAsNobodyHas() {
-        Authorizer rights = denying("node_prefix \"\" { policy = \"read\" } node \"a\" { policy = \"write\" }");
-        assertThat(rights.allowsAll(Resource.NODE, Access.READ)).isTrue();
-        assertThat(rights.allowsAll(Resource.NODE, Access.WRITE)).isFalse();
-        assertThat(rights.allowsAny(Resource.NODE, Access.WRITE)).isTrue();
-        assertThat(rights.allowsAny(Resource.SERVICE, Access.READ)).isFalse();
+    void allowsAllAndAnyCoverEveryPossibleName() {
+        Authorizer authorizer = denying("node_prefix \"\" { policy = \"read\" } node \"a\" { policy = \"write\" }");
+        assertThat(authorizer.allowsAll(Resource.NODE, Access.READ)).isTrue();
+        assertThat(authorizer.allowsAll(Resource.NODE, Access.WRITE)).isFalse();
+        assertThat(authorizer.allowsAny(Resource.NODE, Access.WRITE)).isTrue();
+        assertThat(authorizer.allowsAny(Resource.SERVICE, Access.READ)).isFalse();
     }
 
     @Test
     void namesAreComparedByTheirBytes() {
-        Authorizer rights = denying("key_prefix \"é\" { policy = \"read\" } key \"😀\" { policy = \"read\" }");
-        assertThat(rights.allows(Resource.KEY, Access.READ, "éa")).isTrue();
-        assertThat(rights.allows(Resource.KEY, Access.READ, "è")).isFalse();
-        assertThat(rights.allows(Resource.KEY, Access.READ, "😀")).isTrue();
-        assertThat(rights.allows(Resource.KEY, Access.READ, "😁")).isFalse();
-        assertThat(rights.allows(Resource.KEY, Access.READ, "éa".getBytes(StandardCharsets.UTF_8)))
+        Authorizer authorizer = denying("key_prefix \"é\" { policy = \"read\" } key \"😀\" { policy = \"read\" }");
+        assertThat(authorizer.allows(Resource.KEY, Access.READ, "éa")).isTrue();
+        assertThat(authorizer.allows(Resource.KEY, Access.READ, "è")).isFalse();
+        assertThat(authorizer.allows(Resource.KEY, Access.READ, "😀")).isTrue();
+        assertThat(authorizer.allows(Resource.KEY, Access.READ, "😁")).isFalse();
+        assertThat(authorizer.allows(Resource.KEY, Access.READ, "éa".getBytes(StandardCharsets.UTF_8)))
                 .isTrue();
-        assertThat(rights.allows(Resource.KEY, Access.READ, new byte[] {(byte) 0xc3}))
+        assertThat(authorizer.allows(Resource.KEY, Access.READ, new byte[] {(byte) 0xc3}))
                 .isFalse();
     }
 
     @Test
-    void equalRightsAreEqual() {
+    void equivalentPoliciesGiveEqualAuthorizers() {
         Authorizer one = denying("key_prefix \"a\" { policy = \"read\" }", "node \"x\" { policy = \"write\" }");
         Authorizer other = denying("""
             node "x" { policy = "write" }

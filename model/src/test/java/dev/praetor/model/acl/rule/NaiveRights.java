@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-/** Policies as plain lists of lines, and what they allow by looking at all of them: what {@link Authorizer} is held against. */
+/** A reference model for {@link Authorizer} that keeps policies as lists of rules and scans them all. */
 record NaiveRights(List<List<Line>> policies, boolean allowByDefault) {
 
-    /** The names that rules of random policies are about, and some more. */
+    /** The names used by random rules, and some others. */
     static final List<String> NAMES = names();
 
     private static final List<Resource> NAMED = List.of(
@@ -23,7 +23,7 @@ record NaiveRights(List<List<Line>> policies, boolean allowByDefault) {
     private static final List<Resource> NAMELESS =
             List.of(Resource.ACL, Resource.KEYRING, Resource.MESH, Resource.OPERATOR, Resource.PEERING);
 
-    /** A rule as people write it; {@code intentions} is empty without one. */
+    /** A rule in policy syntax; {@code intentions} may be empty. */
     record Line(Resource resource, boolean isPrefix, String name, String policy, String intentions) {
 
         String text() {
@@ -113,7 +113,7 @@ record NaiveRights(List<List<Line>> policies, boolean allowByDefault) {
             }
             return allowByDefault && resource != Resource.ACL ? "write" : "deny";
         }
-        // The rule for exactly this name comes last, before it that for the longest prefix.
+        // An exact rule ranks highest, then the longest prefix.
         Line nearest = lines.stream()
                 .max(Comparator.comparing((Line line) -> !line.isPrefix())
                         .thenComparingInt(line -> line.name().length()))

@@ -9,15 +9,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which texts are rules, and how others are refused (semantics.md 11.1). Texts and messages are those of a real Consul. */
+/** Tests rule parsing (semantics.md 11.1). Inputs and messages were checked against a real Consul. */
 class RuleSetTest {
 
-    private static String fault(String rules) {
+    private static String parseError(String rules) {
         return catchThrowableOfType(RulesException.class, () -> RuleSet.parse(rules))
                 .text();
     }
 
-    private static Authorizer rights(String rules) throws RulesException {
+    private static Authorizer authorizer(String rules) throws RulesException {
         return Authorizer.of(List.of(RuleSet.parse(rules)), false);
     }
 
@@ -67,8 +67,8 @@ class RuleSetTest {
         event "e" { policy = 3 } | Invalid event policy: &acl.EventRule{Event:"e", Policy:"3"}
         query_prefix "x" { policy = "bogus" } | Invalid query_prefix policy: &acl.PreparedQueryRule{Prefix:"x", Policy:"bogus"}
         """)
-    void refusesWhatIsNoLevel(String rules, String message) {
-        assertThat(fault(rules)).isEqualTo(message);
+    void rejectsInvalidLevels(String rules, String message) {
+        assertThat(parseError(rules)).isEqualTo(message);
     }
 
     @ParameterizedTest
@@ -81,8 +81,8 @@ class RuleSetTest {
         key "x" { policy = ["read"] } | root.key.x.policy: unknown type for string *ast.ListType
         key = "x" | root.key: unknown slice type: *ast.LiteralType
         """)
-    void refusesWhatIsNotWrittenAsRules(String rules, String message) {
-        assertThat(fault(rules)).isEqualTo("Failed to parse ACL rules: " + message);
+    void rejectsMalformedRules(String rules, String message) {
+        assertThat(parseError(rules)).isEqualTo("Failed to parse ACL rules: " + message);
     }
 
     @ParameterizedTest
@@ -94,15 +94,15 @@ class RuleSetTest {
         foo = [{ a = 1, a = 2 }] | "a" at 1:17
         a = "${"x = 1"}\\"" /* a = 2 */ a = 3 | "a" at 1:32
         """)
-    void refusesArgumentThatRepeats(String rules, String argument) {
-        assertThat(fault(rules))
+    void rejectsRepeatedArguments(String rules, String argument) {
+        assertThat(parseError(rules))
                 .isEqualTo("Failed to parse ACL rules: The argument " + argument
                         + " was already set. Each argument can only be defined once");
     }
 
     @Test
     void countsLinesUpToTheRepeatedArgument() {
-        assertThat(fault("a = <<-E\r\nb = 1\r\nE\r\n E\r\nb = 2 # a = 1\r\n  a = 3"))
+        assertThat(parseError("a = <<-E\r\nb = 1\r\nE\r\n E\r\nb = 2 # a = 1\r\n  a = 3"))
                 .contains("\"a\" at 6:3 ");
     }
 
@@ -111,13 +111,13 @@ class RuleSetTest {
         RuleSet.parse("a { b = 1 } a { b = 2 } b = 3 c = [{ b = 1 }, { b = 2 }]");
     }
 
-    /** The first in the order in which Consul checks them, not in the text. */
+    /** Errors are reported in Consul's validation order, not in source order. */
     @Test
-    void namesTheFirstFault() {
-        assertThat(fault("service \"a\" { policy = \"x\" } node \"b\" { policy = \"x\" }"))
+    void reportsTheFirstError() {
+        assertThat(parseError("service \"a\" { policy = \"x\" } node \"b\" { policy = \"x\" }"))
                 .startsWith("Invalid node policy");
-        assertThat(fault("agent \"a\" { policy = \"x\" } acl = \"x\"")).startsWith("Invalid acl policy");
-        assertThat(fault("peering = \"x\" keyring = \"x\"")).startsWith("Invalid keyring policy");
+        assertThat(parseError("agent \"a\" { policy = \"x\" } acl = \"x\"")).startsWith("Invalid acl policy");
+        assertThat(parseError("peering = \"x\" keyring = \"x\"")).startsWith("Invalid keyring policy");
     }
 
     @ParameterizedTest
@@ -132,17 +132,18 @@ class RuleSetTest {
                 "{\"key\": [{\"x\": {\"policy\": \"read\"}}]}",
                 "{\"key\": {\"x\": [{\"policy\": \"read\"}]}}",
             })
-    void readsTheSameRuleInEveryForm(String rules) throws RulesException {
-        assertThat(rights(rules)).isEqualTo(rights("key \"x\" { policy = \"read\" }"));
+    void parsesEquivalentSyntaxesAlike(String rules) throws RulesException {
+        assertThat(authorizer(rules)).isEqualTo(authorizer("key \"x\" { policy = \"read\" }"));
     }
 
     @Test
-    void blockWithoutNameIsAboutWhatItsFieldIsCalled() throws RulesException {
-        assertThat(rights("key { policy = \"read\" }")).isEqualTo(rights("key \"policy\" { policy = \"read\" }"));
+    void unnamedBlockTakesItsFieldName() throws RulesException {
+        assertThat(authorizer("key { policy = \"read\" }"))
+                .isEqualTo(authorizer("key \"policy\" { policy = \"read\" }"));
     }
 
     @Test
-    void lastOfSeveralSpellingsCounts() throws RulesException {
-        assertThat(rights("keyring = \"write\" Keyring = \"read\"")).isEqualTo(rights("keyring = \"read\""));
+    void lastCaseVariantWins() throws RulesException {
+        assertThat(authorizer("keyring = \"write\" Keyring = \"read\"")).isEqualTo(authorizer("keyring = \"read\""));
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RuleWarningsTest {
 
     @Test
-    void namesWhatIsIgnored() {
+    void warnsAboutIgnoredParts() {
         assertThat(RuleSet.warningsOf("""
             keys_prefix "secret/" { policy = "deny" }
             service "web" { policy = "write" intention = "deny" }

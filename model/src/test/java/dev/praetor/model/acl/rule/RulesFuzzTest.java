@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Any text is a set of rules or refused with a message. {@code -Dpraetor.seed=N} takes other texts. */
+/** Any input either parses or is rejected with a message. Set the seed with {@code -Dpraetor.seed=N}. */
 class RulesFuzzTest {
 
     private static final List<String> PIECES = List.of(
@@ -53,7 +53,7 @@ class RulesFuzzTest {
     private final long seed = Long.getLong("praetor.seed", 1);
 
     @Test
-    void readsOrRefusesAnyText() {
+    void parsesOrRejectsAnyInput() {
         Random random = new Random(seed);
         int read = 0;
         for (int round = 0; round < 50_000; round++) {
@@ -67,7 +67,7 @@ class RulesFuzzTest {
     }
 
     @Test
-    void readsOrRefusesDamagedRules() {
+    void parsesOrRejectsMutatedRules() {
         Random random = new Random(seed);
         for (int round = 0; round < 10_000; round++) {
             StringBuilder text = new StringBuilder(

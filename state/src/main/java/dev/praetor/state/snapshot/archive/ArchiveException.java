@@ -2,7 +2,7 @@ package dev.praetor.state.snapshot.archive;
 
 import java.io.IOException;
 
-/** An archive cannot be used. The message is Consul's. */
+/** Thrown for an invalid snapshot archive, with Consul's message. */
 public final class ArchiveException extends IOException {
 
     private static final long serialVersionUID = 1;
@@ -18,17 +18,17 @@ public final class ArchiveException extends IOException {
         this.stream = stream;
     }
 
-    /** The compressed data breaks off or makes no sense. */
+    /** Creates an exception for truncated or corrupt compressed data. */
     static ArchiveException ofStream(String message) {
         return new ArchiveException(message, message);
     }
 
-    /** The same with what was being done in front. */
+    /** Returns a copy with a context prefix. */
     ArchiveException within(String prefix) {
         return new ArchiveException(prefix + text(), stream);
     }
 
-    /** What is wrong with the compressed data, which Consul's commands tell a second time; empty when they are well. */
+    /** Returns the decompression error, which Consul's commands print a second time, or an empty string. */
     public String stream() {
         return stream;
     }

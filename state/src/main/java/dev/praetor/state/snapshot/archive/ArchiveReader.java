@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an archive once from beginning to end and refuses it in Consul's words (wire-rpc.md section 8.1) when its
- * parts, their order or their sums are not right. Nothing of the state is believed before {@link #read} returns.
+ * Reads a snapshot archive in one pass, and rejects bad files, ordering or checksums with Consul's messages
+ * (wire-rpc.md section 8.1). The state is unverified until {@link #read} returns.
  */
 public final class ArchiveReader {
 
@@ -23,7 +23,7 @@ public final class ArchiveReader {
     static final String STATE = "state.bin";
     static final String SUMS = "SHA256SUMS";
 
-    /** The longest metadata and list of sums that are believed, in bytes. */
+    /** The maximum size of the metadata and the checksum list, in bytes. */
     private static final int LONGEST_TEXT = 1 << 20;
 
     private static final SnapshotMeta NO_META = SnapshotMetaCodec.INSTANCE.zero();
@@ -39,30 +39,30 @@ public final class ArchiveReader {
         this.consumer = consumer;
     }
 
-    /** Takes the state while it is read. Its sum is not known then: nothing may be done that cannot be undone. */
+    /** Receives the state as it is read. The checksum is not verified yet, so it must do nothing irreversible. */
     @FunctionalInterface
     public interface StateConsumer {
 
         /**
-         * Reads as much of the state as it likes.
+         * Reads any amount of the state.
          *
-         * @throws IOException when the archive itself is damaged, passed on from the stream
+         * @throws IOException propagated from the stream if the archive is corrupt
          */
         void accept(InputStream state) throws IOException;
     }
 
     /**
-     * What an archive was found to hold.
+     * The verified contents of an archive.
      *
-     * @param stateSize the length of the state in bytes; its metadata may say otherwise
+     * @param stateSize the actual size of the state in bytes, which may differ from the metadata
      */
     public record Contents(SnapshotMeta meta, long stateSize) {}
 
     /**
      * Reads an archive.
      *
-     * @throws ArchiveException when it is damaged
-     * @throws IOException when the source breaks
+     * @throws ArchiveException if it is corrupt
+     * @throws IOException if the stream fails
      */
     public static Contents read(InputStream archive, StateConsumer consumer) throws IOException {
         try (Gunzip decompressed = open(archive)) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes archives as Consul writes them (wire-rpc.md section 8.1), without ever holding one in memory. */
+/** Streams a snapshot archive in Consul's format (wire-rpc.md section 8.1). */
 public final class ArchiveWriter {
 
     private static final int BLOCK = 512;
@@ -29,14 +29,14 @@ public final class ArchiveWriter {
         this.time = time;
     }
 
-    /** Writes the state, each time the same bytes. */
+    /** Writes the state. Must produce the same bytes on every call. */
     @FunctionalInterface
     public interface StateSource {
 
         void write(OutputStream out) throws IOException;
     }
 
-    /** How long a state is; writing it once tells. */
+    /** Measures the size of a state by writing it once. */
     public static long size(StateSource state) throws IOException {
         Counted counted = new Counted(OutputStream.nullOutputStream(), null);
         state.write(counted);
@@ -44,10 +44,10 @@ public final class ArchiveWriter {
     }
 
     /**
-     * Writes an archive; leaves the stream open.
+     * Writes an archive and leaves the stream open.
      *
-     * @param meta whose size is the state's
-     * @param time of the files in the archive
+     * @param meta must have the state's size
+     * @param time the modification time of the files
      */
     public static void write(SnapshotMeta meta, StateSource state, Instant time, OutputStream out) throws IOException {
         GZIPOutputStream compressed = new GZIPOutputStream(out, BUFFER);
@@ -127,7 +127,7 @@ public final class ArchiveWriter {
         }
     }
 
-    /** Counts and sums what goes through. */
+    /** Counts and hashes the bytes written. */
     private static final class Counted extends FilterOutputStream {
 
         private final @Nullable MessageDigest sum;

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The SHA-256 sums of an archive's files, and the list of them that it holds: {@code <hex>  <name>} a line. Owned by
- * one thread.
+ * Computes, writes and verifies an archive's SHA-256 checksum list, which has one {@code <hex>  <name>} per line. Not
+ * thread-safe.
  */
 final class Checksums {
 
@@ -37,7 +37,7 @@ final class Checksums {
         }
     }
 
-    /** What is told all bytes of a file. */
+    /** Returns the digest to feed with a file's bytes. */
     MessageDigest of(String name) {
         MessageDigest sum = files.get(name);
         if (sum == null) {
@@ -46,7 +46,7 @@ final class Checksums {
         return sum;
     }
 
-    /** The list; nothing may be added to the sums afterwards. */
+    /** Returns the checksum list. The digests must not be updated afterwards. */
     byte[] list() {
         StringBuilder list = new StringBuilder();
         files.forEach((name, sum) -> list.append(HexFormat.of().formatHex(sum.digest()))
@@ -57,9 +57,9 @@ final class Checksums {
     }
 
     /**
-     * Holds a list against the sums; nothing may be added to these afterwards.
+     * Verifies a checksum list. The digests must not be updated afterwards.
      *
-     * @throws ArchiveException when a line is no such, one names another file, a sum differs or is missing
+     * @throws ArchiveException if a line is malformed or names an unknown file, or a checksum is wrong or missing
      */
     void verify(byte[] list) throws ArchiveException {
         Map<String, byte[]> sums = new LinkedHashMap<>();
@@ -103,7 +103,7 @@ final class Checksums {
     /** A line taken apart as Go's {@code Sscanf} with {@code %x  %s} does it, with its errors. */
     private record Listed(byte[] sum, String name) {
 
-        @SuppressWarnings("OrphanedFormatString") // Go's own text, format and all
+        @SuppressWarnings("OrphanedFormatString") // Go's message, verbatim
         static Listed parse(String line) throws ArchiveException {
             String rest = line.stripLeading();
             if (rest.isEmpty()) {

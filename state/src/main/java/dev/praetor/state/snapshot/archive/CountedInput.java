@@ -17,11 +17,11 @@ final class CountedInput extends FilterInputStream {
         return count;
     }
 
-    /** Reads over what is left. */
+    /** Drains the stream. */
     void readRest() throws IOException {
         byte[] chunk = new byte[64 << 10];
         while (read(chunk, 0, chunk.length) >= 0) {
-            // Reading is what counts and sums it.
+            // Reading updates the count and the checksum.
         }
     }
 
@@ -43,7 +43,7 @@ final class CountedInput extends FilterInputStream {
         return read;
     }
 
-    /** The stream belongs to its archive, which goes on behind it. */
+    /** Does nothing, because the enclosing archive continues after this stream. */
     @Override
     public void close() {}
 }

@@ -7,9 +7,9 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * Decompresses gzip (RFC 1952) as Go's reader does: members that follow one another are one stream, whatever else
- * follows is an error, and errors have Go's words ({@link ArchiveException}). The JDK's own stream passes over garbage
- * behind the last member. Owned by one thread; closing frees memory and leaves the source open.
+ * Decompresses gzip (RFC 1952) like Go's reader. Concatenated members form one stream, any other trailing data is an
+ * error, and errors are {@link ArchiveException}s with Go's messages. The JDK's stream ignores trailing garbage. Not
+ * thread-safe. Closing frees memory and leaves the source open.
  */
 final class Gunzip extends InputStream {
 

@@ -4,11 +4,11 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that stand before a member in the pax form of tar (POSIX.1-2001, pax, section "Extended Header"):
- * {@code <length> <key>=<value>\n}.
+ * The pax extended header of a tar member (POSIX.1-2001, pax, section "Extended Header"), made of {@code <length>
+ * <key>=<value>} lines.
  *
- * @param path the member's name, null when it stands in its own header
- * @param size the length of its content, -1 when it stands in its own header
+ * @param path overrides the member's name unless null
+ * @param size overrides the member's size unless -1
  */
 record PaxRecords(@Nullable String path, long size) {
 

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the members of a tar as Go's reader does: old, ustar, pax and GNU forms, as far as names and sizes go. Ends
- * after two blocks of zeros and reads nothing behind them. Owned by one thread.
+ * Reads tar members like Go's reader, with names and sizes in the V7, ustar, pax and GNU formats. Stops after two zero
+ * blocks and reads nothing beyond them. Not thread-safe.
  */
 final class TarReader {
 
@@ -29,15 +29,15 @@ final class TarReader {
     /** A member's name; its content is read from {@link #content}. */
     record Member(String name) {}
 
-    /** The content of the member at hand. */
+    /** Returns the content of the current member. */
     InputStream content() {
         return content;
     }
 
     /**
-     * Goes to the next member, over what is left of the one at hand; null at the end.
+     * Advances to the next member, or returns null at the end.
      *
-     * @throws ArchiveException when the next header is damaged
+     * @throws ArchiveException if the header is corrupt
      */
     @Nullable
     Member next() throws IOException {
@@ -113,7 +113,7 @@ final class TarReader {
         return true;
     }
 
-    /** The sum over unsigned bytes, or over signed ones as some old programs made it. */
+    /** Accepts a checksum over unsigned bytes, or over signed bytes as some old programs wrote it. */
     private static void requireSum(byte[] block) throws ArchiveException {
         long unsigned = 0;
         long signed = 0;
@@ -166,7 +166,7 @@ final class TarReader {
         return prefix.isEmpty() ? name : prefix + "/" + name;
     }
 
-    /** Text up to a zero byte. */
+    /** Reads a NUL-terminated string. */
     private static String text(byte[] bytes, int from, int to) {
         int end = from;
         int limit = Math.min(to, bytes.length);
@@ -183,7 +183,7 @@ final class TarReader {
         return content.readNBytes((int) left);
     }
 
-    /** Goes over the rest of the member at hand; false at the end, which may come within what fills the member's last block up. */
+    /** Skips the rest of the current member. Returns false if the stream ends within its padding. */
     private boolean pass() throws IOException {
         content.transferTo(OutputStream.nullOutputStream());
         boolean whole = in.readNBytes((int) padding).length == padding;
@@ -191,7 +191,7 @@ final class TarReader {
         return whole;
     }
 
-    /** What is left of the member at hand. */
+    /** The remaining content of the current member. */
     private final class Content extends InputStream {
 
         @Override
