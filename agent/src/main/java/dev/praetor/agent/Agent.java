@@ -77,9 +77,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running agent: wires the server or the way to servers, the local parts and the HTTP API of one node. Made and closed by one owner.
+ * A running agent. Wires together one node's server or client core, local state and HTTP API. Created and closed by a
+ * single owner.
  *
- * <p>The HTTP port opens while the server still starts; calls that need the server wait for it.
+ * <p>The HTTP port opens while the server is still starting; requests that need the server wait for it.
  */
 public final class Agent implements AutoCloseable {
 
@@ -112,7 +113,7 @@ public final class Agent implements AutoCloseable {
     private final SelfDescription description;
     private final Leaving leaving;
 
-    private Agent(RuntimeConfig config, String nodeId, AgentTls tls, DnsSettings answers, Controls controls) {
+    private Agent(RuntimeConfig config, String nodeId, AgentTls tls, DnsSettings dnsSettings, Controls controls) {
         this.config = config;
         this.current = config;
         this.tls = tls;
@@ -125,7 +126,7 @@ public final class Agent implements AutoCloseable {
         metrics = MetricsFactory.from(config, controls.time());
         access = AccessControl.of(config, metrics);
         AgentTokens tokens = access.tokens();
-        // Before the rest, so that the log is read while that is made.
+        // Start the core first, so that it reads the Raft log while the rest is being built.
         serving = blocking.submit(() -> startCore(controls));
         NodeIdentity node =
                 NodeIdentityFactory.from(config, nodeId, config.node().meta());
@@ -156,10 +157,11 @@ public final class Agent implements AutoCloseable {
                 new CoordinateSender(node, () -> pools().lan().coordinate(), measured, tokens::ofAgent, timers, random);
         settings = new LiveSettings(HttpSettingsFactory.from(config));
         CacheTelemetry caching = new CacheTelemetry(metrics);
-        Router keeping = config.node().server() && config.settings().flag("use_streaming_backend", true)
+        Router cacheRouter = config.node().server() && config.settings().flag("use_streaming_backend", true)
                 ? new MarkedReads(measured)
                 : measured;
-        cache = new AgentCache(keeping, access.rights(core), clock, timers, random, AgentCache.Limits.DEFAULT, caching);
+        cache = new AgentCache(
+                cacheRouter, access.rights(core), clock, timers, random, AgentCache.Limits.DEFAULT, caching);
         caching.entries(cache::size);
         Api api = new Api(measured, cache, settings, node.datacenter(), node.name(), tokens::ofRequests);
         CommonParameters parameters = api.parameters();
@@ -220,19 +222,18 @@ public final class Agent implements AutoCloseable {
         ProfileRoutes.register(routes, () -> current.http().enableDebug(), guard, blocking, timers, clock);
         http = new HttpServer(routes, settings, new HttpTelemetry(metrics), clock);
         listeners = new HttpListeners(http, config, tls::https);
-        DnsServer names = new DnsServer(answers, measured, tokens::ofDns, cache, metrics, node.name(), clock);
+        DnsServer names = new DnsServer(dnsSettings, measured, tokens::ofDns, cache, metrics, node.name(), clock);
         dns = new DnsPort(names);
         grpc = new GrpcPorts(http.loops(), config, tls::grpc, () -> core.made().publicMethods(new DnsQuery(names)));
         watches = new AgentWatches(new InternalCalls(routes), tokens::ofRequests, timers);
         new RuntimeTelemetry(metrics, Version.RELEASE);
     }
 
-    /** The endpoints that it serves. */
     Routes routes() {
         return routes;
     }
 
-    /** The gossip pools, which are there before the server is. */
+    /** Returns the gossip pools, which open before the server starts. */
     private Pools pools() {
         return gossip.made().pools();
     }
@@ -247,9 +248,9 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Starts an agent. When this returns it serves HTTP; there may be no leader yet.
+     * Starts an agent. On return it serves HTTP, but there may be no leader yet.
      *
-     * @throws StartException when a port is taken, a definition is refused or the log on disk cannot be used
+     * @throws StartException if a port is in use, a definition is invalid or the Raft log on disk is unusable
      */
     public static Agent start(RuntimeConfig config, String nodeId, Controls controls) throws StartException {
         try {
@@ -260,9 +261,9 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Starts an agent whose certificates were read before.
+     * Starts an agent with certificates that are already loaded.
      *
-     * @throws StartException as the other way to start
+     * @throws StartException if a port is in use, a definition is invalid or the Raft log on disk is unusable
      */
     public static Agent start(RuntimeConfig config, String nodeId, AgentTls tls, Controls controls)
             throws StartException {
@@ -310,10 +311,10 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Applies what of a configuration can change while the agent runs (config.md section 9). Everything is checked before anything changes. What cannot
-     * change shows in {@code agent/self} only, until the next start. Blocks while files are read. One call at a time.
+     * Applies the reloadable settings (config.md section 9), validating all of them first. Changes to other settings
+     * only show in {@code agent/self} until the next restart. Blocks on file reads. Must not be called concurrently.
      *
-     * @throws StartException with the reason when something cannot be used; nothing changed then
+     * @throws StartException if the configuration is invalid, in which case nothing has changed
      */
     public void reload(RuntimeConfig changed) throws StartException {
         AgentTls certificates;
@@ -328,9 +329,9 @@ public final class Agent implements AutoCloseable {
         } catch (StartException e) {
             throw new StartException("Failed reloading watches: " + e.text());
         }
-        DnsSettings answers;
+        DnsSettings dnsSettings;
         try {
-            answers = dnsSettings(changed, config);
+            dnsSettings = dnsSettings(changed, config);
         } catch (StartException e) {
             throw new StartException("Failed reloading dns config : " + e.text());
         }
@@ -354,7 +355,7 @@ public final class Agent implements AutoCloseable {
         tls.become(certificates);
         terms.warn();
         settings.replace(HttpSettingsFactory.from(config, changed));
-        dns.configure(answers);
+        dns.configure(dnsSettings);
         metrics.filter(changed.telemetry().prefixFilter(), changed.telemetry().filterDefault());
         Consensus log = consensus();
         if (log != null) {
@@ -370,22 +371,28 @@ public final class Agent implements AutoCloseable {
         return config;
     }
 
-    /** The IDs of the services that are registered here. */
+    /** Returns the IDs of the locally registered services. */
     public Set<String> services() {
         return local.services();
     }
 
-    /** Removes what clients registered here, except for some services with their checks; what the configuration defines stays. */
+    /**
+     * Deregisters everything registered through the API, except the given services and their checks. Definitions from
+     * the configuration remain.
+     */
     public void removeRegistrations(Set<String> kept) {
         local.removeRegistrations(kept);
     }
 
-    /** Goes on after the catalog's data was replaced and the clock was pushed, neither of which the registered services know. */
+    /** Resynchronizes local services after the catalog was replaced and the clock advanced without their knowledge. */
     public void resume() {
         local.resume();
     }
 
-    /** Leaves: the reply comes when nobody has to be answered any more. The agent runs on until it is closed. */
+    /**
+     * Leaves the cluster gracefully. The reply completes once requests have drained. The agent keeps running until
+     * closed.
+     */
     public Reply<Done> leave() {
         return gossip.get().then(joined -> {
             local.leave();
@@ -422,25 +429,25 @@ public final class Agent implements AutoCloseable {
                                 blocking));
     }
 
-    /** The metrics of the last complete interval, in the lines that SIGUSR1 prints. */
+    /** Returns the metrics of the last complete interval, in the format that SIGUSR1 prints. */
     public String metricsText() {
         return metrics.signalText();
     }
 
-    /** Where plain HTTP is served; without Unix sockets. */
+    /** Returns the HTTP listener addresses, excluding Unix sockets. */
     public List<InetSocketAddress> httpAddresses() {
         return listeners.plain();
     }
 
-    /** Where HTTPS is served; without Unix sockets. */
+    /** Returns the HTTPS listener addresses, excluding Unix sockets. */
     public List<InetSocketAddress> httpsAddresses() {
         return listeners.secure();
     }
 
     /**
-     * How DNS answers. Blocks while host names of recursors are looked up.
+     * Builds the DNS settings. Blocks while resolving recursor host names.
      *
-     * @param startup gives the domains and the datacenter, which a reload does not change
+     * @param startup supplies the domains and the datacenter, which are not reloadable
      */
     private static DnsSettings dnsSettings(RuntimeConfig changed, RuntimeConfig startup) throws StartException {
         try {
@@ -462,7 +469,7 @@ public final class Agent implements AutoCloseable {
         log.info("Endpoints down");
     }
 
-    /** New connections are refused first. What then takes time (files, threads, sockets) ends side by side. */
+    /** Stops accepting connections first, then closes the slow resources (files, threads, sockets) in parallel. */
     private void stop() {
         http.stopListening();
         watches.close();

@@ -19,16 +19,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificates that the configuration names, read from their files: what the HTTPS and gRPC ports, the port of servers and, where configured, checks show and whom they trust. Any
- * thread; a reload replaces all at once, and connections that are open stay as they are.
+ * The certificates and CAs loaded from the configured files, for the HTTPS, gRPC and server ports and optionally for
+ * checks. Thread-safe. A reload replaces all of them atomically and does not affect open connections.
  */
 public final class AgentTls {
 
-    /** One listener's files. */
+    /** The certificate and CAs of one listener. */
     private record Material(@Nullable Identity identity, List<X509Certificate> authorities) {
 
-        /** What a port for clients speaks with it. */
-        ServerTls speaking(String protocol, TlsConfig.Listener listener) throws TlsException {
+        /** Builds the TLS configuration of a client-facing port. */
+        ServerTls serverTls(String protocol, TlsConfig.Listener listener) throws TlsException {
             return ServerTls.of(
                     identity == null ? TlsLibrary.JDK : TlsLibrary.fastest(),
                     identity,
@@ -39,7 +39,7 @@ public final class AgentTls {
                     protocol);
         }
 
-        /** Until when the files can be used. */
+        /** Returns the validity periods of the certificates. */
         List<CertificateTerm> terms(TlsConfig.Listener listener) {
             List<CertificateTerm> terms = new ArrayList<>();
             if (identity != null) {
@@ -55,7 +55,7 @@ public final class AgentTls {
         }
     }
 
-    /** All that was read at one time. */
+    /** The result of one load. */
     private record Loaded(
             ServerTls https, ServerTls grpc, CheckTls checks, InternalTls internal, List<CertificateTerm> terms) {}
 
@@ -66,45 +66,48 @@ public final class AgentTls {
     }
 
     /**
-     * Reads the files of all listeners.
+     * Loads the certificate files of all listeners.
      *
-     * @throws TlsException in Consul's words; nothing can be served then
+     * @throws TlsException with Consul's message, if a file is unusable
      */
     public static AgentTls load(RuntimeConfig config) throws TlsException {
         return new AgentTls(read(config));
     }
 
-    /** Uses what was read since in place of what this one read. */
+    /** Switches to the certificates that {@code other} loaded. */
     void become(AgentTls other) {
         loaded = other.loaded;
     }
 
-    /** What the HTTPS port speaks from now on. */
+    /** Returns the current TLS configuration of the HTTPS port. */
     public ServerTls https() {
         return loaded.https();
     }
 
-    /** What the gRPC port with TLS speaks from now on. */
+    /** Returns the current TLS configuration of the gRPC TLS port. */
     public ServerTls grpc() {
         return loaded.grpc();
     }
 
-    /** How checks speak TLS from now on. */
+    /** Returns the current TLS configuration for checks. */
     CheckTls checks() {
         return loaded.checks();
     }
 
-    /** Until when the files can be used that were read last; each file once. */
+    /** Returns the validity periods of the current certificates, one per file. */
     List<CertificateTerm> terms() {
         return loaded.terms();
     }
 
-    /** What the port of servers speaks, and connections to such ports, each from its beginning on. */
+    /**
+     * Returns the TLS configuration for incoming and outgoing RPC. A connection uses the certificates current when it
+     * opens.
+     */
     TransportSecurity internal() {
         return new LiveTransport(() -> loaded.internal());
     }
 
-    /** Whether servers may tell others that they speak TLS (tag {@code use_tls}). */
+    /** Returns whether a server may advertise TLS with the {@code use_tls} tag. */
     boolean hasInternalCertificate() {
         return loaded.internal().hasCertificate();
     }
@@ -114,7 +117,7 @@ public final class AgentTls {
         Material internal = material(config.internalRpc());
         Material grpc = material(config.grpc());
         Material https = material(config.https());
-        // What nobody connects to need not be made ready.
+        // Skip the TLS setup if the port is disabled.
         Material served = all.network().grpcTls().isEmpty() ? new Material(null, List.of()) : grpc;
         CheckTls checks = config.forChecks()
                 ? CheckTls.of(
@@ -134,8 +137,8 @@ public final class AgentTls {
                 .distinct()
                 .toList();
         return new Loaded(
-                https.speaking(ServerTls.HTTP_1, config.https()),
-                served.speaking(ServerTls.HTTP_2, config.grpc()),
+                https.serverTls(ServerTls.HTTP_1, config.https()),
+                served.serverTls(ServerTls.HTTP_2, config.grpc()),
                 checks,
                 rpc,
                 terms);

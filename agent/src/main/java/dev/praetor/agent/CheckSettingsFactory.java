@@ -5,12 +5,14 @@ import dev.praetor.agent.check.CheckTls;
 import dev.praetor.agent.config.ChecksConfig;
 import java.util.function.Supplier;
 
-/** Makes the settings of checks from the configuration. Pure. */
+/** Builds the check settings from the configuration. Pure. */
 final class CheckSettingsFactory {
 
     private CheckSettingsFactory() {}
 
-    /** @param tls asked at each connection of a check that speaks TLS */
+    /**
+     * @param tls called for each TLS connection that a check opens
+     */
     static CheckSettings from(ChecksConfig checks, Supplier<CheckTls> tls) {
         return new CheckSettings(
                 checks.scripts(),

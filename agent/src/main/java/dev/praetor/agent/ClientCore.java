@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The servers of the datacenter, which a client agent carries all calls to. */
+/** The core of a client agent, which forwards all RPCs to the servers of its datacenter. */
 final class ClientCore implements Core {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -77,12 +77,12 @@ final class ClientCore implements Core {
     }
 
     /**
-     * Starts to carry calls.
+     * Starts forwarding RPCs.
      *
-     * @param current the configuration in force, which reloads replace
-     * @param observer learns how tokens become known
-     * @param security of connections to servers
-     * @param threads runs each task on a thread of its own, which may block for long
+     * @param current the current configuration, replaced on reload
+     * @param observer receives token resolution events
+     * @param security the TLS configuration for connections to servers
+     * @param threads runs each task on its own thread; tasks may block for a long time
      */
     static ClientCore start(
             RuntimeConfig config,

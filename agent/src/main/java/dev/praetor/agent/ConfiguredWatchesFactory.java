@@ -10,7 +10,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the watches that a configuration asks for. */
+/** Builds the watches defined in the configuration. */
 final class ConfiguredWatchesFactory {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -18,9 +18,9 @@ final class ConfiguredWatchesFactory {
     private ConfiguredWatchesFactory() {}
 
     /**
-     * The watches of {@code watches}, in its order; what is odd but usable is logged.
+     * Parses {@code watches} in order and logs any warnings.
      *
-     * @throws StartException with the reason when one of them cannot be used
+     * @throws StartException if a watch is invalid
      */
     static List<ConfiguredWatch> from(RuntimeConfig config) throws StartException {
         List<ConfiguredWatch> configured = new ArrayList<>();

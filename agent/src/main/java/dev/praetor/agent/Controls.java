@@ -10,16 +10,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * What an agent asks of the process that it runs in.
+ * The hooks and resources that the host process provides to an agent.
  *
- * @param ready told once, when the agent runs and has joined whom it is to join; must not block
- * @param left begins to shut down after a client had this agent leave, and returns
- * @param reload loads the configuration again
- * @param fatal ends the process
- * @param logs where the process hears lines, for {@code /v1/agent/monitor}
- * @param time that the agent lives by; its timers are closed with it
- * @param blocking runs what waits for files, programs and others; closed with the agent
- * @param surroundings connect the agent with others
+ * @param ready called once, when the agent is running and has joined the configured members; must not block
+ * @param left starts the shutdown after a leave request, without waiting for it
+ * @param reload reloads the configuration
+ * @param fatal terminates the process
+ * @param logs the source of log lines for {@code /v1/agent/monitor}
+ * @param time the agent's clock and timers; the timers are closed with the agent
+ * @param blocking runs blocking tasks; closed with the agent
+ * @param surroundings connects the agent to other agents
  */
 public record Controls(
         Runnable ready,
@@ -31,7 +31,7 @@ public record Controls(
         ExecutorService blocking,
         Surroundings surroundings) {
 
-    /** Those of an agent that has the machine's time and network. */
+    /** Returns controls that use the real clock and network. */
     public static Controls ofMachine(
             Runnable ready, Runnable left, Reload.Action reload, FatalErrorHandler fatal, LogSystem logs) {
         return new Controls(

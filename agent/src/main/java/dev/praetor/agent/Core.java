@@ -8,30 +8,33 @@ import dev.praetor.server.route.Router;
 import dev.praetor.server.snapshot.SnapshotService;
 import org.jspecify.annotations.Nullable;
 
-/** What answers the calls of an agent: a server in this process, or servers elsewhere. Made and closed by the agent, within the life of its gossip pools. */
+/**
+ * Handles an agent's RPCs, with either an in-process server or remote servers. The agent starts it after opening the
+ * gossip pools and closes it before them.
+ */
 interface Core extends AutoCloseable {
 
-    /** Where calls go. Any thread. */
+    /** Returns the RPC router. Thread-safe. */
     Router router();
 
-    /** Backup and restore. Any thread. */
+    /** Returns the service that saves and restores snapshots. Thread-safe. */
     SnapshotService snapshots();
 
-    /** What tokens allow where access control is on. Any thread. */
+    /** Returns the token resolver used when ACLs are enabled. Thread-safe. */
     LocalRights rights();
 
     /**
-     * What is answered at the gRPC ports.
+     * Returns the methods served on the gRPC ports.
      *
-     * @param dns answers questions about names
+     * @param dns handles DNS queries
      */
     Methods publicMethods(Method dns);
 
-    /** The log that this agent has a copy of; {@code null} for none. */
+    /** Returns this agent's Raft instance, or {@code null} if it has none. */
     @Nullable
     Consensus consensus();
 
-    /** Stops it without leaving; blocks until files and ports are closed. Idempotent. */
+    /** Stops without leaving the cluster. Blocks until files and ports are closed. Idempotent. */
     @Override
     void close();
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where DNS is served: every address over UDP and TCP (cli.md section 1.6). Used by the agent's owner. */
+/** The DNS listeners: UDP and TCP on every configured address (cli.md section 1.6). Used only by the agent's owner. */
 final class DnsPort implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -27,7 +27,7 @@ final class DnsPort implements AutoCloseable {
         this.server = server;
     }
 
-    /** Listens where it is configured; all addresses that cannot be had are named together. */
+    /** Binds the configured addresses and reports all failures in one exception. */
     void open(NetworkConfig network) throws StartException {
         List<String> errors = new ArrayList<>();
         for (String host : network.dns()) {
@@ -66,7 +66,7 @@ final class DnsPort implements AutoCloseable {
         }
     }
 
-    /** Answers by other settings from the next query on. */
+    /** Applies new settings to subsequent queries. */
     void configure(DnsSettings settings) {
         server.configure(settings);
     }

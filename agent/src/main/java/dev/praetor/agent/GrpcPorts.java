@@ -25,15 +25,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where gRPC is served, {@code ports.grpc} plain and {@code ports.grpc_tls} over TLS (config.md section 2), and what the log says of it. Used by the agent's owner; a
- * port that is off costs nothing, and one that nobody has used costs its listener.
+ * Opens and logs the gRPC listeners: {@code ports.grpc} for plaintext and {@code ports.grpc_tls} for TLS (config.md
+ * section 2). A disabled port costs nothing, and an unused port only its listener. Used only by the agent's owner.
  */
 final class GrpcPorts implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
     private static final String UNIX = "unix://";
 
-    /** Connections from one address, unless {@code limits.http_max_conns_per_client} allows more. Each proxy on a host has its own. */
+    /**
+     * The connection limit per client address, unless {@code limits.http_max_conns_per_client} is higher. Each proxy on
+     * a host opens its own connection.
+     */
     private static final int CONNECTIONS_PER_CLIENT = 512;
 
     private final EventLoopGroup loops;
@@ -44,10 +47,8 @@ final class GrpcPorts implements AutoCloseable {
     private @Nullable ChannelTakeover service;
 
     /**
-     * Makes ports that are not open yet.
-     *
-     * @param loops of the HTTP API, closed after this
-     * @param methods what is answered; asked for once, when the first client comes
+     * @param loops the event loops of the HTTP API, which must be closed after this object
+     * @param methods supplies the methods to serve; called once, on the first connection
      */
     GrpcPorts(EventLoopGroup loops, RuntimeConfig config, Supplier<ServerTls> tls, Supplier<Methods> methods) {
         this.loops = loops;
@@ -56,7 +57,6 @@ final class GrpcPorts implements AutoCloseable {
         this.methods = methods;
     }
 
-    /** Opens all. */
     void open() throws StartException {
         NetworkConfig network = config.network();
         open(network.grpc(), network.ports().grpc(), "grpc", null);
@@ -119,7 +119,7 @@ final class GrpcPorts implements AutoCloseable {
                 // The preface follows the TLS handshake.
                 .withPreface(handshake.compareTo(usual.preface()) > 0 ? handshake : usual.preface())
                 .withConnectionsPerClient(httpConnections <= 0 ? 0 : Math.max(CONNECTIONS_PER_CLIENT, httpConnections))
-                // A budget of their own keeps these ports from crowding out the client agents on the server port.
+                // A separate budget keeps these ports from crowding out the client agents on the server port.
                 .withMemory(usual.memory() / 2);
     }
 

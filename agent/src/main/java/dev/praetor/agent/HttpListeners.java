@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The addresses and Unix sockets that the HTTP API is served on, and what the log says of them. Used by the agent's owner. */
+/** Opens and logs the TCP and Unix socket listeners of the HTTP API. Used only by the agent's owner. */
 final class HttpListeners {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
     private static final String UNIX = "unix://";
 
-    /** A listener as the log names it. */
+    /** A listener's log fields. */
     private record Opened(String address, String network, String protocol) {}
 
     private final HttpServer server;
@@ -44,7 +44,6 @@ final class HttpListeners {
         this.tls = tls;
     }
 
-    /** Opens all. */
     void open(NetworkConfig network) throws StartException {
         for (String address : network.http()) {
             open(address, network.ports().http(), "http", null, plain);
@@ -82,20 +81,20 @@ final class HttpListeners {
 
     private void started(Opened listener) {
         opened.add(listener);
-        tell(listener, "Starting server");
+        logListener(listener, "Starting server");
     }
 
-    private static void tell(Opened listener, String what) {
+    private static void logListener(Opened listener, String message) {
         log.atInfo()
                 .addKeyValue("address", listener.address())
                 .addKeyValue("network", listener.network())
                 .addKeyValue("protocol", listener.protocol())
-                .log(what);
+                .log(message);
     }
 
-    /** Says that they stop; the server closes them. */
+    /** Logs that the listeners are stopping. The HTTP server closes them. */
     void tellStopping() {
-        opened.forEach(each -> tell(each, "Stopping server"));
+        opened.forEach(each -> logListener(each, "Stopping server"));
         if (!opened.isEmpty()) {
             log.info("Waiting for endpoints to shut down");
         }
@@ -105,12 +104,12 @@ final class HttpListeners {
         return new InetSocketAddress(GoAddress.of(address), port);
     }
 
-    /** Where plain HTTP is served. */
+    /** Returns the bound HTTP addresses. */
     List<InetSocketAddress> plain() {
         return List.copyOf(plain);
     }
 
-    /** Where HTTPS is served. */
+    /** Returns the bound HTTPS addresses. */
     List<InetSocketAddress> secure() {
         return List.copyOf(secure);
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the HTTP server's settings from the configuration. Pure. */
+/** Builds the HTTP server settings from the configuration. Pure. */
 final class HttpSettingsFactory {
 
     private HttpSettingsFactory() {}
@@ -43,7 +43,7 @@ final class HttpSettingsFactory {
                 hosts(config));
     }
 
-    /** A development agent on the loopback address answers to known names only. */
+    /** Returns the allowed host names of a dev agent that listens only on loopback, or {@code null} to allow any. */
     private static @Nullable List<String> hosts(RuntimeConfig config) {
         return config.node().devMode() && isOnLoopbackOnly(config.network())
                 ? List.of(

@@ -21,19 +21,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The departure of this agent (wire-gossip.md row 9.6): another server leads, the wide pool is left, then the local one; it answers on for
- * {@code performance.leave_drain_time}, so that whoever is under way gets an answer; then it waits, for a while, until the others have taken it out of
- * the log. Begun once, however often it is asked for. A step that fails is logged and the next one comes. Thread-safe.
+ * Performs a graceful leave (wire-gossip.md row 9.6). It transfers leadership, leaves the WAN pool and then the LAN
+ * pool, keeps serving for {@code performance.leave_drain_time} so that in-flight requests finish, and finally waits
+ * briefly to be removed from the Raft configuration. Runs once, however often it is requested. A failed step is logged
+ * and does not stop the rest. Thread-safe.
  */
 final class Leaving {
 
-    /** How long another server may take to lead. */
+    /** The timeout for the leadership transfer. */
     private static final Duration TRANSFER = Duration.ofSeconds(5);
 
-    /** How long the others may take to remove this server from the log. */
+    /** How long to wait for removal from the Raft configuration. */
     private static final Duration REMOVAL = Duration.ofSeconds(5);
 
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final String role;
     private final Logger log;
@@ -47,11 +48,9 @@ final class Leaving {
     private boolean over;
 
     /**
-     * Nobody has asked yet.
-     *
-     * @param role {@code server} or {@code client}, for the log
-     * @param pools there by the time that it begins
-     * @param consensus {@code null} while the server starts, and on client agents
+     * @param role {@code server} or {@code client}, for log messages
+     * @param pools must be available when the leave begins
+     * @param consensus supplies {@code null} while the server is starting, and on client agents
      */
     Leaving(
             String role,
@@ -69,7 +68,7 @@ final class Leaving {
         this.timers = timers;
     }
 
-    /** Begins unless it was begun; the reply comes when this agent may go. */
+    /** Starts the leave if it has not started yet. The reply completes when the agent may shut down. */
     Reply<Done> begin() {
         PendingReply<Done> reply = new PendingReply<>();
         boolean first;
@@ -91,11 +90,11 @@ final class Leaving {
     private void transfer() {
         Consensus member = consensus.get();
         if (member == null || !member.leadership().leading() || !hasOtherVoters(member)) {
-            leaveWide();
+            leaveWan();
             return;
         }
         log.info("transferring leadership before leaving");
-        step(member.transferLeadership(""), TRANSFER, "failed to transfer leadership", this::leaveWide);
+        step(member.transferLeadership(""), TRANSFER, "failed to transfer leadership", this::leaveWan);
     }
 
     private boolean hasOtherVoters(Consensus member) {
@@ -103,39 +102,39 @@ final class Leaving {
                 .anyMatch(other -> other.voter() && !other.id().equals(nodeId));
     }
 
-    private void leaveWide() {
+    private void leaveWan() {
         Pool wan = pools.get().wan();
         if (wan == null) {
-            leaveLocal();
+            leaveLan();
             return;
         }
-        step(wan.leave(), Duration.ZERO, "failed to leave WAN Serf cluster", this::leaveLocal);
+        step(wan.leave(), Duration.ZERO, "failed to leave WAN Serf cluster", this::leaveLan);
     }
 
-    private void leaveLocal() {
+    private void leaveLan() {
         step(pools.get().lan().leave(), Duration.ZERO, "failed to leave LAN Serf cluster", this::drain);
     }
 
     /**
-     * Goes on when a step is done, or when it takes too long.
+     * Runs {@code next} when the step completes or times out.
      *
-     * @param most zero for a step that bounds itself
+     * @param timeout zero if the step has its own timeout
      */
-    private void step(Reply<Void> step, Duration most, String failure, Runnable next) {
-        AtomicBoolean gone = new AtomicBoolean();
+    private void step(Reply<Void> step, Duration timeout, String failure, Runnable next) {
+        AtomicBoolean finished = new AtomicBoolean();
         step.whenDone(outcome -> {
             if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
                 log.atError()
                         .addKeyValue("error", String.valueOf(cause.getMessage()))
                         .log(failure);
             }
-            if (gone.compareAndSet(false, true)) {
+            if (finished.compareAndSet(false, true)) {
                 next.run();
             }
         });
-        if (most.isPositive()) {
-            timers.schedule(most, () -> {
-                if (gone.compareAndSet(false, true)) {
+        if (timeout.isPositive()) {
+            timers.schedule(timeout, () -> {
+                if (finished.compareAndSet(false, true)) {
                     log.atError().addKeyValue("error", "timeout").log(failure);
                     next.run();
                 }
@@ -152,7 +151,7 @@ final class Leaving {
 
     private void awaitRemoval(Duration left) {
         Consensus member = consensus.get();
-        if (member == null || !isAmongOthers(member)) {
+        if (member == null || !awaitsRemoval(member)) {
             finish();
             return;
         }
@@ -161,11 +160,11 @@ final class Leaving {
             finish();
             return;
         }
-        timers.schedule(LOOK, () -> awaitRemoval(left.minus(LOOK)));
+        timers.schedule(POLL_INTERVAL, () -> awaitRemoval(left.minus(POLL_INTERVAL)));
     }
 
-    /** Whether the log still counts on this server, and others are there to remove it. */
-    private boolean isAmongOthers(Consensus member) {
+    /** Returns whether this server is still a Raft peer and another server can remove it. */
+    private boolean awaitsRemoval(Consensus member) {
         Leadership leadership = member.leadership();
         List<Member> members = member.members();
         return !leadership.leading()

@@ -43,7 +43,10 @@ import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Wires what this agent keeps of its own: services, checks, their runs, and what brings them into the catalog. Made, started and closed by one owner. */
+/**
+ * Wires together the agent's local services and checks, the check runners and anti-entropy. Created, started and closed
+ * by a single owner.
+ */
 public final class LocalParts implements AutoCloseable {
 
     private final NodeIdentity node;
@@ -58,15 +61,15 @@ public final class LocalParts implements AutoCloseable {
     private final RandomGenerator random;
 
     /**
-     * Makes the parts; nothing runs yet.
+     * Creates the components without starting them.
      *
-     * @param state empty
-     * @param store {@link DefinitionStore#NONE} without a data directory
-     * @param tokens for what has none of its own
-     * @param observer learns what servers refused
-     * @param blocking runs what blocks: one virtual thread for each task
-     * @param random thread-safe
-     * @param clusterSize how many nodes the datacenter has
+     * @param state must be empty
+     * @param store {@link DefinitionStore#NONE} if there is no data directory
+     * @param tokens used for definitions that have no token
+     * @param observer notified when servers deny a request
+     * @param blocking runs blocking tasks, each on its own virtual thread
+     * @param random must be thread-safe
+     * @param clusterSize supplies the number of nodes in the datacenter
      */
     public LocalParts(
             NodeIdentity node,
@@ -109,10 +112,10 @@ public final class LocalParts implements AutoCloseable {
     }
 
     /**
-     * Registers the definitions of the configuration, before {@link #start}.
+     * Registers the definitions from the configuration. Call before {@link #start}.
      *
-     * @param services in the form of configuration files, as {@code checks}
-     * @throws ConfiguredDefinitionException when one cannot be used
+     * @param services in config file format, like {@code checks}
+     * @throws ConfiguredDefinitionException if a definition is invalid
      */
     public void configure(List<? extends Map<String, ?>> services, List<? extends Map<String, ?>> checks) {
         services.forEach(tree -> configureService(ConfiguredDefinitions.service(tree)));
@@ -144,10 +147,10 @@ public final class LocalParts implements AutoCloseable {
     }
 
     /**
-     * Puts the definitions of a configuration that was loaded again in place of those before; what clients registered stays.
+     * Replaces the configured definitions after a reload. API registrations remain.
      *
-     * @param scripts which checks may run commands from now on
-     * @throws ConfiguredDefinitionException when one cannot be used; nothing changed then
+     * @param scripts the new policy for script checks
+     * @throws ConfiguredDefinitionException if a definition is invalid, in which case nothing has changed
      */
     public void reconfigure(
             List<? extends Map<String, ?>> services,
@@ -166,12 +169,15 @@ public final class LocalParts implements AutoCloseable {
         checks.obey(before, state.snapshot().checks().values());
     }
 
-    /** The IDs of all services. */
+    /** Returns the IDs of all local services. */
     public Set<String> services() {
         return Set.copyOf(state.snapshot().services().keySet());
     }
 
-    /** Removes what clients registered, except for some services with their checks; what the configuration defines stays. */
+    /**
+     * Deregisters everything registered through the API, except the given services and their checks. Definitions from
+     * the configuration remain.
+     */
     public void removeRegistrations(Set<String> kept) {
         LocalSnapshot all = state.snapshot();
         for (LocalService service : all.services().values()) {
@@ -186,60 +192,62 @@ public final class LocalParts implements AutoCloseable {
         }
     }
 
-    /** Takes back that TTL checks ran out of time, and brings everything into the catalog. */
+    /** Renews expired TTL checks and syncs everything to the catalog. */
     public void resume() {
         checks.renewExpired();
         removalHeard();
     }
 
-    /** Has the catalog told what this node says of itself now. */
+    /** Syncs changed node information to the catalog. */
     public void node(NodeIdentity changed) {
         antiEntropy.node(changed);
     }
 
-    /** Brings everything into the catalog soon: there is a server to ask again, or a new leader. */
+    /** Schedules a full sync because a server became available or a new leader was elected. */
     public void serverFound() {
         antiEntropy.serverFound();
     }
 
-    /** Asks the leader what was removed of this node. */
+    /** Queries the leader to find out which of this node's entries were removed. */
     public void removalHeard() {
         antiEntropy.removalHeard();
     }
 
-    /** Tries again what servers refused: the agent has other tokens. */
+    /** Retries denied updates after the agent's tokens changed. */
     public void tokensChanged() {
         antiEntropy.tokensChanged();
     }
 
-    /** Writes nothing more into the catalog: whoever sees this agent leave takes its node out, and a late write would bring that back. */
+    /** Stops syncing. The leader deregisters a node that leaves, and a late write would register it again. */
     public void leave() {
         antiEntropy.close();
     }
 
-    /** Whether outputs of checks' results from now on are dropped. */
+    /** Sets whether to discard the output of future check results. */
     public void discardOutput(boolean discard) {
         checks.discardOutput(discard);
     }
 
-    /** What is configured is neither persisted nor pushed before the start: there is nothing to wait for. */
+    /**
+     * Ignores a reply. Configured definitions are neither persisted nor synced before startup, so there is nothing to
+     * wait for.
+     */
     private static void ignore(@Nullable Reply<Done> reply) {
         if (reply != null) {
             reply.whenDone(outcome -> {});
         }
     }
 
-    /** What the endpoints of services and checks need. */
+    /** Returns the dependencies of the service and check endpoints. */
     public LocalApi api(CommonParameters parameters, Guard guard) {
         return new LocalApi(parameters, guard, node, state, registrar, timers, random);
     }
 
-    /** What these parts are like. */
     public LocalStats stats() {
         return new LocalStats(state, checks);
     }
 
-    /** Takes up what was persisted, then begins to bring all into the catalog. Blocks while it reads files. */
+    /** Restores persisted definitions and starts anti-entropy. Blocks on file reads. */
     public void start() {
         StoredDefinitions stored = store.load();
         registrar.restore(stored, clock.wallMillis() / 1000);

@@ -12,7 +12,7 @@ import dev.praetor.base.time.Time;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the metrics, and the sinks that they are sent to, from the configuration (config.md section 6, telemetry). */
+/** Builds the metrics registry and its sinks from the configuration (config.md section 6, telemetry). */
 final class MetricsFactory {
 
     private MetricsFactory() {}
@@ -55,7 +55,7 @@ final class MetricsFactory {
             int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
             return port >= 0 && port <= 65_535 ? port : 0;
         } catch (NumberFormatException none) {
-            // Consul starts with such an address too and sends nothing.
+            // Consul also starts with such an address, and sends no metrics.
             return 0;
         }
     }

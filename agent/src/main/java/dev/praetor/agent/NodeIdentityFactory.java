@@ -6,16 +6,14 @@ import dev.praetor.base.Version;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Makes what the catalog shows of this node from the configuration. Pure. */
+/** Builds the node's catalog identity from the configuration. Pure. */
 final class NodeIdentityFactory {
 
     private NodeIdentityFactory() {}
 
     /**
-     * Makes it.
-     *
-     * @param config the one that the agent started with: a reload changes nothing here but the metadata
-     * @param metadata the one in force
+     * @param config the startup configuration; only the metadata is reloadable
+     * @param metadata the current node metadata
      */
     static NodeIdentity from(RuntimeConfig config, String nodeId, Map<String, String> metadata) {
         return new NodeIdentity(
@@ -28,7 +26,7 @@ final class NodeIdentityFactory {
                 config.node().locality());
     }
 
-    /** The configured metadata with what every agent of this release says of itself. */
+    /** Adds the built-in keys to the configured metadata. */
     private static Map<String, String> withRelease(Map<String, String> metadata) {
         Map<String, String> all = new TreeMap<>(metadata);
         all.put("consul-network-segment", "");

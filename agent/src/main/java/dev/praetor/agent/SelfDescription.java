@@ -22,16 +22,16 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What this agent says of itself. Thread-safe. */
+/** Describes this agent for {@code agent/self}. Thread-safe. */
 final class SelfDescription implements AgentDescription {
 
-    /** A configuration in the form that clients are shown. */
-    private record Shown(RuntimeConfig config, byte[] json) {}
+    /** A configuration and its cached JSON encoding. */
+    private record EncodedConfig(RuntimeConfig config, byte[] json) {}
 
     private final RuntimeConfig config;
     private volatile NodeIdentity node;
     private final Supplier<RuntimeConfig> current;
-    private volatile @Nullable Shown shown;
+    private volatile @Nullable EncodedConfig shown;
     private final LocalStats local;
     private final Supplier<SortedMap<String, String>> certificates;
     private final Supplier<@Nullable Consensus> consensus;
@@ -65,7 +65,6 @@ final class SelfDescription implements AgentDescription {
         return node;
     }
 
-    /** What this node says of itself from now on. */
     void node(NodeIdentity changed) {
         node = changed;
     }
@@ -92,16 +91,16 @@ final class SelfDescription implements AgentDescription {
                 : pools.get().lan().coordinate();
     }
 
-    /** Made when somebody first asks after a change of the configuration: that takes longer than an event loop may wait. */
+    /** Encodes the configuration on the first request after it changes. This is too slow for an event loop. */
     @Override
     public Reply<byte[]> debugConfig() {
         RuntimeConfig now = current.get();
-        Shown last = shown;
+        EncodedConfig last = shown;
         if (last != null && last.config().equals(now)) {
             return Reply.of(last.json());
         }
         return Reply.by(blocking, () -> {
-            Shown made = new Shown(now, DebugConfig.of(now, node.id()));
+            EncodedConfig made = new EncodedConfig(now, DebugConfig.of(now, node.id()));
             shown = made;
             return made.json();
         });
@@ -156,7 +155,7 @@ final class SelfDescription implements AgentDescription {
                 .orElse("");
     }
 
-    /** How many voters there are besides this one; 0 for who does not vote. */
+    /** Returns the number of other voters, or 0 if this server is not a voter. */
     static long otherVoters(List<Member> members, String self) {
         List<String> voters =
                 members.stream().filter(Member::voter).map(Member::id).toList();

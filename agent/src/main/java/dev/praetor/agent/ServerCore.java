@@ -39,10 +39,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server in this process, with the port that others reach it at.
+ * An in-process server and its RPC port.
  *
- * @param network closed after the server; {@code null} when others do not reach it at a port
- * @param limiter of all calls to this server
+ * @param network closed after the server; {@code null} if the server has no port
+ * @param limiter rate limits all RPCs to this server
  */
 record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router router, CallLimiter limiter)
         implements Core {
@@ -50,11 +50,11 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
     private static final Logger log = LoggerFactory.getLogger("agent");
 
     /**
-     * Starts a server; blocks while its log is read.
+     * Starts a server. Blocks while reading the Raft log.
      *
-     * @param current the configuration in force, which reloads replace
-     * @param security of its port and of its connections to others
-     * @throws UncheckedIOException with Consul's text, when the port cannot be had
+     * @param current the current configuration, replaced on reload
+     * @param security the TLS configuration for incoming and outgoing connections
+     * @throws UncheckedIOException with Consul's message, if the port cannot be bound
      */
     static ServerCore start(
             RuntimeConfig config,
@@ -138,8 +138,8 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
     }
 
     /**
-     * How calls reach the server. The environment variable {@code PRAETOR_TEST_ROUTER=msgpack} carries them as the RPC messages of a cluster instead of
-     * handing over records; for tests of a development agent only.
+     * Returns the router to the server. For tests of a dev agent, the environment variable
+     * {@code PRAETOR_TEST_ROUTER=msgpack} encodes each call as an RPC message instead of passing records directly.
      */
     private static Router routerOf(RuntimeConfig config, ServerNode node) {
         if (config.node().devMode() && "msgpack".equals(System.getenv("PRAETOR_TEST_ROUTER"))) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Makes the settings of the server part from the configuration. Pure. */
+/** Builds the server settings from the configuration. Pure. */
 final class ServerSettingsFactory {
 
     private static final Duration DEV_COORDINATE_PERIOD = Duration.ofMillis(100);
@@ -23,11 +23,9 @@ final class ServerSettingsFactory {
     private ServerSettingsFactory() {}
 
     /**
-     * Makes them.
-     *
-     * @param current the configuration in force, which reloads replace
-     * @param around adds this agent's own tokens to those that the server knows
-     * @param replicationToken allows copying from the primary datacenter; asked each time
+     * @param current the current configuration, replaced on reload
+     * @param around adds this agent's own tokens to the server's token resolver
+     * @param replicationToken supplies the token for replication from the primary datacenter; called for each request
      */
     static ServerSettings from(
             RuntimeConfig config,
@@ -73,7 +71,7 @@ final class ServerSettingsFactory {
                         WatchSettings.DEFAULT.encodedBytes(),
                         WatchSettings.DEFAULT.idleViews(),
                         WatchSettings.DEFAULT.idleSweep()),
-                // Other datacenters copy the entries of the primary one.
+                // Secondary datacenters replicate config entries from the primary.
                 config.node().primaryDatacenter().equals(config.node().datacenter())
                         ? config.consensus().firstEntries()
                         : List.of());

@@ -4,14 +4,14 @@ import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs tasks that block at the same time, each on a thread of its own. Any thread. */
+/** Runs blocking tasks in parallel, each on its own thread. Thread-safe. */
 public final class SideBySide {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
     private SideBySide() {}
 
-    /** Returns when all are done. One that fails is logged; the others go on. */
+    /** Returns when all tasks are done. A failure is logged and does not affect the other tasks. */
     public static void run(Runnable... tasks) {
         CountDownLatch running = new CountDownLatch(tasks.length);
         for (Runnable task : tasks) {

@@ -10,7 +10,10 @@ import dev.praetor.server.snapshot.SavedSnapshot;
 import dev.praetor.server.snapshot.SnapshotService;
 import java.io.InputStream;
 
-/** Carries calls and archives to the core. While that still starts they wait for it, so that the HTTP port may open before. Any thread. */
+/**
+ * Forwards RPCs and snapshot requests to the core, holding them while it starts so that the HTTP port can open early.
+ * Thread-safe.
+ */
 record StartingCore(StartingPart<Core> core) implements Router, SnapshotService {
 
     @Override

@@ -8,15 +8,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of the agent that may still be starting when the HTTP port opens: who asks for it waits until it is there. Any thread; the list of those who wait is
- * guarded by this object's lock.
+ * A component that may still be starting when the HTTP port opens. Callers wait until it is available. Thread-safe; the
+ * waiter list is guarded by this object's lock.
  */
 final class StartingPart<T> {
 
     private volatile @Nullable T made;
     private List<PendingReply<T>> waiting = new ArrayList<>();
 
-    /** The part, as soon as it is there. */
+    /** Returns a reply that completes when the component is available. */
     Reply<T> get() {
         T there = made;
         return there != null ? Reply.of(there) : later();
@@ -33,18 +33,18 @@ final class StartingPart<T> {
         return get();
     }
 
-    /** The part, {@code null} as long as it is not there. */
+    /** Returns the component, or {@code null} if it is still starting. */
     @Nullable
     T ifMade() {
         return made;
     }
 
-    /** The part, for those who only run once it is there. */
+    /** Returns the component, which must have started. */
     T made() {
         return Objects.requireNonNull(made, "asked for before it was made");
     }
 
-    /** The part is there: whoever waits gets it now, on this thread. Once. */
+    /** Publishes the component and completes all waiters on this thread. Call only once. */
     void become(T part) {
         List<PendingReply<T>> all;
         synchronized (this) {

@@ -1,4 +1,4 @@
-/** The process: what configuration makes of servers, endpoints, local services and checks. */
+/** Assembles the agent process from its configuration: the server, endpoints, and local services and checks. */
 @NullMarked
 package dev.praetor.agent;
 

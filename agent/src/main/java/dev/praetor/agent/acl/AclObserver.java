@@ -2,16 +2,16 @@ package dev.praetor.agent.acl;
 
 import dev.praetor.server.auth.remote.RemoteObserver;
 
-/** Learns for figures what comes of tokens. Any thread; must be quick. */
+/** Receives ACL events for metrics. Implementations must be thread-safe and fast. */
 public interface AclObserver extends RemoteObserver {
 
-    /** Wants to know nothing. */
+    /** Ignores all events. */
     AclObserver NONE = new AclObserver() {};
 
     /**
-     * A server refused this agent's own work.
+     * Called when a server denies one of the agent's own requests.
      *
-     * @param what as metrics name it: {@code service.registration}, {@code check.deregistration}, …
+     * @param what the operation's metric name, such as {@code service.registration} or {@code check.deregistration}
      */
     default void blocked(String what) {}
 }

@@ -4,15 +4,15 @@ import dev.praetor.server.auth.remote.AclCalls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server refused what this agent did of itself.
+ * A server's denial of one of the agent's own requests.
  *
- * @param accessor names the token for the log, as Consul does; empty for one that does not exist
+ * @param accessor identifies the token in the log, as in Consul; empty if the token does not exist
  */
 public record AclRefusal(String accessor) {
 
     private static final String ACCESSOR = "AccessorID '";
 
-    /** What an error tells; {@code null} when it is another one. */
+    /** Parses an ACL error. Returns {@code null} for any other error. */
     public static @Nullable AclRefusal of(Throwable error) {
         String text = String.valueOf(error.getMessage());
         if (text.contains("ACL not found")) {

@@ -3,24 +3,24 @@ package dev.praetor.agent.acl;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an agent needs a token for (semantics.md 11.6), by the names that {@code agent/token/<target>} takes. */
+/** The kinds of agent token (semantics.md 11.6), with the names that {@code agent/token/<target>} accepts. */
 public enum AgentToken {
-    /** Requests that bring none. */
+    /** For requests without a token. */
     DEFAULT("default", "acl_token"),
-    /** The agent's own work. */
+    /** For the agent's internal operations. */
     AGENT("agent", "acl_agent_token"),
-    /** The agent itself, while no server answers. */
+    /** For access to the agent while no server is reachable. */
     RECOVERY("agent_recovery", "agent_master", "acl_agent_master_token"),
-    /** What servers copy from the primary datacenter. */
+    /** For replication from the primary datacenter. */
     REPLICATION("replication", "acl_replication_token"),
-    /** Services and checks of configuration files. */
+    /** For services and checks defined in config files. */
     REGISTRATION("config_file_service_registration"),
-    /** Questions over DNS. */
+    /** For DNS queries. */
     DNS("dns", "dns_token");
 
     private final String text;
 
-    @SuppressWarnings("ImmutableEnumChecker") // made by List.of
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     private final List<String> oldNames;
 
     AgentToken(String text, String... oldNames) {
@@ -28,12 +28,12 @@ public enum AgentToken {
         this.oldNames = List.of(oldNames);
     }
 
-    /** The name that files and warnings have for it. */
+    /** Returns the name used in files and warnings. */
     public String text() {
         return text;
     }
 
-    /** The one that a name stands for, an old name too; {@code null} for none. */
+    /** Returns the token kind with the given current or deprecated name, or {@code null} if there is none. */
     public static @Nullable AgentToken of(String name) {
         for (AgentToken each : values()) {
             if (each.text.equals(name) || each.oldNames.contains(name)) {

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tokens that this agent works with (semantics.md 11.6). They come from the configuration, and may be set while the agent runs; so whoever uses one asks for
- * it each time. Any thread may read; this object's lock orders changes and is held while the file of kept tokens is read or written.
+ * The agent's tokens (semantics.md 11.6). They come from the configuration and can change at runtime, so callers must
+ * not cache them. Thread-safe: reads take no lock, and this object's lock serializes updates and access to the token
+ * file.
  */
 public final class AgentTokens {
 
@@ -26,11 +27,11 @@ public final class AgentTokens {
     /**
      * A token in use.
      *
-     * @param given whether it was set while the agent runs, rather than configured
+     * @param given whether it was set through the API instead of configured
      */
     private record Held(String secret, boolean given) {
 
-        /** Never shows the secret. */
+        /** Omits the secret. */
         @Override
         public String toString() {
             return "Held[given=" + given + "]";
@@ -38,33 +39,33 @@ public final class AgentTokens {
     }
 
     /**
-     * Has none yet.
+     * Creates an empty token store.
      *
-     * @param dataDirectory where tokens are kept if the configuration says so; {@code null} for nowhere
+     * @param dataDirectory where to persist tokens if persistence is enabled; {@code null} for none
      */
     public AgentTokens(@Nullable Path dataDirectory) {
         this.dataDirectory = dataDirectory;
     }
 
-    /** Names who is told, on the thread that changes them, when the agent works with other tokens than before. Before the first change. */
+    /** Sets the listener for token changes, which runs on the updating thread. Call before the first change. */
     public void onChange(Runnable listener) {
         changed = listener;
     }
 
     /**
-     * Takes the tokens of a configuration, at the start and at each reload. Those that were set while the agent ran go, unless they are kept; what was kept counts
-     * before what is configured.
+     * Loads the configured tokens at startup and on each reload. Tokens set through the API are dropped unless
+     * persisted. Persisted tokens take precedence over configured tokens.
      */
     public void load(AclConfig acl) {
         List<String> before;
         synchronized (this) {
-            before = working();
+            before = registrationTokens();
             file = acl.persistence() && dataDirectory != null ? TokenFile.in(dataDirectory) : null;
-            Map<AgentToken, String> kept = file == null ? Map.of() : file.read();
+            Map<AgentToken, String> persisted = file == null ? Map.of() : file.read();
             Map<AgentToken, Held> now = new EnumMap<>(AgentToken.class);
             for (AgentToken each : AgentToken.values()) {
                 String configured = configured(acl.tokens(), each);
-                String given = kept.get(each);
+                String given = persisted.get(each);
                 now.put(each, given == null ? new Held(configured, false) : new Held(given, true));
                 if (given != null && !configured.isEmpty()) {
                     log.warn(
@@ -75,16 +76,16 @@ public final class AgentTokens {
             }
             held = now;
         }
-        tell(before);
+        notifyIfChanged(before);
     }
 
-    /** Those that register what this agent has. */
-    private List<String> working() {
+    /** Returns the tokens used for catalog registrations. */
+    private List<String> registrationTokens() {
         return List.of(ofAgent(), ofRegistrations(), ofRequests());
     }
 
-    private void tell(List<String> before) {
-        if (!working().equals(before)) {
+    private void notifyIfChanged(List<String> before) {
+        if (!registrationTokens().equals(before)) {
             changed.run();
         }
     }
@@ -101,33 +102,33 @@ public final class AgentTokens {
     }
 
     /**
-     * Sets a token, and keeps it if the configuration says so.
+     * Sets a token, and persists it if persistence is enabled.
      *
-     * @param secret empty for none
-     * @throws IOException when it could not be kept; it is in use all the same
+     * @param secret empty to clear the token
+     * @throws IOException if the token could not be persisted; it still takes effect
      */
     public void set(AgentToken which, String secret) throws IOException {
         IOException failure = null;
         List<String> before;
         synchronized (this) {
-            before = working();
+            before = registrationTokens();
             Map<AgentToken, Held> now = new EnumMap<>(AgentToken.class);
             now.putAll(held);
             now.put(which, new Held(secret, true));
             held = now;
             try {
-                keep(now);
+                persist(now);
             } catch (IOException cause) {
                 failure = cause;
             }
         }
-        tell(before);
+        notifyIfChanged(before);
         if (failure != null) {
             throw failure;
         }
     }
 
-    private void keep(Map<AgentToken, Held> now) throws IOException {
+    private void persist(Map<AgentToken, Held> now) throws IOException {
         TokenFile target = file;
         if (target == null) {
             return;
@@ -146,37 +147,37 @@ public final class AgentTokens {
         return token == null ? "" : token.secret();
     }
 
-    private String first(AgentToken which) {
+    private String secretOrDefault(AgentToken which) {
         String own = secret(which);
         return own.isEmpty() ? ofRequests() : own;
     }
 
-    /** For requests that bring none; may be empty, as all others. */
+    /** Returns the token for requests that have none. Like the other tokens, it may be empty. */
     public String ofRequests() {
         return secret(AgentToken.DEFAULT);
     }
 
-    /** For what the agent does of itself. */
+    /** Returns the token for the agent's internal operations. */
     public String ofAgent() {
-        return first(AgentToken.AGENT);
+        return secretOrDefault(AgentToken.AGENT);
     }
 
-    /** For services and checks of the configuration that have none of their own. */
+    /** Returns the token for configured services and checks that have none. */
     public String ofRegistrations() {
-        return first(AgentToken.REGISTRATION);
+        return secretOrDefault(AgentToken.REGISTRATION);
     }
 
-    /** For questions over DNS. */
+    /** Returns the token for DNS queries. */
     public String ofDns() {
-        return first(AgentToken.DNS);
+        return secretOrDefault(AgentToken.DNS);
     }
 
-    /** For copying from the primary datacenter. */
+    /** Returns the token for replication from the primary datacenter. */
     public String ofReplication() {
         return secret(AgentToken.REPLICATION);
     }
 
-    /** Whether a secret is that for the agent itself while no server answers. For any that is as long it takes the same time. */
+    /** Returns whether a secret is the recovery token. Takes constant time for secrets of the same length. */
     boolean isRecovery(String secret) {
         String recovery = secret(AgentToken.RECOVERY);
         if (recovery.isEmpty() || secret.length() != recovery.length()) {

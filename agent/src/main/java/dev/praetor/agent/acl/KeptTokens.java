@@ -7,9 +7,9 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The file {@code acl-tokens.json} in the data directory, as Consul writes it: the tokens that were set while the agent ran.
+ * The contents of {@code acl-tokens.json} in the data directory, in Consul's format: the tokens set through the API.
  *
- * @param agentMaster the recovery token in files of Consul before 1.11; read only
+ * @param agentMaster the recovery token in files from Consul before 1.11; never written
  */
 @GoStruct(value = "token.persistedTokens", lenient = true)
 public record KeptTokens(
@@ -35,7 +35,7 @@ public record KeptTokens(
                 "");
     }
 
-    /** The tokens by their purpose, without those that are empty. */
+    /** Returns the non-empty tokens by kind. */
     Map<AgentToken, String> tokens() {
         Map<AgentToken, String> tokens = new EnumMap<>(AgentToken.class);
         tokens.put(AgentToken.REPLICATION, replication);
@@ -48,7 +48,7 @@ public record KeptTokens(
         return tokens;
     }
 
-    /** Never shows a secret. */
+    /** Omits the secrets. */
     @Override
     public String toString() {
         return "KeptTokens[]";

@@ -3,17 +3,18 @@ package dev.praetor.agent.acl;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.server.auth.Rights;
 
-/** Tells what a token allows, for what this agent answers itself. Any thread. */
+/** Resolves tokens for requests that the agent handles locally. Thread-safe. */
 @FunctionalInterface
 public interface LocalRights {
 
-    /** Access control is off. */
+    /** Used when ACLs are disabled. */
     LocalRights OFF = token -> Reply.of(Rights.UNLIMITED);
 
     /**
-     * The rights of a token at this moment. Fails with {@link dev.praetor.server.route.RpcException} when there is no such token, or no more.
+     * Resolves a token's current permissions. Fails with {@link dev.praetor.server.route.RpcException} if the token
+     * does not exist.
      *
-     * @param token the secret, empty for the anonymous token
+     * @param token the secret, or empty for the anonymous token
      */
     Reply<Rights> of(String token);
 }

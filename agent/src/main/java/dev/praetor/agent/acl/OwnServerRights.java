@@ -6,10 +6,10 @@ import dev.praetor.server.auth.TokenRights;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rights of tokens on the server in this process, where the agent's recovery token counts too.
+ * Resolves tokens on the in-process server, and also accepts the agent's recovery token.
  *
- * @param server knows all others
- * @param observer learns how long that takes
+ * @param server resolves all other tokens
+ * @param observer receives the resolution times
  */
 public record OwnServerRights(RecoveryToken recovery, TokenRights server, AclObserver observer) implements TokenRights {
 

@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The token that works on this agent alone, and without any server: whoever has it may change the agent and read nodes (semantics.md 11.6). Any thread. */
+/**
+ * The recovery token, which is valid only on this agent and needs no server. It grants write access to the agent and
+ * read access to nodes (semantics.md 11.6). Thread-safe.
+ */
 public final class RecoveryToken {
 
     private final AgentTokens tokens;
     private final String nodeName;
 
-    /** Made when the token is first used: an agent need not read rules to start. */
+    /** Created on first use, to avoid parsing rules at startup. */
     private @Nullable Rights own;
 
     public RecoveryToken(AgentTokens tokens, String nodeName) {
@@ -44,7 +47,7 @@ public final class RecoveryToken {
         }
     }
 
-    /** What a secret allows if it is that token; {@code null} for any other. */
+    /** Returns the recovery permissions if the secret is the recovery token, otherwise {@code null}. */
     public @Nullable Rights rightsOf(String secret) {
         return tokens.isRecovery(secret) ? own() : null;
     }

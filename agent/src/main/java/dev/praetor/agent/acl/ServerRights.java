@@ -5,7 +5,7 @@ import dev.praetor.server.auth.Rights;
 import dev.praetor.server.auth.TokenRights;
 import dev.praetor.server.route.RpcException;
 
-/** Those that the server in this process knows. */
+/** Resolves tokens on the in-process server. */
 public record ServerRights(TokenRights server) implements LocalRights {
 
     @Override

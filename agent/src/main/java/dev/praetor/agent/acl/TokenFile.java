@@ -13,7 +13,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps tokens in the data directory. Blocks. */
+/** Persists tokens in the data directory. Methods block. */
 record TokenFile(Path path) {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -22,7 +22,7 @@ record TokenFile(Path path) {
         return new TokenFile(dataDirectory.resolve("acl-tokens.json"));
     }
 
-    /** The tokens that were kept; none when the file cannot be read, which the log tells. */
+    /** Reads the persisted tokens. If the file is unreadable, logs a warning and returns none. */
     Map<AgentToken, String> read() {
         try {
             return JsonReader.decode(Files.readAllBytes(path), KeptTokensCodec.INSTANCE, JsonMode.LENIENT)
@@ -37,7 +37,7 @@ record TokenFile(Path path) {
         }
     }
 
-    /** Replaces what was kept. */
+    /** Replaces the persisted tokens. */
     void write(Map<AgentToken, String> tokens) throws IOException {
         PrivateFiles.write(path, JsonWriter.encode(KeptTokens.of(tokens), KeptTokensCodec.INSTANCE));
     }

@@ -1,4 +1,4 @@
-/** The agent's own tokens, and what the tokens of others allow here. */
+/** The agent's own tokens, and token resolution for requests that it handles locally. */
 @NullMarked
 package dev.praetor.agent.acl;
 

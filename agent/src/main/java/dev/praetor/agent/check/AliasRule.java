@@ -3,16 +3,16 @@ package dev.praetor.agent.check;
 import dev.praetor.model.catalog.HealthCheck;
 import java.util.List;
 
-/** Which status an alias check shows (semantics.md 5.5). Pure. */
+/** Computes the status of an alias check (semantics.md 5.5). Pure. */
 final class AliasRule {
 
     private AliasRule() {}
 
     /**
-     * The result, from the checks of a node.
+     * Computes the result from a node's checks.
      *
-     * @param ownId the alias check itself, which does not count
-     * @param serviceId the service looked at besides the node; empty for the node alone
+     * @param ownId the ID of the alias check, which is ignored
+     * @param serviceId the aliased service; empty to consider only node checks
      */
     static CheckResult evaluate(List<HealthCheck> checks, String ownId, String serviceId) {
         HealthCheck warning = null;

@@ -24,9 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Makes what runs a check from its definition. Thread-safe when the random generator is.
- */
+/** Creates check runners from definitions. Thread-safe if the random generator is. */
 public final class CheckFactory {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -47,10 +45,10 @@ public final class CheckFactory {
     private final ProxySettings proxies = ProxySettings.of(environment);
 
     /**
-     * Makes checks that write into one local state.
+     * Creates a factory whose checks write to the given local state.
      *
-     * @param defaultToken for questions to servers about checks that have no token
-     * @param executor runs what blocks: one virtual thread for each task
+     * @param defaultToken used in the RPCs of checks that have no token
+     * @param executor runs blocking tasks, each on its own virtual thread
      */
     public CheckFactory(
             CheckSettings settings,
@@ -76,12 +74,12 @@ public final class CheckFactory {
         this.random = random;
     }
 
-    /** Whether outputs of results from now on are dropped. */
+    /** Sets whether to discard the output of future results. */
     void discardOutput(boolean discard) {
         results.discardOutput(discard);
     }
 
-    /** What runs a check; {@code null} when nothing does. */
+    /** Returns the runner for a check, or {@code null} if its type has none. */
     @Nullable
     RunningCheck create(LocalCheck check, @Nullable CheckState resumed) {
         warnOfShortTimes(check);
@@ -103,7 +101,7 @@ public final class CheckFactory {
         };
     }
 
-    /** What stands for a check that may not run. */
+    /** Returns a placeholder for a check that is not allowed to run. */
     RunningCheck refused(LocalCheck check, String reason) {
         return new RefusedCheck(check, reason, results);
     }

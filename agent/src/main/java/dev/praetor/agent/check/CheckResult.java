@@ -1,6 +1,6 @@
 package dev.praetor.agent.check;
 
-/** What one run of a check found. */
+/** The result of one check run. */
 record CheckResult(String status, String output) {
 
     static final String PASSING = "passing";

@@ -15,10 +15,11 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificate that checks present over TLS and the authorities that they trust (config.md section 5, {@code enable_agent_tls_for_checks}). Thread-safe.
+ * The client certificate and trusted CAs for TLS checks (config.md section 5, {@code enable_agent_tls_for_checks}).
+ * Thread-safe.
  *
- * <p>Each connection has a TLS context of its own, and so no session to resume: only a whole handshake shows the server's certificate, which may have expired
- * since the last one.
+ * <p>Each connection gets its own TLS context, which prevents session resumption. Only a full handshake reveals that
+ * the server's certificate has expired.
  */
 public final class CheckTls {
 
@@ -29,7 +30,7 @@ public final class CheckTls {
     private final List<X509Certificate> trusted;
     private final String[] protocols;
 
-    /** Made when it is first needed, under this object's lock, because loading the system's CAs is slow. */
+    /** Initialized lazily under this object's lock, because loading the system CAs is slow. */
     private @Nullable ServerTrust verifying;
 
     private CheckTls(@Nullable Identity identity, List<X509Certificate> trusted, List<String> protocols) {
@@ -39,20 +40,20 @@ public final class CheckTls {
     }
 
     /**
-     * Makes it.
+     * Creates the TLS settings for checks.
      *
-     * @param identity presented to servers that ask for a certificate; {@code null} for none
-     * @param trusted the CAs; empty for those of the system and the JDK
-     * @param protocols the JDK's names of the versions that are spoken
+     * @param identity the client certificate; {@code null} for none
+     * @param trusted the CAs; empty to use the system and JDK CAs
+     * @param protocols the enabled TLS versions, by their JDK names
      */
     public static CheckTls of(@Nullable Identity identity, List<X509Certificate> trusted, List<String> protocols) {
         return new CheckTls(identity, trusted, protocols);
     }
 
     /**
-     * A TLS socket over a connection; the handshake is left to the caller.
+     * Wraps a socket in TLS. The caller starts the handshake.
      *
-     * @param skipVerify whether any certificate will do
+     * @param skipVerify whether to accept any certificate
      */
     SSLSocket over(Socket socket, String serverName, boolean skipVerify) throws IOException {
         SSLSocket secured = (SSLSocket)

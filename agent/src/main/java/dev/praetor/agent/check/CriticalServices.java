@@ -16,14 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes services whose check has been critical for longer than its definition allows (semantics.md 5.9). It looks for them at intervals, on the timer's
- * thread. Started and stopped by one owner.
+ * Deregisters services whose check has been critical for longer than its definition allows (semantics.md 5.9). Runs
+ * periodically on the timer thread. Started and stopped by a single owner.
  */
 public final class CriticalServices implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    /** A service to remove, with the check that is to blame. */
+    /** A service to deregister and the check that caused it. */
     record Overdue(String serviceId, String checkId, Duration allowed) {}
 
     private final CheckSettings settings;
@@ -71,7 +71,7 @@ public final class CriticalServices implements AutoCloseable {
                         + " 'deregister_critical_service_after' timeout");
     }
 
-    /** Which services are to be removed. Pure. */
+    /** Returns the services to deregister. Pure. */
     static List<Overdue> overdue(LocalSnapshot snapshot, long nowNanos, Duration minimum) {
         return snapshot.checks().values().stream()
                 .filter(check -> isOverdue(check, nowNanos, minimum))

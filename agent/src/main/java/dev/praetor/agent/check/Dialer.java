@@ -16,12 +16,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** Opens connections for checks, with Go's words when that fails. Stateless. */
+/** Opens connections for checks and reports failures with Go's error messages. Stateless. */
 final class Dialer {
 
     private Dialer() {}
 
-    /** Connects to the first address of a host that answers. */
+    /** Connects to the first reachable address of a host. */
     static Socket connect(HostPort target, Deadline deadline) throws IOException {
         IOException failure = null;
         for (InetSocketAddress address : Lookup.of(target, deadline)) {
@@ -50,7 +50,7 @@ final class Dialer {
         return message;
     }
 
-    /** Speaks TLS on a connection of HTTP/2, as a definition says. */
+    /** Performs a TLS handshake for HTTP/2, using the check's TLS settings. */
     static SSLSocket secureHttp2(Socket socket, HostPort target, Probe probe, CheckTls tls, Deadline deadline)
             throws IOException {
         String name = probe.tlsServerName().isEmpty() ? target.host() : probe.tlsServerName();
@@ -58,18 +58,19 @@ final class Dialer {
     }
 
     /**
-     * Speaks TLS on a connection.
+     * Performs a TLS handshake.
      *
-     * @param serverName the name to ask for and to verify
-     * @param skipVerify whether any certificate will do
-     * @param tls what is shown and who is believed
-     * @param protocols offered for what comes inside; none for HTTP/1 and others that need no offer
-     * @throws SSLException when the server is not believed or does not believe; its text is for {@link dev.praetor.base.tls.TlsFailure}
+     * @param serverName the name to send with SNI and to verify
+     * @param skipVerify whether to accept any certificate
+     * @param tls the client certificate and trusted CAs
+     * @param protocols the ALPN protocols; empty for HTTP/1 and plain TCP
+     * @throws SSLException if either side rejects the other's certificate; format it with
+     *     {@link dev.praetor.base.tls.TlsFailure}
      */
     static SSLSocket secure(
             Socket socket, String serverName, boolean skipVerify, CheckTls tls, Deadline deadline, String... protocols)
             throws IOException {
-        // Many small messages; a plain request goes out with one write.
+        // The handshake sends many small messages, whereas a plaintext request is a single write.
         socket.setTcpNoDelay(true);
         SSLSocket secured = deadline.guardWrapper(tls.over(socket, serverName, skipVerify));
         SSLParameters parameters = secured.getSSLParameters();
@@ -85,7 +86,7 @@ final class Dialer {
             throw cause;
         }
         if (deadline.isExpired() || !secured.getSession().isValid()) {
-            // a socket that is closed in the middle of its handshake does not always fail it
+            // Closing a socket during the handshake does not always make the handshake fail.
             throw new IOException("i/o timeout");
         }
         return secured;

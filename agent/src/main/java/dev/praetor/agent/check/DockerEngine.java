@@ -21,15 +21,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Runs a command in a container by the HTTP interface of the Docker engine, with Consul's words when that fails. Blocks; the deadline ends it. */
+/**
+ * Runs a command in a container through the Docker Engine API, and reports failures with Consul's messages. Methods
+ * block until the deadline at most.
+ */
 record DockerEngine(DockerHost host, Deadline deadline) {
 
-    /** The engine's answers about a command are some hundred bytes long. */
+    /** The size limit for exec API responses, which are normally a few hundred bytes. */
     private static final int MAX_DESCRIPTION = 64 * 1024;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** Prepares a command; its ID. */
+    /** Creates an exec instance and returns its ID. */
     String create(String container, List<String> command) throws IOException {
         StringBuilder body = new StringBuilder(
                 "{\"AttachStdin\":false,\"AttachStdout\":true,\"AttachStderr\":true,\"Tty\":false,\"Cmd\":[");
@@ -38,57 +41,57 @@ record DockerEngine(DockerHost host, Deadline deadline) {
             JsonText.quote(body, command.get(at));
         }
         String path = "/containers/" + URLEncoder.encode(container, StandardCharsets.UTF_8) + "/exec";
-        HttpAnswer answer;
+        HttpAnswer response;
         try {
-            answer = call("POST", path, body.append("]}").toString(), MAX_DESCRIPTION);
+            response = call("POST", path, body.append("]}").toString(), MAX_DESCRIPTION);
         } catch (IOException cause) {
             throw new IOException("create exec failed for container " + container + ": " + cause.getMessage(), cause);
         }
-        return switch (answer.code()) {
-            case 201 -> field(answer, "Id", "create exec response for container " + container);
+        return switch (response.code()) {
+            case 201 -> field(response, "Id", "create exec response for container " + container);
             case 404 -> throw new IOException("create exec failed for unknown container " + container);
             case 409 ->
                 throw new IOException("create exec failed since container " + container + " is paused or stopped");
             default ->
-                throw new IOException("create exec failed for container " + container + " with status " + answer.code()
-                        + ": " + answer.body());
+                throw new IOException("create exec failed for container " + container + " with status "
+                        + response.code() + ": " + response.body());
         };
     }
 
-    /** Runs a prepared command to its end; what it printed. */
+    /** Runs an exec instance to completion and returns its output. */
     String start(String container, String command, int outputMaximum) throws IOException {
-        HttpAnswer answer;
+        HttpAnswer response;
         try {
-            answer = call("POST", "/exec/" + command + "/start", "{\"Detach\":false,\"Tty\":true}", outputMaximum);
+            response = call("POST", "/exec/" + command + "/start", "{\"Detach\":false,\"Tty\":true}", outputMaximum);
         } catch (IOException cause) {
             throw new IOException("start exec failed for container " + container + ": " + cause.getMessage(), cause);
         }
-        return switch (answer.code()) {
-            case 200 -> answer.output();
+        return switch (response.code()) {
+            case 200 -> response.output();
             case 404 ->
                 throw new IOException("start exec failed for container " + container + ": invalid exec id " + command);
             case 409 ->
                 throw new IOException("start exec failed since container " + container + " is paused or stopped");
             default ->
-                throw new IOException("start exec failed for container " + container + " with status " + answer.code()
-                        + ": body: " + answer.body() + " err: <nil>");
+                throw new IOException("start exec failed for container " + container + " with status " + response.code()
+                        + ": body: " + response.body() + " err: <nil>");
         };
     }
 
     /** Waits for a command's exit code. The engine may close the output before it records the exit. */
     int exitCode(String container, String command) throws IOException {
-        HttpAnswer answer = inspect(container, command);
-        String what = "inspect exec response for container " + container;
-        while (Boolean.TRUE.equals(fields(answer, what).get("Running"))) {
+        HttpAnswer response = inspect(container, command);
+        String context = "inspect exec response for container " + container;
+        while (Boolean.TRUE.equals(fields(response, context).get("Running"))) {
             pause();
             // Fails once the deadline has passed.
-            answer = inspect(container, command);
+            response = inspect(container, command);
         }
-        String code = field(answer, "ExitCode", what);
+        String code = field(response, "ExitCode", context);
         try {
             return Integer.parseInt(code);
         } catch (NumberFormatException cause) {
-            throw new IOException(what + " cannot be parsed: ExitCode is " + code, cause);
+            throw new IOException(context + " cannot be parsed: ExitCode is " + code, cause);
         }
     }
 
@@ -102,36 +105,36 @@ record DockerEngine(DockerHost host, Deadline deadline) {
     }
 
     private HttpAnswer inspect(String container, String command) throws IOException {
-        HttpAnswer answer;
+        HttpAnswer response;
         try {
-            answer = call("GET", "/exec/" + command + "/json", "", MAX_DESCRIPTION);
+            response = call("GET", "/exec/" + command + "/json", "", MAX_DESCRIPTION);
         } catch (IOException cause) {
             throw new IOException("inspect exec failed for container " + container + ": " + cause.getMessage(), cause);
         }
-        if (answer.code() == 404) {
+        if (response.code() == 404) {
             throw new IOException("inspect exec failed for container " + container + ": invalid exec id " + command);
         }
-        if (answer.code() != 200) {
-            throw new IOException("inspect exec failed for container " + container + " with status " + answer.code()
-                    + ": " + answer.body());
+        if (response.code() != 200) {
+            throw new IOException("inspect exec failed for container " + container + " with status " + response.code()
+                    + ": " + response.body());
         }
-        return answer;
+        return response;
     }
 
-    private static String field(HttpAnswer answer, String name, String what) throws IOException {
-        Object value = fields(answer, what).get(name);
+    private static String field(HttpAnswer response, String name, String context) throws IOException {
+        Object value = fields(response, context).get(name);
         if (value == null) {
-            throw new IOException(what + " cannot be parsed: it has no " + name);
+            throw new IOException(context + " cannot be parsed: it has no " + name);
         }
         return String.valueOf(value);
     }
 
-    private static Map<?, ?> fields(HttpAnswer answer, String what) throws IOException {
+    private static Map<?, ?> fields(HttpAnswer response, String context) throws IOException {
         try {
-            Object parsed = JsonTree.parse(answer.body().getBytes(StandardCharsets.UTF_8));
+            Object parsed = JsonTree.parse(response.body().getBytes(StandardCharsets.UTF_8));
             return parsed instanceof Map<?, ?> fields ? fields : Map.of();
         } catch (JsonSyntaxException cause) {
-            throw new IOException(what + " cannot be parsed: " + cause.getMessage(), cause);
+            throw new IOException(context + " cannot be parsed: " + cause.getMessage(), cause);
         }
     }
 
@@ -166,9 +169,9 @@ record DockerEngine(DockerHost host, Deadline deadline) {
         }
     }
 
-    private static HttpAnswer exchange(InputStream in, OutputStream out, String question, int maximum)
+    private static HttpAnswer exchange(InputStream in, OutputStream out, String request, int maximum)
             throws IOException {
-        out.write(question.getBytes(StandardCharsets.UTF_8));
+        out.write(request.getBytes(StandardCharsets.UTF_8));
         return new HttpAnswerReader(in).read(false, maximum);
     }
 }

@@ -4,18 +4,18 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * Where the Docker engine listens.
+ * The address of the Docker engine.
  *
- * @param unix whether the address is the path of a socket; otherwise it is host and port
+ * @param unix whether the address is a socket path instead of a host and port
  */
 record DockerHost(boolean unix, String address) {
 
     private static final String DEFAULT = "unix:///var/run/docker.sock";
 
     /**
-     * The one that the variable {@code DOCKER_HOST} names, or Docker's own default.
+     * Returns the address in {@code DOCKER_HOST}, or Docker's default.
      *
-     * @throws IOException with Consul's words when it names none
+     * @throws IOException with Consul's message, if the variable is invalid
      */
     static DockerHost of(Map<String, String> environment) throws IOException {
         String given = environment.getOrDefault("DOCKER_HOST", "");

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.event.Level;
 
-/** Runs a command in a Docker container; its exit code counts as that of a script. */
+/** Runs a command in a Docker container and interprets its exit code like a script's. */
 final class DockerProber implements Prober {
 
     private final String container;
@@ -22,9 +22,7 @@ final class DockerProber implements Prober {
     private final CheckLog log;
 
     /**
-     * Makes one.
-     *
-     * @param environment where {@code DOCKER_HOST} says where the engine is
+     * @param environment supplies {@code DOCKER_HOST}
      */
     DockerProber(Probe probe, int outputMaximum, Timers timers, Map<String, String> environment, CheckLog log) {
         this.container = probe.dockerContainerId();
@@ -56,7 +54,7 @@ final class DockerProber implements Prober {
         }
     }
 
-    /** The command goes on in its container: the engine has no way to end it. */
+    /** The command keeps running in its container, because the Docker API cannot stop it. */
     private CheckResult timedOut(String output) {
         String message = "Timed out (" + GoDuration.format(timeout) + ") running check";
         return CheckResult.critical(output.isEmpty() ? message : message + "\n\n" + output);

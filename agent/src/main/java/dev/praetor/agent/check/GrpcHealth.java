@@ -10,10 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/** The messages of gRPC's health protocol, and what went wrong in the words of its library for Go. Pure. */
+/** Encodes and decodes gRPC health messages, and formats errors as grpc-go does. Pure. */
 final class GrpcHealth {
 
-    /** A byte that says whether the message is compressed, and four with its length. */
+    /** The length of the message prefix: a compression flag and a four-byte length. */
     private static final int PREFIX = 5;
 
     private static final int SERVICE_FIELD = 1 << 3 | 2;
@@ -42,7 +42,7 @@ final class GrpcHealth {
 
     private GrpcHealth() {}
 
-    /** The request for the health of a service; an empty name asks for the whole server. */
+    /** Encodes a health request for a service, or for the whole server if the name is empty. */
     static byte[] question(String service) {
         byte[] name = service.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream message = new ByteArrayOutputStream();
@@ -68,11 +68,11 @@ final class GrpcHealth {
         return "rpc error: code = " + code + " desc = " + description;
     }
 
-    /** Why the call failed; empty when the server answered it. */
-    static String failure(Answer answer) {
-        String status = answer.header("grpc-status");
+    /** Returns the RPC error, or an empty string if the call succeeded. */
+    static String failure(Answer response) {
+        String status = response.header("grpc-status");
         if (status.isEmpty()) {
-            String http = answer.header(":status");
+            String http = response.header(":status");
             return http.equals("200")
                     ? error("Internal", "server closed the stream without sending trailers")
                     : error(codeOfHttpStatus(http), "unexpected HTTP status code received from server: " + http);
@@ -80,7 +80,7 @@ final class GrpcHealth {
         if (status.equals("0")) {
             return "";
         }
-        return error(code(status), decoded(answer.header("grpc-message")));
+        return error(code(status), decoded(response.header("grpc-message")));
     }
 
     /** Follows "HTTP to gRPC Status Code Mapping" in the gRPC documentation. */
@@ -107,16 +107,16 @@ final class GrpcHealth {
     private static String decoded(String message) {
         try {
             return URLDecoder.decode(message.replace("+", "%2B"), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException asItIs) {
+        } catch (IllegalArgumentException malformed) {
             return message;
         }
     }
 
-    /** What the answer says when it is not that the service works; empty when it is. */
-    static String notServing(Answer answer, String target) {
+    /** Returns an error message unless the status is SERVING, in which case it returns an empty string. */
+    static String notServing(Answer response, String target) {
         int status;
         try {
-            status = status(answer.body());
+            status = status(response.body());
         } catch (BadMessageException cause) {
             return error("Internal", "grpc: failed to unmarshal the received message: " + cause.getMessage());
         }

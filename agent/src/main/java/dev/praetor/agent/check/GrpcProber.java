@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
 /**
- * Asks a gRPC server by the protocol that gRPC has for health ({@code grpc.health.v1.Health/Check}). What follows a slash in the address is the service that is asked
- * for; without one the server answers for itself.
+ * Calls {@code grpc.health.v1.Health/Check}. The part of the address after a slash names the service; without it, the
+ * check covers the whole server.
  */
 final class GrpcProber implements Prober {
 
@@ -52,7 +52,7 @@ final class GrpcProber implements Prober {
         }
     }
 
-    /** Why the service is not healthy; empty when it is. */
+    /** Returns the failure message, or an empty string if the service is healthy. */
     private String ask(Deadline deadline) {
         Socket socket;
         try {
@@ -76,9 +76,9 @@ final class GrpcProber implements Prober {
         Http2Connection connection = null;
         try {
             connection = new Http2Connection(socket.getInputStream(), socket.getOutputStream());
-            Answer answer = connection.ask(headers(), question);
-            String failure = GrpcHealth.failure(answer);
-            return failure.isEmpty() ? GrpcHealth.notServing(answer, target) : failure;
+            Answer response = connection.ask(headers(), question);
+            String failure = GrpcHealth.failure(response);
+            return failure.isEmpty() ? GrpcHealth.notServing(response, target) : failure;
         } catch (IOException cause) {
             if (connection == null || !connection.isReady()) {
                 return unavailable("error reading server preface: " + cause.getMessage(), deadline);

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
-/** Pings a server that speaks HTTP/2, over TLS unless the definition says otherwise. */
+/** Sends an HTTP/2 ping, over TLS unless the definition disables it. */
 final class H2PingProber implements Prober {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);

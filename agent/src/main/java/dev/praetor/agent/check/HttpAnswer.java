@@ -3,11 +3,11 @@ package dev.praetor.agent.check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to an HTTP check.
+ * The response to an HTTP check.
  *
- * @param status code and words as the server sent them
- * @param location where it redirects to; {@code null} for nowhere
- * @param body the end of the body
- * @param output the same, below a line that says how much there was when it is not all
+ * @param status the status code and reason phrase as received
+ * @param location the redirect target, or {@code null}
+ * @param body the tail of the body
+ * @param output the same tail, preceded by a line with the total size if it was truncated
  */
 record HttpAnswer(int code, String status, @Nullable String location, String body, String output) {}

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one HTTP/1 answer from a connection that is closed afterwards. Lines and headers are bounded. Only the end of the body is kept; a body that breaks off is no
- * error, and what arrived of it counts. One thread.
+ * Reads one HTTP/1 response from a connection that is not reused. Limits line length and header count, and keeps only
+ * the tail of the body. A truncated body is not an error. Not thread-safe.
  */
 final class HttpAnswerReader {
 
@@ -30,9 +30,9 @@ final class HttpAnswerReader {
     }
 
     /**
-     * @param headRequest whether the answer has no body, whatever its headers say
-     * @param bodyMaximum bytes of the body to keep
-     * @throws IOException with Go's words when it is not an HTTP answer
+     * @param headRequest whether the response has no body, regardless of its headers
+     * @param bodyMaximum the number of body bytes to keep
+     * @throws IOException with Go's message, if the response is malformed
      */
     HttpAnswer read(boolean headRequest, int bodyMaximum) throws IOException {
         while (true) {
@@ -99,7 +99,7 @@ final class HttpAnswerReader {
             }
             readBytes(length(headers.get("content-length")), body);
         } catch (IOException | NumberFormatException ignored) {
-            // as in Consul the answer's status stands, with the output that was read
+            // As in Consul, report the status with the output read so far.
         }
     }
 
@@ -134,7 +134,7 @@ final class HttpAnswerReader {
         }
     }
 
-    /** One line without its end; {@code null} at the end of the stream. */
+    /** Reads a line without its terminator. Returns {@code null} at the end of the stream. */
     private @Nullable String line() throws IOException {
         byte[] line = new byte[128];
         int length = 0;

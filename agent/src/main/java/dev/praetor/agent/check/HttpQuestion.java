@@ -14,10 +14,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request of an HTTP check. Pure.
+ * An HTTP check request. Pure.
  *
- * @param headers those of the definition
- * @param referer the page that redirected here; {@code null} for none
+ * @param headers the headers from the check definition
+ * @param referer the URL that redirected here, or {@code null}
  */
 record HttpQuestion(
         String method,
@@ -33,9 +33,9 @@ record HttpQuestion(
     }
 
     /**
-     * The bytes to send. The names of the definition's headers go out as they are written: some servers compare them so.
+     * Encodes the request. Header names keep their case from the definition, because some servers are case-sensitive.
      *
-     * @param proxy who gets the request and passes it on; {@code null} when the target gets it
+     * @param proxy the forwarding proxy, or {@code null} if the request goes straight to the target
      */
     byte[] encoded(HttpTarget target, @Nullable ProxyAddress proxy) {
         Map<String, List<String>> own = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -93,12 +93,15 @@ record HttpQuestion(
         head.append(clean(name)).append(": ").append(clean(value)).append("\r\n");
     }
 
-    /** Nothing that a definition says may begin another line. */
+    /** Replaces line breaks to prevent header injection. */
     private static String clean(String text) {
         return text.replace('\r', ' ').replace('\n', ' ');
     }
 
-    /** What to ask after a redirect: other methods than HEAD become GET without a body, but for 307 and 308. */
+    /**
+     * Returns the request that follows a redirect. Except for 307 and 308, the body is dropped and methods other than
+     * HEAD become GET.
+     */
     HttpQuestion redirected(int code, String location) {
         boolean same = code == 307 || code == 308;
         boolean keepsMethod = same || method.equals("HEAD");
@@ -116,7 +119,7 @@ record HttpQuestion(
         return slash < 0 ? url : url.substring(0, slash);
     }
 
-    /** The headers without secrets, for another site. */
+    /** Returns the headers without credentials, for a redirect to another site. */
     private Map<String, List<String>> safe() {
         Map<String, List<String>> kept = new TreeMap<>(headers);
         for (String name : new ArrayList<>(kept.keySet())) {

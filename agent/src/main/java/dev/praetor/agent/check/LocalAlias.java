@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A check that shows the status of other checks of this node. Each change of the local state has it evaluated again; several changes at once have it evaluated
- * once. Thread-safe; the last result is guarded by this object's lock.
+ * An alias check that mirrors other checks on this node. It is reevaluated when the local state changes, and bursts of
+ * changes are coalesced. Thread-safe; the last result is guarded by this object's lock.
  */
 final class LocalAlias implements RunningCheck {
 
@@ -18,8 +18,8 @@ final class LocalAlias implements RunningCheck {
     private final LocalState state;
     private final Results results;
     private final Executor executor;
-    private final AtomicBoolean looking = new AtomicBoolean();
-    private @Nullable CheckResult shown;
+    private final AtomicBoolean refreshPending = new AtomicBoolean();
+    private @Nullable CheckResult lastResult;
     private volatile boolean stopped;
     private volatile LocalState.@Nullable Subscription subscription;
 
@@ -37,17 +37,17 @@ final class LocalAlias implements RunningCheck {
     }
 
     private void changed() {
-        if (!stopped && looking.compareAndSet(false, true)) {
-            executor.execute(this::look);
+        if (!stopped && refreshPending.compareAndSet(false, true)) {
+            executor.execute(this::refresh);
         }
     }
 
-    /** One look at a time, so that an older result never comes after a newer one; what shows already is not told again. */
-    private synchronized void look() {
-        looking.set(false);
+    /** Synchronized so that an older result never overwrites a newer one. Unchanged results are not reported. */
+    private synchronized void refresh() {
+        refreshPending.set(false);
         CheckResult result = evaluate(state.snapshot());
-        if (!stopped && !result.equals(shown)) {
-            shown = result;
+        if (!stopped && !result.equals(lastResult)) {
+            lastResult = result;
             results.report(check, result);
         }
     }

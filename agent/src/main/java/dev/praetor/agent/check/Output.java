@@ -3,12 +3,12 @@ package dev.praetor.agent.check;
 import dev.praetor.base.Bytes;
 import java.nio.charset.StandardCharsets;
 
-/** Output cut to the size that is kept (semantics.md 5.8). Pure. */
+/** Truncates check output (semantics.md 5.8). Pure. */
 final class Output {
 
     private Output() {}
 
-    /** What a client told about a TTL check: its beginning, and how much there was. */
+    /** Truncates the output of a TTL update, keeping its start and appending the total size. */
     static String told(String output, int maximum) {
         byte[] bytes = output.getBytes(StandardCharsets.UTF_8);
         if (bytes.length <= maximum) {
@@ -17,7 +17,7 @@ final class Output {
         return Bytes.copyOf(bytes, 0, maximum).utf8() + " ... (captured " + maximum + " of " + bytes.length + " bytes)";
     }
 
-    /** What a command printed: its end, below a line that says how much there was. */
+    /** Formats the tail of a command's output, preceded by the total size if it was truncated. */
     static String printed(Tail tail) {
         if (!tail.isTruncated()) {
             return tail.text();

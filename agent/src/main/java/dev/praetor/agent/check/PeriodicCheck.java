@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A check that runs its prober at intervals: first at a random moment of the first interval, then one interval after the end of each run (semantics.md 5.1).
- * Runs go to the given executor, which has a virtual thread for each. State is guarded by this object's lock, which is not held during a run or a report.
+ * Runs a prober periodically: first at a random point in the first interval, then one interval after each run ends
+ * (semantics.md 5.1). Each run gets a virtual thread from the executor. State is guarded by this object's lock, which
+ * is not held while probing or reporting.
  */
 final class PeriodicCheck implements RunningCheck {
 
@@ -29,9 +30,7 @@ final class PeriodicCheck implements RunningCheck {
     private boolean stopped;
 
     /**
-     * Looks at nothing before {@link #start}.
-     *
-     * @param firstDelay before the first look, below one interval
+     * @param firstDelay the delay from {@link #start} to the first run; less than one interval
      */
     PeriodicCheck(
             LocalCheck check,
@@ -58,11 +57,11 @@ final class PeriodicCheck implements RunningCheck {
 
     private synchronized void schedule(Duration delay) {
         if (!stopped) {
-            next = timers.schedule(delay, () -> executor.execute(() -> Tasks.run("health_check", this::look)));
+            next = timers.schedule(delay, () -> executor.execute(() -> Tasks.run("health_check", this::runOnce)));
         }
     }
 
-    private void look() {
+    private void runOnce() {
         try {
             CheckResult result = result();
             String status = thresholds.after(result.status());
@@ -76,7 +75,9 @@ final class PeriodicCheck implements RunningCheck {
         }
     }
 
-    /** Whatever goes wrong in one look, an error of the JVM too, is its result: the next one may go well. */
+    /**
+     * Runs the prober. Any failure, even an {@link Error}, becomes a critical result, because the next run may succeed.
+     */
     private CheckResult result() throws InterruptedException {
         try {
             return prober.probe();

@@ -7,15 +7,17 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that is ready to be sent, as often as one likes: a check asks the same for years.
+ * A request that is encoded once and reused for every run of a check.
  *
- * @param proxy what it goes through; {@code null} when it goes directly
- * @param bytes what to send, for reading only
+ * @param proxy the proxy, or {@code null} for a direct connection
+ * @param bytes the encoded request; must not be modified
  */
 record PreparedQuestion(
         HttpQuestion question, HttpTarget target, @Nullable ProxyAddress proxy, byte[] bytes) {
 
-    /** @throws IOException with Go's words when the URL names nothing that can be asked */
+    /**
+     * @throws IOException with Go's message, if the URL is invalid
+     */
     static PreparedQuestion of(HttpQuestion question, ProxySettings proxies) throws IOException {
         HttpTarget target = HttpTarget.of(question.url());
         HostPort address = target.address();

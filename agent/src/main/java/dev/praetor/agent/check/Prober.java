@@ -1,12 +1,15 @@
 package dev.praetor.agent.check;
 
-/** One kind of check: asks the server, program or container once whether it works. Called on a virtual thread; it may block until its own timeout. One run at a time. */
+/**
+ * Probes a server, program or container for one type of check. Called on a virtual thread, never concurrently, and may
+ * block until its timeout.
+ */
 interface Prober {
 
     /**
-     * Asks once.
+     * Runs the probe once.
      *
-     * @throws InterruptedException when the check was stopped in the middle; there is no result then
+     * @throws InterruptedException if the check was stopped during the run
      */
     CheckResult probe() throws InterruptedException;
 }

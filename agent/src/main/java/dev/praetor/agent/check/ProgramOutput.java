@@ -2,15 +2,15 @@ package dev.praetor.agent.check;
 
 import dev.praetor.base.process.ProgramStreams;
 
-/** Keeps the end of what a program prints. Owned by the thread that waits for the program. */
+/** Keeps the tail of a program's output. Owned by the thread that waits for the program. */
 public final class ProgramOutput implements ProgramStreams.Printed {
 
     private final Tail tail;
 
     /**
-     * Keeps nothing yet.
+     * Creates an empty buffer.
      *
-     * @param maximum bytes to keep, at least 1
+     * @param maximum the number of bytes to keep; at least 1
      */
     public ProgramOutput(int maximum) {
         tail = new Tail(maximum);
@@ -21,7 +21,7 @@ public final class ProgramOutput implements ProgramStreams.Printed {
         tail.write(bytes, 0, length);
     }
 
-    /** What is kept, below a line that says how much there was when that is not all. */
+    /** Returns the captured output, preceded by the total size if it was truncated. */
     public String text() {
         return Output.printed(tail);
     }

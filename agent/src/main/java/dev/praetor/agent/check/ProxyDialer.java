@@ -7,14 +7,14 @@ import dev.praetor.base.socket.HostPort;
 import java.io.IOException;
 import java.net.Socket;
 
-/** Opens connections through proxies, with Go's words when that fails. Stateless. */
+/** Opens connections through proxies and reports failures with Go's error messages. Stateless. */
 final class ProxyDialer {
 
     private ProxyDialer() {}
 
     /**
-     * A connection on which the target is spoken to: with the proxy itself for a plain request, which names its target, and with the target behind it
-     * otherwise.
+     * Returns a connection for the request: to the proxy itself for plain HTTP, where the request line names the
+     * target, and otherwise a tunnel to the target.
      */
     static Socket connect(ProxyAddress proxy, HttpTarget target, CheckTls tls, Deadline deadline) throws IOException {
         HostPort server = new HostPort(proxy.host(), proxy.port());

@@ -2,7 +2,9 @@ package dev.praetor.agent.check;
 
 import dev.praetor.agent.local.LocalCheck;
 
-/** Stands for a check that was accepted once and may not run any more: it is critical and says why. Immutable. */
+/**
+ * A placeholder for a registered check that is no longer allowed to run. Reports critical with the reason. Immutable.
+ */
 record RefusedCheck(LocalCheck check, String reason, Results results) implements RunningCheck {
 
     @Override

@@ -20,11 +20,11 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A check that shows how the checks of another node or of a service there are. It follows them in the catalog. Thread-safe. */
+/** An alias check that mirrors the health of another node or its service by watching the catalog. Thread-safe. */
 final class RemoteAlias implements RunningCheck, Follower.Listener<RemoteAlias.Seen> {
 
     private static final Duration WAIT = Duration.ofMinutes(1);
-    private static final Duration BETWEEN = Duration.ofSeconds(1);
+    private static final Duration MIN_QUERY_INTERVAL = Duration.ofSeconds(1);
 
     private final LocalCheck check;
     private final Router router;
@@ -33,7 +33,7 @@ final class RemoteAlias implements RunningCheck, Follower.Listener<RemoteAlias.S
     private final Results results;
     private final Follower<Seen> follower;
 
-    /** What the checks of the other node make of this one, and the index that they were read at. */
+    /** The alias result and the index of the checks it was computed from. */
     record Seen(CheckResult result, long index) {}
 
     RemoteAlias(
@@ -50,8 +50,8 @@ final class RemoteAlias implements RunningCheck, Follower.Listener<RemoteAlias.S
         this.defaultToken = defaultToken;
         this.datacenter = datacenter;
         this.results = results;
-        this.follower =
-                new Follower<>(new Follower.Subject<>(this::look, Seen::index), BETWEEN, this, clock, timers, random);
+        this.follower = new Follower<>(
+                new Follower.Subject<>(this::query, Seen::index), MIN_QUERY_INTERVAL, this, clock, timers, random);
     }
 
     @Override
@@ -59,13 +59,13 @@ final class RemoteAlias implements RunningCheck, Follower.Listener<RemoteAlias.S
         follower.begin();
     }
 
-    private Reply<Seen> look(long index) {
+    private Reply<Seen> query(long index) {
         return router.call(Methods.HEALTH_NODE_CHECKS, request(index, WAIT), Caller.SELF)
-                .then(answer -> evaluate(
-                        answer.value().healthChecks(), answer.value().meta().index()));
+                .then(response -> evaluate(
+                        response.value().healthChecks(), response.value().meta().index()));
     }
 
-    /** A service without checks may be one that does not exist: then its node is asked. */
+    /** A service without checks may not exist, so in that case this also queries the node's services. */
     private Reply<Seen> evaluate(@Nullable List<HealthCheck> answered, long index) {
         List<HealthCheck> checks = answered == null ? List.of() : answered;
         String service = check.type().probe().aliasService();
@@ -76,10 +76,10 @@ final class RemoteAlias implements RunningCheck, Follower.Listener<RemoteAlias.S
             return Reply.of(new Seen(result, index));
         }
         return router.call(Methods.CATALOG_NODE_SERVICES, request(0, Duration.ZERO), Caller.SELF)
-                .map(answer -> new Seen(has(answer.value().nodeServices(), service) ? result : missing(), index));
+                .map(response -> new Seen(has(response.value().nodeServices(), service) ? result : missing(), index));
     }
 
-    /** Whether a node has a service; of an unknown node nothing is said. */
+    /** Returns whether a node has a service, or true if the node is unknown. */
     private static boolean has(@Nullable NodeServices node, String service) {
         if (node == null) {
             return true;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes results of checks into the local state. Thread-safe. */
+/** Writes check results to the local state. Thread-safe. */
 final class Results {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -22,12 +22,12 @@ final class Results {
         this.discardOutput = discardOutput;
     }
 
-    /** Whether outputs of results from now on are dropped. */
+    /** Sets whether to discard the output of future results. */
     void discardOutput(boolean discard) {
         discardOutput = discard;
     }
 
-    /** Shows a result of a check, unless it was removed or registered anew since. */
+    /** Records a result, unless the check has since been deregistered or registered again. */
     void report(LocalCheck origin, CheckResult result) {
         if (result.status().equals(CheckResult.CRITICAL)) {
             log.atWarn().addKeyValue("check", origin.id()).log("Check is now critical");
@@ -51,7 +51,10 @@ final class Results {
         });
     }
 
-    /** Shows why a check does not run. The time until its service is removed does not begin: nothing is known of its health. */
+    /**
+     * Records why a check is not running. This does not start the deregistration timeout, because the service's health
+     * is unknown.
+     */
     void refuse(LocalCheck origin, String reason) {
         log.atWarn()
                 .addKeyValue("check", origin.id())
@@ -73,7 +76,7 @@ final class Results {
         return since == null ? Long.valueOf(clock.nanoTime()) : since;
     }
 
-    @SuppressWarnings("ReferenceEquality") // one object per registration, equal or not
+    @SuppressWarnings("ReferenceEquality") // Identity distinguishes registrations with equal definitions.
     private static boolean isSameRegistration(LocalCheck current, LocalCheck origin) {
         return current.type() == origin.type();
     }

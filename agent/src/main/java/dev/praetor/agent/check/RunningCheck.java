@@ -1,10 +1,10 @@
 package dev.praetor.agent.check;
 
-/** A check that is being run. Thread-safe. */
+/** A running check. Thread-safe. */
 interface RunningCheck {
 
     void start();
 
-    /** Ends it; results that are under way are dropped. Idempotent. */
+    /** Stops the check and drops in-flight results. Idempotent. */
     void stop();
 }

@@ -28,26 +28,26 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
     public @Nullable String refusal(CheckType type, Origin origin) {
         CheckKind kind = CheckKind.running(type.probe());
         if (kind == CheckKind.OS_SERVICE) {
-            // Consul's own answer everywhere but on Windows (http-api.md row 55).
+            // Consul returns the same error on all platforms but Windows (http-api.md row 55).
             return "not implemented";
         }
         return kind.runsCommand() ? scripts.refusal(origin) : null;
     }
 
-    /** Which checks may run commands now. */
+    /** Returns the current script check policy. */
     public ScriptPermission scripts() {
         return scripts;
     }
 
-    /** Sets which checks may run commands. Those that run already go on until {@link #obey}. */
+    /** Sets the script check policy. Running checks are unaffected until {@link #obey} is called. */
     public void scripts(ScriptPermission permission) {
         scripts = permission;
     }
 
     /**
-     * Stops commands that may not run any more, and runs those that may again.
+     * Stops script checks that are no longer allowed and starts those that are allowed again.
      *
-     * @param before what was allowed when the checks were started
+     * @param before the policy under which the checks were started
      */
     public void obey(ScriptPermission before, Collection<LocalCheck> checks) {
         for (LocalCheck check : checks) {
@@ -100,7 +100,7 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
         return true;
     }
 
-    /** Gives TTL checks that ran out of time their last status for another term. */
+    /** Restores the last status of expired TTL checks for another TTL. */
     public void renewExpired() {
         List<RunningCheck> all;
         synchronized (this) {
@@ -113,26 +113,25 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
         }
     }
 
-    /** Whether outputs of results from now on are dropped. */
+    /** Sets whether to discard the output of future results. */
     public void discardOutput(boolean discard) {
         factory.discardOutput(discard);
     }
 
-    /** How many checks look at intervals. */
+    /** Returns the number of periodic checks. */
     public synchronized int monitors() {
         return (int) running.values().stream()
                 .filter(check -> check instanceof PeriodicCheck)
                 .count();
     }
 
-    /** How many checks are told by clients. */
+    /** Returns the number of TTL checks. */
     public synchronized int ttls() {
         return (int) running.values().stream()
                 .filter(check -> check instanceof TtlCheck)
                 .count();
     }
 
-    /** Stops all. */
     @Override
     public void close() {
         Map<String, RunningCheck> all;

@@ -4,10 +4,10 @@ import dev.praetor.agent.local.Origin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which checks may run commands.
+ * The policy for script checks.
  *
- * @param all those of any definition ({@code enable_script_checks})
- * @param configured those of the configuration's definitions ({@code enable_local_script_checks})
+ * @param all allows script checks from any source ({@code enable_script_checks})
+ * @param configured allows script checks from config files ({@code enable_local_script_checks})
  */
 public record ScriptPermission(boolean all, boolean configured) {
 
@@ -16,7 +16,7 @@ public record ScriptPermission(boolean all, boolean configured) {
     private static final String LOCAL_DISABLED = "Scripts are disabled on this agent; to enable, configure"
             + " 'enable_script_checks' or 'enable_local_script_checks' to true";
 
-    /** Why a command of a definition may not run; {@code null} when it may. */
+    /** Returns why a script check from this origin may not run, or {@code null} if it may. */
     public @Nullable String refusal(Origin origin) {
         if (all) {
             return null;

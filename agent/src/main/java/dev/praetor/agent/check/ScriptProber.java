@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.event.Level;
 
-/** Runs a command: exit code 0 passes, 1 warns, anything else is critical. A command that takes too long is killed with all that it started. */
+/**
+ * Runs a command. Exit code 0 is passing, 1 is warning and anything else is critical. On timeout, kills the command and
+ * its descendants.
+ */
 final class ScriptProber implements Prober {
 
     static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
@@ -45,7 +48,7 @@ final class ScriptProber implements Prober {
         }
     }
 
-    /** What a command that ended says, wherever it ran. */
+    /** Maps an exit code to a check result. */
     static CheckResult judge(int exitCode, String output) {
         return switch (exitCode) {
             case 0 -> CheckResult.passing(output);
@@ -56,7 +59,7 @@ final class ScriptProber implements Prober {
 
     private CheckResult timedOut(Program program, ProgramOutput printed) throws InterruptedException {
         program.kill();
-        // One that hangs in the kernel outlives SIGKILL: its output so far has to do.
+        // A process stuck in the kernel survives SIGKILL, so wait only briefly and use the output so far.
         program.endsWithin(Duration.ofSeconds(1));
         log.say(Level.WARN, "Timed out running check", "timeout", GoDuration.format(timeout));
         String output = printed.text();

@@ -9,9 +9,7 @@ final class Tail {
     private long total;
 
     /**
-     * Keeps nothing yet.
-     *
-     * @param maximum at least 1 byte
+     * @param maximum the capacity in bytes; at least 1
      */
     Tail(int maximum) {
         ring = new byte[maximum];
@@ -33,12 +31,12 @@ final class Tail {
         return total > ring.length;
     }
 
-    /** How many bytes are kept. */
+    /** Returns the number of bytes retained. */
     int kept() {
         return (int) Math.min(total, ring.length);
     }
 
-    /** How many bytes there were. */
+    /** Returns the number of bytes written. */
     long total() {
         return total;
     }

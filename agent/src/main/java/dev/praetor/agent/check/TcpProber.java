@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.slf4j.event.Level;
 
-/** Connects, with TLS when asked to, and hangs up. */
+/** Opens a TCP connection, optionally with TLS, and closes it. */
 final class TcpProber implements Prober {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);

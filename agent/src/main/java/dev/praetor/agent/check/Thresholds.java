@@ -4,8 +4,9 @@ import dev.praetor.agent.local.Probe;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which status a check shows after a result: a new status needs as many equal results in a row as the definition says (semantics.md 5.7). The counters
- * begin at their thresholds, so that the first result always shows. Owned by the one check that it counts for; no input or output.
+ * Applies the success and failure thresholds: the status changes only after the configured number of consecutive
+ * results (semantics.md 5.7). The counters start at their thresholds, so the first result always takes effect. Owned by
+ * a single check; does no I/O.
  */
 final class Thresholds {
 
@@ -20,9 +21,7 @@ final class Thresholds {
     }
 
     /**
-     * Counts from the thresholds.
-     *
-     * @param failuresBeforeWarning zero takes {@code failuresBeforeCritical}
+     * @param failuresBeforeWarning zero means the same as {@code failuresBeforeCritical}
      */
     Thresholds(int successBeforePassing, int failuresBeforeWarning, int failuresBeforeCritical) {
         this.successBeforePassing = successBeforePassing;
@@ -32,7 +31,7 @@ final class Thresholds {
         this.failures = failuresBeforeCritical;
     }
 
-    /** The status to show after one more result; {@code null} to leave what shows. */
+    /** Records a result and returns the new status, or {@code null} to keep the current status. */
     @Nullable
     String after(String status) {
         if (status.equals(CheckResult.CRITICAL)) {

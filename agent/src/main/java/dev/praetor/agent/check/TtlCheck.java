@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A check whose status is told by a client and becomes critical when nobody tells it for a while (semantics.md 5.4). State is guarded by this object's
- * lock, which is not held while reporting.
+ * A check whose status is set by a client, and that turns critical if no update arrives within the TTL (semantics.md
+ * 5.4). State is guarded by this object's lock, which is not held while reporting.
  */
 final class TtlCheck implements RunningCheck {
 
@@ -29,9 +29,9 @@ final class TtlCheck implements RunningCheck {
     private boolean stopped;
 
     /**
-     * Waits for nothing before {@link #start}.
+     * The TTL begins at {@link #start}.
      *
-     * @param resumed the last update when it is still valid after a restart; {@code null} for none
+     * @param resumed the persisted update, if still valid after a restart; otherwise {@code null}
      */
     TtlCheck(
             LocalCheck check,
@@ -53,7 +53,7 @@ final class TtlCheck implements RunningCheck {
         this.firstDeadline = resumed == null ? ttl : remaining(resumed, ttl, clock.wallMillis());
     }
 
-    /** How long a persisted update is valid still; never longer than a fresh one, whatever the wall clock did. */
+    /** Returns the remaining lifetime of a persisted update, capped at the TTL in case the wall clock jumped. */
     static Duration remaining(CheckState state, Duration ttl, long wallMillis) {
         Duration rest = Duration.ofMillis(state.expires() * 1000 - wallMillis);
         if (rest.isNegative()) {
@@ -83,7 +83,7 @@ final class TtlCheck implements RunningCheck {
         persistence.accept(new CheckState(check.id(), kept, status, expires));
     }
 
-    /** Gives the last status another term if it ran out of time. */
+    /** If the check has expired, restores its last status for another TTL. */
     void renewExpired() {
         String status;
         String output;

@@ -15,13 +15,16 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import org.slf4j.event.Level;
 
-/** Sends a line feed: an answer and silence are good, a refusal is not. */
+/** Sends a newline. A response or a timeout passes; an unreachable port is critical. */
 final class UdpProber implements Prober {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Consul sends an empty datagram, which the JDK does not do on a connected socket; another one would not hear of a refusal. */
-    private static final byte[] ANYTHING = {'\n'};
+    /**
+     * Consul sends an empty datagram, but the JDK does not send those on a connected socket, and an unconnected socket
+     * would not detect an unreachable port.
+     */
+    private static final byte[] PAYLOAD = {'\n'};
 
     private final Probe probe;
     private final Timers timers;
@@ -42,7 +45,7 @@ final class UdpProber implements Prober {
             InetSocketAddress target = Lookup.of(HostPort.parse(probe.udp()), deadline)[0];
             socket.connect(target);
             socket.setSoTimeout(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
-            socket.send(new DatagramPacket(ANYTHING, ANYTHING.length));
+            socket.send(new DatagramPacket(PAYLOAD, PAYLOAD.length));
             return listen(socket, target);
         } catch (IOException cause) {
             return failed("connection", String.valueOf(cause.getMessage()).replace("dial tcp", "dial udp"));

@@ -1,4 +1,4 @@
-/** Runs the checks of this agent. */
+/** Runs the agent's health checks. */
 @NullMarked
 package dev.praetor.agent.check;
 

@@ -31,15 +31,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gossip pools of an agent: opened before its server is started, told to join others once that runs, closed after it. Client agents are in the pool of
- * their datacenter only. Owned by the agent.
+ * An agent's gossip pools. They open before its server starts, join other members once it is running, and close after
+ * it. Client agents have only a LAN pool. Owned by the agent.
  */
 public final class GossipPools implements AutoCloseable {
 
     private final Pools pools;
     private final LanServers servers;
     private final RetryJoin lanJoin;
-    private final @Nullable WideJoining wide;
+    private final @Nullable WanJoin wanJoin;
     private final Consumer<String> clusterTag;
     private final @Nullable ServerRediscovery rediscovery;
 
@@ -47,7 +47,7 @@ public final class GossipPools implements AutoCloseable {
             Pools pools,
             LanServers servers,
             RetryJoin lanJoin,
-            @Nullable WideJoining wide,
+            @Nullable WanJoin wanJoin,
             Consumer<String> clusterTag,
             @Nullable ServerRediscovery rediscovery) {
         this.rediscovery = rediscovery;
@@ -55,15 +55,16 @@ public final class GossipPools implements AutoCloseable {
         this.pools = pools;
         this.servers = servers;
         this.lanJoin = lanJoin;
-        this.wide = wide;
+        this.wanJoin = wanJoin;
     }
 
     /**
-     * Opens the pools: when this returns they listen, and this agent is their first member.
+     * Opens a server's pools. On return they are listening, with this agent as the only member.
      *
-     * @param tls whether the server port speaks TLS
-     * @param fatal ends the process when others could not be joined as often as was to be tried
-     * @throws IOException with Consul's text, when a port cannot be had, there is no key where one should be, or a file of the data directory cannot be used
+     * @param tls whether the server port supports TLS
+     * @param fatal terminates the process when the join retries are exhausted
+     * @throws IOException with Consul's message, if a port cannot be bound, a required key is missing or a file in the
+     *     data directory is unusable
      */
     public static GossipPools open(
             RuntimeConfig config, String nodeId, boolean tls, Metrics metrics, Timers timers, FatalErrorHandler fatal)
@@ -95,12 +96,12 @@ public final class GossipPools implements AutoCloseable {
         servers.look();
         events.add(SplitClusterAlarm.of(lan::members, timers, metrics));
         Pool wan = null;
-        PoolHub wideEvents = new PoolHub();
+        PoolHub wanEvents = new PoolHub();
         try {
             if (ports.serfWan() >= 0) {
-                wideEvents.add(new ServerLog(true));
-                wideEvents.add(advertisement);
-                wan = wan(config).open(PraetorMark.on(tags.wan()), new WanRule(), wideEvents, metrics);
+                wanEvents.add(new ServerLog(true));
+                wanEvents.add(advertisement);
+                wan = wan(config).open(PraetorMark.on(tags.wan()), new WanRule(), wanEvents, metrics);
                 stage.openedWide(wan);
             }
         } catch (IOException | RuntimeException failure) {
@@ -108,46 +109,46 @@ public final class GossipPools implements AutoCloseable {
             throw failure;
         }
         GossipConfig gossip = config.gossip();
-        WideJoining wide = wan == null
+        WanJoin wanJoin = wan == null
                 ? null
-                : new WideJoining(
+                : new WanJoin(
                         joining("WAN", wan, gossip.wan(), () -> {}, timers, fatal),
                         new WanIntroducer(datacenter, lan, events, wan, timers));
         Runnable attempted = () -> {
             advertisement.joined();
-            if (wide != null) {
-                wide.start();
+            if (wanJoin != null) {
+                wanJoin.start();
             }
         };
         return new GossipPools(
-                new Pools(lan, events, wan, wideEvents),
+                new Pools(lan, events, wan, wanEvents),
                 servers,
                 joining("LAN", lan, gossip.lan(), attempted, timers, fatal),
-                wide,
+                wanJoin,
                 advertisement::cluster,
                 null);
     }
 
     /**
-     * Pools that hold all their members from the beginning, so that nobody has to be joined.
+     * Wraps pools that already contain all their members and need no join.
      *
-     * @param pools closed with the result
+     * @param pools closed with the returned object
      */
     public static GossipPools complete(Pools pools, String datacenter, Timers timers) {
         LanServers servers = new LanServers(datacenter, pools.lan()::members);
         pools.lanEvents().add(servers);
         servers.look();
-        RetryJoin nobody = new RetryJoin(
+        RetryJoin noJoin = new RetryJoin(
                 new RetryJoin.Plan("LAN", List.of(), Duration.ZERO, 0),
                 new LoggedJoin("LAN", pools.lan())::join,
                 timers,
                 () -> {},
                 reason -> {});
-        return new GossipPools(pools, servers, nobody, null, _ -> {}, null);
+        return new GossipPools(pools, servers, noJoin, null, _ -> {}, null);
     }
 
-    /** How the wide pool gets members, once it is known who is in the local one. */
-    private record WideJoining(RetryJoin join, WanIntroducer introducer) {
+    /** Joins the WAN pool once the LAN members are known. */
+    private record WanJoin(RetryJoin join, WanIntroducer introducer) {
 
         void start() {
             join.start(() -> {});
@@ -161,10 +162,11 @@ public final class GossipPools implements AutoCloseable {
     }
 
     /**
-     * Opens the pool of a client agent: when this returns it listens, and this agent is its first member.
+     * Opens a client agent's LAN pool. On return it is listening, with this agent as the only member.
      *
-     * @param fatal ends the process when others could not be joined as often as was to be tried
-     * @throws IOException with Consul's text, when the port cannot be had, there is no key where one should be, or a file of the data directory cannot be used
+     * @param fatal terminates the process when the join retries are exhausted
+     * @throws IOException with Consul's message, if the port cannot be bound, a required key is missing or a file in
+     *     the data directory is unusable
      */
     public static GossipPools openClient(
             RuntimeConfig config, String nodeId, Metrics metrics, Timers timers, FatalErrorHandler fatal)
@@ -246,7 +248,7 @@ public final class GossipPools implements AutoCloseable {
         return new InetSocketAddress(GoAddress.of(literal), port);
     }
 
-    /** Where a pool keeps its files, without their endings; {@code null} for nowhere. */
+    /** Returns the path of a pool's files without the extension, or {@code null} if nothing is persisted. */
     private static @Nullable Path file(RuntimeConfig config, String name) {
         Path directory = config.node().dataDirectory();
         return directory == null || config.node().devMode()
@@ -254,7 +256,6 @@ public final class GossipPools implements AutoCloseable {
                 : directory.resolve("serf").resolve(name);
     }
 
-    /** The pools as the server uses them. */
     public Pools pools() {
         return pools;
     }
@@ -270,9 +271,9 @@ public final class GossipPools implements AutoCloseable {
     }
 
     /**
-     * Joins whom the configuration names, and goes on trying; brings servers of this datacenter into the wide pool. Once.
+     * Joins the configured addresses with retries, and adds this datacenter's servers to the WAN pool. Call only once.
      *
-     * @param joined run once somebody of the datacenter is reached; at once when nobody is to be
+     * @param joined runs when a LAN member is reached, or immediately if no addresses are configured
      */
     public void join(Runnable joined) {
         lanJoin.start(() -> {
@@ -290,8 +291,8 @@ public final class GossipPools implements AutoCloseable {
         if (rediscovery != null) {
             rediscovery.stop();
         }
-        if (wide != null) {
-            wide.stop();
+        if (wanJoin != null) {
+            wanJoin.stop();
         }
         Pool wan = pools.wan();
         if (wan == null) {

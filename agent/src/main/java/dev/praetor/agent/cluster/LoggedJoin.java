@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Joins others in a pool and says so in the log, in Consul's words. Old events are ignored. Any thread.
+ * Joins a pool and logs the outcome with Consul's messages. Old events are ignored. Thread-safe.
  *
  * @param cluster {@code LAN} or {@code WAN}
  */
@@ -18,7 +18,7 @@ public record LoggedJoin(String cluster, Pool pool) {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent");
 
-    /** How many of the addresses were reached; fails when none was. */
+    /** Returns the number of addresses reached. Fails if none was reached. */
     public Reply<Integer> join(List<String> addresses) {
         LOG.atInfo()
                 .addKeyValue(cluster.toLowerCase(Locale.ROOT) + "_addresses", addresses)

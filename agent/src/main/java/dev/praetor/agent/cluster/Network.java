@@ -14,7 +14,7 @@ import dev.praetor.server.leader.LeaderObserver;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Others are reached by gossip and at server ports, all at the addresses of the configuration. */
+/** Connects to other agents over the real network, using gossip and server ports at the configured addresses. */
 public enum Network implements Surroundings {
     INSTANCE;
 

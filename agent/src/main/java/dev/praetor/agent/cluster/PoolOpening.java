@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * How the configuration has one pool opened.
+ * The settings for opening one gossip pool.
  *
- * @param role {@code server} or {@code client}, for the log
+ * @param role {@code server} or {@code client}, for logger names
  * @param network {@code lan} or {@code wan}
- * @param name this member's
- * @param bind where it listens
- * @param advertised where others reach it
- * @param file its files, without their endings; {@code null} for none
+ * @param name this member's name
+ * @param bind the listen address
+ * @param advertised the address advertised to other members
+ * @param file the path of its files without the extension, or {@code null}
  */
 record PoolOpening(
         String role,
@@ -47,7 +47,9 @@ record PoolOpening(
     private static final String MEMBERLIST =
             "Failed to create memberlist: Could not set up network transport: failed to obtain an address: ";
 
-    /** @throws IOException with Consul's text */
+    /**
+     * @throws IOException with Consul's message
+     */
     Pool open(Map<String, String> tags, AdmissionRule rule, PoolListener listener, Metrics metrics) throws IOException {
         String logger = "agent." + role + ".serf." + network;
         Path keys = gossip.keyringFiles() ? sibling(".keyring") : null;
@@ -74,7 +76,7 @@ record PoolOpening(
             return SerfPools.open(new PoolSettings(network, bind, memberlist, serf, keyring(keys)), listener, metrics);
         } catch (IOException cause) {
             String what = role.equals("server") ? network.toUpperCase(Locale.ROOT) + " Serf: " : network + " serf: ";
-            // Consul's wide pool binds its ports itself, the local one has memberlist do it.
+            // Consul binds the WAN ports itself but lets memberlist bind the LAN ports, so the messages differ.
             String through = cause instanceof BindException && network.equals("lan") ? MEMBERLIST : "";
             throw new IOException("Failed to start " + what + through + cause.getMessage(), cause);
         }

@@ -8,19 +8,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The pools in which a server shows itself, which are opened after it knows how. Guarded by this object's lock. */
+/**
+ * The pools in which a server advertises itself, which open after its tags are known. Guarded by this object's lock.
+ */
 final class PoolStage implements Advertisement.Stage {
 
     private @Nullable Pool lan;
     private @Nullable Pool wan;
     private boolean present = true;
 
-    /** The local pool is open. */
+    /** Sets the LAN pool. */
     synchronized void opened(Pool pool) {
         lan = pool;
     }
 
-    /** The wide pool is open. */
+    /** Sets the WAN pool. */
     synchronized void openedWide(Pool pool) {
         wan = pool;
         if (!present) {

@@ -13,23 +13,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Joins one of the configured addresses, again and again until one is reached ({@code retry_join}, {@code retry_join_wan}; config.md section 2), with Consul's log
- * lines. One attempt runs at a time; state is guarded by this object's lock.
+ * Retries joining the configured addresses until one is reached ({@code retry_join}, {@code retry_join_wan}; config.md
+ * section 2), and logs Consul's messages. Attempts never overlap. State is guarded by this object's lock.
  */
 public final class RetryJoin {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent");
 
-    /** What begins an address that a cloud's interface would have to be asked for. */
+    /** The prefix of a cloud auto-join address. */
     private static final String PROVIDER = "provider=";
 
     /**
-     * What is to be joined.
+     * The join settings.
      *
      * @param cluster {@code LAN} or {@code WAN}
-     * @param addresses hosts with or without ports
-     * @param interval between two attempts ({@code retry_interval})
-     * @param maxAttempts after how many failures it is given up ({@code retry_max}); 0 for never
+     * @param addresses hosts with optional ports
+     * @param interval the delay between attempts ({@code retry_interval})
+     * @param maxAttempts the retry limit ({@code retry_max}); 0 for no limit
      */
     public record Plan(String cluster, List<String> addresses, Duration interval, int maxAttempts) {
 
@@ -50,11 +50,11 @@ public final class RetryJoin {
     private boolean stopped;
 
     /**
-     * Makes it; nothing happens before {@link #start}.
+     * Creates a joiner that is idle until {@link #start}.
      *
-     * @param join joins addresses, see {@link LoggedJoin#join}
-     * @param attempted run once, when the first attempt is over, successful or not
-     * @param exhausted told why, when it is given up: the agent then ends with exit code 1
+     * @param join joins the addresses; see {@link LoggedJoin#join}
+     * @param attempted runs once, after the first attempt succeeds or fails
+     * @param exhausted receives the reason when the retries run out; the agent then exits with code 1
      */
     public RetryJoin(
             Plan plan,
@@ -70,9 +70,9 @@ public final class RetryJoin {
     }
 
     /**
-     * Begins; once. Without addresses the first attempt is over at once, and has reached all there is to reach.
+     * Starts joining. Call only once. Succeeds immediately if there are no addresses.
      *
-     * @param joined run once an address is reached
+     * @param joined runs when an address is reached
      */
     public void start(Runnable joined) {
         if (plan.addresses().isEmpty()) {
@@ -117,7 +117,7 @@ public final class RetryJoin {
             return false;
         }
         String name = address.substring(PROVIDER.length()).split(" ", 2)[0];
-        // What follows the name may hold secrets, which Consul writes to its log.
+        // The rest of the address may contain secrets. Unlike Consul, do not log it.
         LOG.atError()
                 .addKeyValue("cluster", plan.cluster())
                 .addKeyValue("address", PROVIDER + name)
@@ -169,7 +169,7 @@ public final class RetryJoin {
         return stopped;
     }
 
-    /** Ends it, when the agent leaves or ends. Any thread. Idempotent. */
+    /** Stops retrying. Thread-safe and idempotent. */
     public synchronized void stop() {
         stopped = true;
     }

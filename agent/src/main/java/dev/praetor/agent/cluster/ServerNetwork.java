@@ -29,8 +29,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server is reached by and reaches others with: its port, connections for calls, and Raft's own. Made before the server, opened once that can answer,
- * closed after it. Owned by the agent.
+ * A server's networking: its port, RPC connection pool and Raft transport. Created before the server, opened once the
+ * server can handle requests, and closed after it. Owned by the agent.
  */
 public final class ServerNetwork implements AutoCloseable {
 
@@ -46,10 +46,10 @@ public final class ServerNetwork implements AutoCloseable {
     private volatile @Nullable ServerPort port;
 
     /**
-     * Makes it; nothing is opened or dialled yet.
+     * Creates the components without binding or dialing.
      *
-     * @param servers where the other servers are
-     * @param limits asked at every connection to the port
+     * @param servers locates the other servers
+     * @param limits called for each incoming connection
      */
     public ServerNetwork(
             RuntimeConfig config,
@@ -83,12 +83,11 @@ public final class ServerNetwork implements AutoCloseable {
         return server == null ? "" : server.hostAndPort();
     }
 
-    /** Dials other servers. */
     public Dialer dialer() {
         return dialer;
     }
 
-    /** How the server reaches others. */
+    /** Returns the links to other servers. */
     public ServerLinks links() {
         return links;
     }
@@ -96,10 +95,10 @@ public final class ServerNetwork implements AutoCloseable {
     /**
      * Opens the port.
      *
-     * @param handler answers calls
-     * @param archives answers snapshot connections
-     * @param grpc serves connections whose clients speak gRPC
-     * @throws IOException when the address cannot be had
+     * @param handler handles RPCs
+     * @param archives handles snapshot connections
+     * @param grpc handles gRPC connections
+     * @throws IOException if the address cannot be bound
      */
     public void open(CallHandler handler, ArchiveHandler archives, ChannelTakeover grpc) throws IOException {
         PortServices services = new PortServices(handler).archives(archives).takeover(PortProtocol.GRPC, grpc);

@@ -14,28 +14,28 @@ import dev.praetor.server.leader.LeaderObserver;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What connects an agent with others: the {@link Network} of the program, or memory for agents that live in one JVM. Any thread. */
+/** Connects an agent to other agents, over the real {@link Network} or in memory within one JVM. Thread-safe. */
 public interface Surroundings {
 
     /**
-     * Opens the gossip pools of an agent.
+     * Opens an agent's gossip pools.
      *
-     * @param tls whether its server port speaks TLS
-     * @param fatal ends the process when others cannot be joined
-     * @throws IOException with Consul's text, when a port cannot be had or a file cannot be used
+     * @param tls whether its server port supports TLS
+     * @param fatal terminates the process if the join fails
+     * @throws IOException with Consul's message, if a port cannot be bound or a file is unusable
      */
     GossipPools open(
             RuntimeConfig config, String nodeId, boolean tls, Metrics metrics, Timers timers, FatalErrorHandler fatal)
             throws IOException;
 
-    /** Whether servers are reached at their server port, which is opened then. */
+    /** Returns whether servers open a server port and communicate through it. */
     boolean hasServerPorts();
 
     /**
-     * Starts the server of an agent; blocks while its log is read.
+     * Starts an agent's server. Blocks while reading the Raft log.
      *
-     * @param links the ways to others over server ports; {@code null} without these
-     * @throws RuntimeException when the log cannot be used
+     * @param links the links to other servers; {@code null} without server ports
+     * @throws RuntimeException if the Raft log is unusable
      */
     ServerNode start(
             ServerSettings settings,

@@ -1,4 +1,4 @@
-/** An agent's place in a cluster: its server port, its gossip pools, whom it joins. */
+/** An agent's cluster connectivity: its server port, gossip pools and join logic. */
 @NullMarked
 package dev.praetor.agent.cluster;
 

@@ -5,17 +5,18 @@ import dev.praetor.server.auth.remote.RemoteSettings;
 import java.time.Duration;
 
 /**
- * How access is controlled; the stanza {@code acl} (config.md section 4).
+ * The {@code acl} stanza (config.md section 4).
  *
- * @param enabled whether it is
- * @param allowByDefault whether that is allowed which no rule is about
- * @param downPolicy what counts while no server answers: {@code allow}, {@code deny}, {@code extend-cache} or {@code async-cache}
- * @param tokenTtl how long a client agent believes what it knows of a token
- * @param policyTtl likewise of a policy
- * @param roleTtl likewise of a role
- * @param keyList whether listing keys takes the level {@code list}
- * @param tokenReplication whether a secondary datacenter copies tokens
- * @param persistence whether tokens that are set while the agent runs outlive it
+ * @param enabled whether ACLs are enabled
+ * @param allowByDefault whether to allow operations that no rule matches
+ * @param downPolicy the policy while no server is reachable: {@code allow}, {@code deny}, {@code extend-cache} or
+ *     {@code async-cache}
+ * @param tokenTtl how long a client agent caches a token
+ * @param policyTtl how long it caches a policy
+ * @param roleTtl how long it caches a role
+ * @param keyList whether listing keys requires {@code list} permission
+ * @param tokenReplication whether a secondary datacenter replicates tokens
+ * @param persistence whether tokens set through the API survive a restart
  */
 public record AclConfig(
         boolean enabled,
@@ -30,15 +31,15 @@ public record AclConfig(
         Tokens tokens) {
 
     /**
-     * The secrets that an agent works with; each may be empty.
+     * The secrets of the agent's tokens. Each may be empty.
      *
-     * @param standard of requests that bring none ({@code default})
-     * @param agent of the agent's own work; the standard one when empty
-     * @param recovery for the agent itself while no server answers
-     * @param replication of a secondary datacenter's servers
-     * @param registration of services and checks from configuration files
-     * @param dns of questions over DNS; the standard one when empty
-     * @param initialManagement that the leader makes with all rights
+     * @param standard the {@code default} token, for requests without a token
+     * @param agent for internal operations; falls back to the default token
+     * @param recovery for access to the agent while no server is reachable
+     * @param replication for replication to a secondary datacenter
+     * @param registration for services and checks from config files
+     * @param dns for DNS queries; falls back to the default token
+     * @param initialManagement the management token that the leader creates
      */
     public record Tokens(
             String standard,
@@ -49,14 +50,14 @@ public record AclConfig(
             String dns,
             String initialManagement) {
 
-        /** Never shows a secret. */
+        /** Omits the secrets. */
         @Override
         public String toString() {
             return "Tokens[]";
         }
     }
 
-    /** What counts for tokens that other servers know. */
+    /** Returns the settings for resolving tokens on remote servers. */
     public RemoteSettings remote() {
         return new RemoteSettings(allowByDefault, downPolicy, new AnswerTimes(tokenTtl, policyTtl, roleTtl));
     }

@@ -5,7 +5,7 @@ import dev.praetor.agent.config.template.Templates;
 import dev.praetor.base.go.GoQuote;
 import org.jspecify.annotations.Nullable;
 
-/** Expands the address templates of settings: {@code {{ GetInterfaceIP "eth0" }}}. Used by one thread. */
+/** Expands address templates such as {@code {{ GetInterfaceIP "eth0" }}}. Not thread-safe. */
 final class AddressTemplate {
 
     private final HostAddresses host;
@@ -16,9 +16,9 @@ final class AddressTemplate {
     }
 
     /**
-     * The text with all templates replaced, blanks at the ends cut.
+     * Expands all templates and trims the result.
      *
-     * @throws ConfigException with the reason, when a template cannot be read or worked out
+     * @throws ConfigException if a template fails to parse or evaluate
      */
     String expand(String text) throws ConfigException {
         try {
@@ -28,13 +28,13 @@ final class AddressTemplate {
         }
     }
 
-    /** As {@link #expand}, with a shorter reason. */
+    /** Like {@link #expand}, with a shorter error message. */
     String expandPlainly(String text) throws ConfigException {
         if (!Templates.isIn(text)) {
             return text.strip();
         }
         if (templates == null) {
-            // Most configurations have no template and need not wait for what only templates use.
+            // Initialize lazily, because most configurations have no templates.
             templates = new Templates(host.machine());
         }
         try {

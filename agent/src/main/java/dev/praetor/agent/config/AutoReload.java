@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether the agent reloads by itself when its files change ({@code auto_reload_config}; config.md section 9).
+ * Whether the agent reloads when its files change ({@code auto_reload_config}; config.md section 9).
  *
  * @param enabled default false
- * @param files the files and directories of the configuration, and the certificates and keys that it names
+ * @param files the config files and directories, and the certificates and keys they refer to
  */
 public record AutoReload(boolean enabled, List<Path> files) {
 

@@ -2,7 +2,7 @@ package dev.praetor.agent.config;
 
 import java.util.List;
 
-/** What {@code bootstrap} and {@code bootstrap_expect} may be (config.md 10.1 and 10.3). */
+/** Validates {@code bootstrap} and {@code bootstrap_expect} (config.md 10.1 and 10.3). */
 record BootstrapRules(Settings settings, boolean dev, boolean server) {
 
     private static final String SEE =

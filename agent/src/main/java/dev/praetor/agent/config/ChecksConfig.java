@@ -3,13 +3,13 @@ package dev.praetor.agent.config;
 import java.time.Duration;
 
 /**
- * Checks of this agent (config.md section 5).
+ * Health check settings (config.md section 5).
  *
- * @param updateInterval how long a change of output alone may wait for the catalog; default 5 min
- * @param outputMaxSize bytes kept; default 4096
+ * @param updateInterval how long to defer syncing a change that affects only the output; default 5 min
+ * @param outputMaxSize the output limit in bytes; default 4096
  * @param discardOutput default false
- * @param scripts whether commands may run; default false
- * @param localScripts whether commands of configured checks may run; default false
+ * @param scripts whether script checks are enabled; default false
+ * @param localScripts whether script checks from config files are enabled; default false
  * @param deregisterIntervalMinimum default 1 min
  * @param reapInterval default 30 s
  */

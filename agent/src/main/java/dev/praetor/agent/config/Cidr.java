@@ -1,6 +1,6 @@
 package dev.praetor.agent.config;
 
-/** Networks as texts: {@code 10.0.0.0/8}. */
+/** Validates CIDR strings such as {@code 10.0.0.0/8}. */
 final class Cidr {
 
     private Cidr() {}

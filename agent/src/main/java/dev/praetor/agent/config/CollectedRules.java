@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Rules whose violations are reported together in one error, in the order in which Consul lists them (config.md 10.1, marked there). Violations of
- * definitions and of addresses come before them. Used by one thread.
+ * Rules whose violations are reported in one error, in Consul's order (marked in config.md 10.1). Errors in definitions
+ * and addresses come first. Not thread-safe.
  */
 final class CollectedRules {
 
@@ -23,7 +23,7 @@ final class CollectedRules {
     void check() {
         for (String pool : List.of("gossip_lan", "gossip_wan")) {
             for (String key : List.of("gossip_interval", "probe_interval", "probe_timeout")) {
-                // The two dots are Consul's.
+                // Consul's message also has two dots.
                 duration(pool + "." + key, pool + ".." + key);
             }
         }
@@ -96,7 +96,7 @@ final class CollectedRules {
         }
     }
 
-    /** Checks one duration; adds what is wrong with it under the name that is shown. */
+    /** Validates a duration and adds any error under the given display name. */
     static void duration(String shown, String text, List<String> errors) {
         try {
             GoDuration.parse(text);
@@ -105,7 +105,7 @@ final class CollectedRules {
         }
     }
 
-    /** What is no duration counts as zero, and is told twice. */
+    /** An invalid duration is treated as zero, so it produces two errors. */
     private void atLeast(String key, Duration least) {
         duration(key, key);
         if (settings.has(key) && settings.duration(key, Duration.ZERO).compareTo(least) < 0) {

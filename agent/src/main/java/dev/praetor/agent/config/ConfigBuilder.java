@@ -13,7 +13,10 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the typed configuration from the merged settings: defaults, dev defaults, checks (config.md sections 2 to 10). Used by one thread. */
+/**
+ * Builds the typed configuration from the merged settings, applying defaults and validation (config.md sections 2 to
+ * 10). Not thread-safe.
+ */
 final class ConfigBuilder {
 
     private final Settings settings;
@@ -42,7 +45,7 @@ final class ConfigBuilder {
         definitions.collect();
         NetworkConfig network = new NetworkBuilder(settings, host, template, dev, server, collected, warnings).build();
         DnsConfig dns = new DnsBuilder(settings, template).build(serviceTtls);
-        first();
+        checkEarlyRules();
         new CollectedRules(settings, collected).check();
         TelemetryConfig telemetry = new TelemetryBuilder(settings, warnings).build();
         if (!server && settings.flag("rpc.enable_streaming", false)) {
@@ -95,8 +98,8 @@ final class ConfigBuilder {
         return config;
     }
 
-    /** Rules that are looked at while settings are read, in Consul's order. */
-    private void first() throws ConfigException {
+    /** Checks the rules that Consul checks while reading the settings, in the same order. */
+    private void checkEarlyRules() throws ConfigException {
         int multiplier = settings.integer("performance.raft_multiplier", 1);
         if (multiplier < 1 || multiplier > 10) {
             throw new ConfigException(
@@ -132,7 +135,7 @@ final class ConfigBuilder {
         }
     }
 
-    /** Settings that open more than their users may think. */
+    /** Warns about insecure settings. */
     private void warnOfDanger(RuntimeConfig config) {
         if (config.checkRules().scripts()
                 && !config.acl().enabled()
@@ -149,7 +152,7 @@ final class ConfigBuilder {
         }
     }
 
-    /** An address for certificates that is none gives a warning and is left out. */
+    /** Warns about invalid IP SANs, which are ignored. */
     private void warnOfAddresses(String key, String shown) {
         for (String address : settings.texts(key)) {
             if (!Ip.isValid(address)) {
@@ -289,7 +292,7 @@ final class ConfigBuilder {
                 rate("limits.request_limits.write_rate"));
     }
 
-    /** A negative rate is none. */
+    /** A negative rate means unlimited. */
     private double rate(String key) {
         double rate = settings.decimal(key, -1);
         return rate < 0 ? Double.POSITIVE_INFINITY : rate;

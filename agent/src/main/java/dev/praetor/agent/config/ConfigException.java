@@ -1,6 +1,6 @@
 package dev.praetor.agent.config;
 
-/** A configuration that the agent does not start with. The message is Consul's text. */
+/** An invalid configuration, which prevents the agent from starting. The message matches Consul's. */
 public final class ConfigException extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -11,13 +11,20 @@ public final class ConfigException extends Exception {
         this(message, "");
     }
 
-    /** With what to do about it, for people; empty for nothing. */
+    /**
+     * Creates an exception with advice for the user.
+     *
+     * @param advice how to fix the error; may be empty
+     */
     public ConfigException(String message, String advice) {
         super(message, null, false, false);
         this.advice = advice;
     }
 
-    /** What to do about it, one line each; empty when the message says all. Scripts compare messages with Consul's, so that it stands apart. */
+    /**
+     * Returns hints for fixing the error, one per line, or an empty string. They are separate from the message because
+     * scripts match Consul's messages.
+     */
     public String advice() {
         return advice;
     }

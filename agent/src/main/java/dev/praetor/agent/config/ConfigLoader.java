@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Loads a configuration: reads all sources, merges them in order, checks the result (config.md sections 1 and 10). Used by one thread. */
+/**
+ * Reads all configuration sources, merges them in order and validates the result (config.md sections 1 and 10). Not
+ * thread-safe.
+ */
 public final class ConfigLoader {
 
-    /** Keys that are read and forgotten (config.md 4.1, end). */
+    /** Keys that are accepted and ignored (end of config.md 4.1). */
     private static final Set<String> WITHOUT_EFFECT = Set.of(
             "version",
             "revision",
@@ -38,10 +41,10 @@ public final class ConfigLoader {
     }
 
     /**
-     * Loads.
+     * Loads the configuration.
      *
-     * @param host the machine's addresses, for what is detected
-     * @throws ConfigException with the first thing that is wrong
+     * @param host the machine's addresses, for address detection
+     * @throws ConfigException for the first error
      */
     public static RuntimeConfig load(ConfigSources sources, HostAddresses host) throws ConfigException {
         return new ConfigLoader(sources, host).run();

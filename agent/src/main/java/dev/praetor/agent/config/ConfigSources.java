@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where a configuration comes from.
+ * The sources of a configuration.
  *
  * @param devMode {@code -dev}
- * @param listFlags flags that make lists, as a tree of keys: they come before files
- * @param scalarFlags the other flags that equal keys, likewise: they come after files
- * @param paths files and directories in the order of the command line
- * @param format {@code hcl} or {@code json} for all files; empty to go by their names
- * @param fragments of {@code -hcl}
- * @param warnings of the command line
- * @param hostName of this machine
+ * @param listFlags list-valued flags as a tree of keys; applied before files
+ * @param scalarFlags the other flags that map to keys; applied after files
+ * @param paths files and directories in command-line order
+ * @param format {@code hcl} or {@code json} for all files; empty to use their extensions
+ * @param fragments the values of {@code -hcl}
+ * @param warnings warnings from parsing the command line
+ * @param hostName this machine's host name
  */
 public record ConfigSources(
         boolean devMode,

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effective configuration in the form of {@code agent/self} (config.md section 11): the defaults of the resource {@code debug-config.json}, over them
- * the settings that show as they were given ({@link DebugFields}), over them what is worked out from several settings. Secrets show as {@code hidden}.
- * Used by one thread.
+ * Renders the effective configuration for {@code agent/self} (config.md section 11). Starts from the defaults in
+ * {@code debug-config.json}, applies the settings that map directly to a field ({@link DebugFields}), then the derived
+ * values. Secrets appear as {@code hidden}. Not thread-safe.
  */
 public final class DebugConfig {
 
@@ -54,7 +54,7 @@ public final class DebugConfig {
         this.settings = config.settings();
     }
 
-    /** The JSON object. */
+    /** Returns the configuration as a JSON object. */
     public static byte[] of(RuntimeConfig config, String nodeId) {
         DebugConfig debug = new DebugConfig(config);
         DebugFields.copy(debug.settings, debug.tree);
@@ -172,7 +172,7 @@ public final class DebugConfig {
         put(prefix + "SuspicionMult", (long) tuning.suspicionMultiplier());
     }
 
-    /** The timers of Raft and of its leader, which nobody sets but for their multiplier. */
+    /** Adds the Raft and leader timings, which are configurable only through the multiplier. */
     private void consensus() {
         boolean dev = config.node().devMode();
         int multiplier = config.consensus().raftMultiplier();
@@ -218,7 +218,7 @@ public final class DebugConfig {
         }
     }
 
-    /** Go shows these addresses by their sixteen bytes. */
+    /** Go renders these addresses as 16 bytes each. */
     private static List<List<Long>> bytes(List<String> addresses) {
         List<List<Long>> all = new ArrayList<>();
         for (String each : addresses) {

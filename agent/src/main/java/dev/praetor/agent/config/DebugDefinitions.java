@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configured services and checks in the form of {@code agent/self}: all fields of Consul's structs, with the defaults of the resource
- * {@code debug-definitions.json}. A key finds its field by its letters: {@code deregister_critical_service_after} is
- * {@code DeregisterCriticalServiceAfter}. Used by one thread.
+ * Renders configured services and checks for {@code agent/self}, with all fields of Consul's structs and the defaults
+ * from {@code debug-definitions.json}. Keys match fields ignoring case and underscores, so
+ * {@code deregister_critical_service_after} sets {@code DeregisterCriticalServiceAfter}. Not thread-safe.
  */
 final class DebugDefinitions {
 
@@ -86,7 +86,7 @@ final class DebugDefinitions {
         }
         Map<String, @Nullable Object> inner = DebugTree.objectOf(otherwise);
         if (inner.isEmpty()) {
-            // Free values, as metadata: they stay as they are.
+            // Free-form values, such as metadata, are copied unchanged.
             return map;
         }
         map.forEach((key, value) -> fill(struct, inner, key, value));

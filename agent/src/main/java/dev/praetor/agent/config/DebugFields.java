@@ -9,12 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** Copies settings to the fields of {@code agent/self} that show them as they are, by the resource {@code debug-fields.txt}. Pure. */
+/** Copies settings that map directly to {@code agent/self} fields, as listed in {@code debug-fields.txt}. Pure. */
 final class DebugFields {
 
     private DebugFields() {}
 
-    /** Sets the fields of all settings that are given; the others keep their defaults. */
+    /** Copies the settings that are present. Other fields keep their defaults. */
     static void copy(Settings settings, DebugTree to) {
         KeyTable keys = KeyTable.load();
         for (String line : lines()) {

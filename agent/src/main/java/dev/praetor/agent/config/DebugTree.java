@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A JSON object that is filled field by field and written with sorted keys and without secrets. Used by one thread. */
+/** A mutable JSON object that is written with sorted keys and redacted secrets. Not thread-safe. */
 final class DebugTree {
 
-    /** Go's largest number, which stands for "no limit". */
+    /** Go's largest float64, which means "no limit". */
     private static final String UNLIMITED = "1.7976931348623157e+308";
 
     private final Map<String, @Nullable Object> fields;
@@ -27,7 +27,7 @@ final class DebugTree {
         this.fields = fields;
     }
 
-    /** The tree of a resource beside this class. */
+    /** Loads a tree from a resource in this package. */
     static DebugTree load(String resource) {
         try (InputStream in = DebugTree.class.getResourceAsStream(resource)) {
             if (in == null) {
@@ -39,7 +39,7 @@ final class DebugTree {
         }
     }
 
-    /** A copy that may be changed; empty for what is no object. */
+    /** Returns a mutable copy of an object, or an empty map for any other value. */
     static Map<String, @Nullable Object> objectOf(@Nullable Object tree) {
         Map<String, @Nullable Object> copy = new LinkedHashMap<>();
         if (tree instanceof Map<?, ?> map) {
@@ -55,7 +55,7 @@ final class DebugTree {
         return fields.get(name);
     }
 
-    /** Sets a field, {@code Section.Field} for one in an object. Its object must be there. */
+    /** Sets an existing field. Use {@code Section.Field} for a nested field. */
     void put(String path, @Nullable Object value) {
         Map<String, @Nullable Object> owner = fields;
         String[] names = path.split("\\.", -1);
@@ -69,7 +69,7 @@ final class DebugTree {
         owner.put(name, form(value));
     }
 
-    @SuppressWarnings("unchecked") // objectOf makes maps with text keys only
+    @SuppressWarnings("unchecked") // objectOf creates only maps with string keys
     private static Map<String, @Nullable Object> child(Map<String, @Nullable Object> owner, String name, String path) {
         if (owner.get(name) instanceof Map<?, ?> map) {
             return (Map<String, @Nullable Object>) map;
@@ -77,7 +77,7 @@ final class DebugTree {
         throw new IllegalArgumentException("DebugConfig has no object for " + path);
     }
 
-    /** As Consul shows it: durations as texts, a rate without a limit as Go's largest number. */
+    /** Converts a value as Consul does: durations to strings, and an unlimited rate to Go's largest float64. */
     static @Nullable Object form(@Nullable Object value) {
         return switch (value) {
             case Duration duration -> GoDuration.format(duration);

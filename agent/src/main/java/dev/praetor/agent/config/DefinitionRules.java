@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What services and checks of the configuration may say, in Consul's words and order (config.md 10.1). Used by one thread. */
+/** Validates configured services and checks, with Consul's messages and order (config.md 10.1). Not thread-safe. */
 final class DefinitionRules {
 
     private static final Set<String> PROXY_MODES = Set.of("", "direct", "transparent");
@@ -29,7 +29,7 @@ final class DefinitionRules {
         this.collected = collected;
     }
 
-    /** What is told together with other errors. */
+    /** Collects the errors that are reported together with other errors. */
     void collect() {
         settings.objects("checks").forEach(this::collectCheck);
         settings.objects("services").forEach(service -> collectService(service, false));
@@ -111,7 +111,7 @@ final class DefinitionRules {
         }
     }
 
-    /** What is told alone, after all else holds. */
+    /** Checks the rules that are reported individually, after all other validation has passed. */
     void check() throws ConfigException {
         for (Map<String, Object> tree : settings.objects("services")) {
             ServiceDefinition service = ConfiguredDefinitions.service(tree);

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Makes the settings of DNS and checks them (config.md sections 3 and 10.1). Used by one thread. */
+/** Builds and validates the DNS configuration (config.md sections 3 and 10.1). Not thread-safe. */
 final class DnsBuilder {
 
     private static final long UNSIGNED_32_BITS = 0xffff_ffffL;
 
-    /** First labels that have a meaning of their own below the domain. */
+    /** Labels that are reserved directly below the domain. */
     private static final List<String> RESERVED = List.of("service", "connect", "node", "query", "addr");
 
     private final Settings settings;
@@ -70,14 +70,14 @@ final class DnsBuilder {
         return List.copyOf(found);
     }
 
-    /** What is neither was refused by {@link CollectedRules}. */
+    /** {@link CollectedRules} rejects any other value. */
     private DnsConfig.RecursorStrategy strategy() {
         return settings.text("dns_config.recursor_strategy", "").equals("random")
                 ? DnsConfig.RecursorStrategy.RANDOM
                 : DnsConfig.RecursorStrategy.SEQUENTIAL;
     }
 
-    /** The times to live of services, in the order of the configuration; what is none goes to the collected errors. */
+    /** Parses the service TTLs and adds invalid values to the collected errors. */
     static Map<String, Duration> serviceTtls(Settings settings, List<String> collected) {
         Map<String, Duration> ttls = new TreeMap<>();
         Settings.mapOf(settings.find("dns_config.service_ttl")).forEach((service, value) -> {
@@ -92,12 +92,12 @@ final class DnsBuilder {
         return ttls;
     }
 
-    /** What is larger than 32 bits loses its higher ones, as in Consul. */
+    /** Truncates to 32 bits, as Consul does. */
     private long soa(String name, long otherwise) {
         return settings.number("dns_config.soa." + name, otherwise) & UNSIGNED_32_BITS;
     }
 
-    /** A second domain whose first label has a meaning of its own would hide names. */
+    /** Rejects an alternate domain that starts with a reserved label, because it would shadow other names. */
     static void checkAlternative(String domain, String datacenter) throws ConfigException {
         int dot = domain.indexOf('.');
         String first = dot < 0 ? "" : domain.substring(0, dot);

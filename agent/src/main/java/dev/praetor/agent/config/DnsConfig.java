@@ -5,27 +5,28 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The DNS server (config.md section 3). Where it listens is in {@link NetworkConfig#dns()}. All but the domains can be reloaded.
+ * DNS settings (config.md section 3). The listen addresses are in {@link NetworkConfig#dns()}. Everything except the
+ * domains is reloadable.
  *
- * @param domain as configured, with or without its last dot; default {@code consul.}
- * @param altDomain a second domain, likewise; empty for none
- * @param recursors servers to ask for names of other domains, in order: {@code host}, {@code host:port}, {@code [v6]:port}; without a
- *     port 53 is meant; host names are not resolved here
- * @param recursorStrategy in which order they are asked
- * @param recursorTimeout for one question to one of them; default 2 s; may be negative, which fails every question
- * @param allowStale whether any server may answer; default true
- * @param maxStale how old such an answer may be; default 10 years
- * @param nodeTtl of answers about nodes; default 0; only whole seconds reach the wire
- * @param serviceTtls of answers about services: the name, or a prefix with {@code *} behind it, of which the longest wins
- * @param onlyPassing whether instances with a warning are left out too; default false
- * @param aRecordLimit how many addresses an answer has at most; 0 for no limit; never negative
- * @param udpAnswerLimit how many records a truncated answer over UDP keeps at least; default 3; never negative
- * @param enableTruncate whether answers that were cut say so; default false
- * @param disableCompression whether names are written in full; default false
- * @param soa the numbers of the SOA record
- * @param nodeMetaTxt whether TXT records with the node's metadata go along with its address; default true
- * @param useCache whether answers come from the agent's cache; default false
- * @param cacheMaxAge how old they may be then; 0 for no limit
+ * @param domain with or without a trailing dot; default {@code consul.}
+ * @param altDomain an alternate domain, or empty
+ * @param recursors upstream servers for other domains, as {@code host}, {@code host:port} or {@code [v6]:port}; the
+ *     default port is 53, and host names are not resolved here
+ * @param recursorStrategy the order in which recursors are tried
+ * @param recursorTimeout the timeout per recursor; default 2 s; a negative value fails every query
+ * @param allowStale whether any server may respond; default true
+ * @param maxStale the maximum age of a stale result; default 10 years
+ * @param nodeTtl the TTL of node records, truncated to seconds; default 0
+ * @param serviceTtls TTLs by service name, or by prefix followed by {@code *}; the longest prefix wins
+ * @param onlyPassing whether to also exclude instances in the warning state; default false
+ * @param aRecordLimit the maximum number of addresses per response; 0 for no limit; never negative
+ * @param udpAnswerLimit the number of records kept in a truncated UDP response; default 3; never negative
+ * @param enableTruncate whether truncated responses set the TC flag; default false
+ * @param disableCompression whether to disable name compression; default false
+ * @param soa the SOA timers
+ * @param nodeMetaTxt whether to add node metadata as TXT records; default true
+ * @param useCache whether to use the agent cache; default false
+ * @param cacheMaxAge the maximum age of cached results; 0 for no limit
  */
 public record DnsConfig(
         String domain,
@@ -47,17 +48,17 @@ public record DnsConfig(
         boolean useCache,
         Duration cacheMaxAge) {
 
-    /** The order in which recursors are asked. */
+    /** The order in which recursors are tried. */
     public enum RecursorStrategy {
         /** As configured. */
         SEQUENTIAL,
 
-        /** Another for every question. */
+        /** Shuffled for each query. */
         RANDOM
     }
 
     /**
-     * The numbers of the SOA record, in seconds, unsigned 32 bits each.
+     * The SOA timers in seconds, as unsigned 32-bit values.
      *
      * @param refresh default 3600
      * @param retry default 600

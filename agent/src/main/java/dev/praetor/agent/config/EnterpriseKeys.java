@@ -2,7 +2,7 @@ package dev.praetor.agent.config;
 
 import java.util.List;
 
-/** Keys that mean something in Consul Enterprise only: they are named in a warning and have no effect (config.md, class X). Pure. */
+/** Warns about Consul Enterprise keys, which have no effect (config.md, class X). Pure. */
 final class EnterpriseKeys {
 
     /** In the order of the warnings. */

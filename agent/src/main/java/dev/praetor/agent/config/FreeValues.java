@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Values of a source whose keys are not known beforehand, and values as errors show them. JSON's numbers count as decimal, HCL's as written. Pure. */
+/**
+ * Normalizes free-form config values and formats values for error messages. JSON numbers are floats; HCL numbers keep
+ * their type. Pure.
+ */
 final class FreeValues {
 
     private FreeValues() {}
 
-    /** A number, {@code null} when the value is none. */
+    /** Returns the value as a number, or {@code null} if it is not numeric. */
     static @Nullable Number number(Object raw) {
         return raw instanceof JsonNumber number
                 ? (Number) number.doubleValue()
@@ -21,8 +24,8 @@ final class FreeValues {
     }
 
     /**
-     * The values of an object with any keys, as Consul keeps them: without nulls, numbers as {@link JsonNumber}. A value that is a list of one
-     * becomes that one, and so does everything inside it, but for what stands in longer lists or was an object in JSON.
+     * Normalizes a free-form object as Consul does: drops nulls and converts numbers to {@link JsonNumber}.
+     * Single-element lists are unwrapped recursively, except inside longer lists and JSON objects.
      */
     static Map<String, Object> map(Map<?, ?> fields) {
         Map<String, Object> out = new LinkedHashMap<>();

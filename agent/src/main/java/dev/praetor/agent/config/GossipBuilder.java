@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Makes the settings of gossip from settings that were checked before. Used by one thread. */
+/** Builds the gossip configuration from validated settings. Not thread-safe. */
 final class GossipBuilder {
 
     private static final Duration JOIN_INTERVAL = Duration.ofSeconds(30);
@@ -57,8 +57,9 @@ final class GossipBuilder {
     }
 
     /**
-     * A template may stand for several addresses; anything else is one, blanks included, as the settings of cloud providers have them. An empty text is
-     * none: it comes from {@code -retry-join="$VARIABLE"} where the variable is not set.
+     * Expands a join entry. A template may yield several addresses. Any other entry is kept whole, because cloud
+     * auto-join entries contain spaces. A blank entry, as from {@code -retry-join="$VARIABLE"} with an unset variable,
+     * is ignored.
      */
     private List<String> addresses(String given) {
         if (given.isBlank()) {

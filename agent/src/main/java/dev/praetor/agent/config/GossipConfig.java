@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How this agent finds other agents and notices when they fail (config.md sections 2, 4 and 6).
+ * Gossip settings for member discovery and failure detection (config.md sections 2, 4 and 6).
  *
- * @param encrypt the gossip key in Base64 as it was given; empty for none
- * @param verifyIncoming whether plain messages are refused where there is a key; default true
- * @param verifyOutgoing whether all messages are encrypted where there is a key; default true
- * @param keyringFiles whether keys are kept in the data directory; default true, dev false
- * @param rejoinAfterLeave whether an agent that left joins those it knew when it starts again; default false
+ * @param encrypt the Base64 gossip key, or empty
+ * @param verifyIncoming whether to reject unencrypted messages when a key is set; default true
+ * @param verifyOutgoing whether to encrypt all messages when a key is set; default true
+ * @param keyringFiles whether to persist keys in the data directory; default true, false in dev mode
+ * @param rejoinAfterLeave whether an agent that left rejoins known members on restart; default false
  */
 public record GossipConfig(
         Pool lan,
@@ -24,13 +24,13 @@ public record GossipConfig(
         boolean rejoinAfterLeave) {
 
     /**
-     * One pool.
+     * The settings of one pool.
      *
-     * @param reconnectTimeout how long a failed member is kept; zero for 72 h
-     * @param allowed from where members may come; empty for everywhere
-     * @param join whom to join when this agent starts, {@code host[:port]} each, with templates replaced
-     * @param joinInterval between two attempts; default 30 s
-     * @param joinAttempts after so many the process ends; 0 for never
+     * @param reconnectTimeout how long a failed member is retained; zero for 72 h
+     * @param allowed the networks that members may join from; empty for all
+     * @param join the {@code host[:port]} addresses to join at startup, with templates expanded
+     * @param joinInterval the delay between attempts; default 30 s
+     * @param joinAttempts the number of retries before the process exits; 0 for no limit
      */
     public record Pool(
             GossipTuning tuning,

@@ -9,18 +9,18 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Finds the address that others reach this machine at, when the configuration names none (config.md section 1). Immutable. */
+/** Detects the advertise address when none is configured (config.md section 1). Immutable. */
 public record HostAddresses(LocalHost machine) {
 
-    /** Asks the operating system. */
+    /** Reads the addresses from the operating system. */
     public static HostAddresses ofThisMachine() {
         return new HostAddresses(LocalHost.ofThisMachine());
     }
 
     /**
-     * The only private IPv4 address of this machine, for others to reach it.
+     * Returns this machine's only private IPv4 address.
      *
-     * @throws ConfigException when there is none or more than one
+     * @throws ConfigException if there is not exactly one
      */
     String onlyPrivate() throws ConfigException {
         List<String> found = texts(each -> isPrivate4(each) && !loopback(each));
@@ -54,7 +54,7 @@ public record HostAddresses(LocalHost machine) {
         return found.getFirst();
     }
 
-    /** Those of interfaces that are up. */
+    /** Returns the addresses of the interfaces that are up. */
     private List<InterfaceAddress> up() {
         return machine.addresses().stream()
                 .filter(each -> each.flags().contains(InterfaceFlag.UP))

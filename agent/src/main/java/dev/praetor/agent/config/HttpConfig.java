@@ -6,22 +6,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The HTTP API (config.md section 3). Where it listens is in {@link NetworkConfig}. {@code http_config} can be reloaded.
+ * HTTP API settings (config.md section 3). The listen addresses are in {@link NetworkConfig}. {@code http_config} is
+ * reloadable.
  *
- * @param responseHeaders added to every answer, names as configured
- * @param blockEndpoints prefixes of paths that are refused with 403, from {@code /v1/} on
- * @param allowWriteFrom networks that may write, CIDR; empty for all
+ * @param responseHeaders headers added to every response, with their names as configured
+ * @param blockEndpoints path prefixes, starting with {@code /v1/}, that return 403
+ * @param allowWriteFrom the CIDR ranges allowed to write; empty for all
  * @param maxHeaderBytes 0 for 1 MB
  * @param useCache whether {@code ?cached} is allowed
- * @param discoveryMaxStale how old stale answers may be; 0 for off
- * @param queryTimes how long blocking queries wait
- * @param kvMaxValueSize bytes; default 512 KiB
- * @param txnMaxRequestLength bytes; default 512 KiB
+ * @param discoveryMaxStale the maximum age of stale results; 0 to disable
+ * @param queryTimes the wait times of blocking queries
+ * @param kvMaxValueSize in bytes; default 512 KiB
+ * @param txnMaxRequestLength in bytes; default 512 KiB
  * @param maxConnectionsPerClient default 200; 0 for no limit
- * @param httpsHandshakeTimeout how long a client may take for a TLS handshake; default 5 s
- * @param unprintableFilter whether paths with unprintable characters are refused; default true
+ * @param httpsHandshakeTimeout default 5 s
+ * @param unprintableFilter whether to reject paths with unprintable characters; default true
  * @param translateWanAddresses default false
- * @param enableDebug whether profiling endpoints answer; dev only by default
+ * @param enableDebug whether the profiling endpoints are enabled; by default only in dev mode
  */
 public record HttpConfig(
         Map<String, String> responseHeaders,

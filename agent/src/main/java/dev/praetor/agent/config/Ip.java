@@ -2,7 +2,7 @@ package dev.praetor.agent.config;
 
 import io.netty.util.NetUtil;
 
-/** IP addresses as texts; host names are none. */
+/** Validates IP address literals. Host names are rejected. */
 final class Ip {
 
     private Ip() {}
@@ -24,7 +24,7 @@ final class Ip {
         return !decorated && NetUtil.isValidIpV6Address(text);
     }
 
-    /** Whether it is an address of version 4 in the form of version 6, as {@code ::ffff:1.2.3.4}. */
+    /** Returns whether the address is IPv4-mapped, such as {@code ::ffff:1.2.3.4}. */
     private static boolean isMapped(String text) {
         byte[] address = isColoned(text) ? NetUtil.createByteArrayFromIpAddressString(text) : null;
         if (address == null || address.length != 16 || address[10] != -1 || address[11] != -1) {
@@ -38,7 +38,7 @@ final class Ip {
         return true;
     }
 
-    /** Whether it stands for all addresses of the machine. */
+    /** Returns whether the address is the wildcard address. */
     static boolean isAny(String text) {
         return text.equals("0.0.0.0") || text.equals("::") || text.equals("[::]");
     }

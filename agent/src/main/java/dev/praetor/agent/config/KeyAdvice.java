@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Names the key that was meant by one that there is not: what an old key became, or the one that is spelt almost alike. Pure. */
+/** Suggests a replacement for an unknown key: its current name, or a key with a similar spelling. Pure. */
 final class KeyAdvice {
 
     /** Keys of earlier releases, by section and name. */
@@ -31,16 +31,16 @@ final class KeyAdvice {
             Map.entry("root.dogstatsd_tags", "telemetry.dogstatsd_tags"),
             Map.entry("root.http_api_response_headers", "http_config.response_headers"));
 
-    /** No key is longer; longer names are not compared. */
+    /** An upper bound on key length. Longer names are not compared. */
     private static final int LONGEST = 64;
 
     private KeyAdvice() {}
 
     /**
-     * The key that was meant; {@code null} when none is near.
+     * Returns the suggested key, or {@code null} if none is similar.
      *
-     * @param section of the unknown key
-     * @param known the keys of that section
+     * @param section the section of the unknown key
+     * @param known the valid keys of that section
      */
     static @Nullable String meant(String section, String name, Collection<String> known) {
         String former = FORMER.get(section + "." + name.toLowerCase(Locale.ROOT));
@@ -64,7 +64,7 @@ final class KeyAdvice {
         return name.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
     }
 
-    /** How many letters must be changed, added or removed. */
+    /** Returns the Levenshtein distance. */
     private static int distance(String one, String other) {
         List<Integer> row = new ArrayList<>();
         for (int at = 0; at <= other.length(); at++) {

@@ -17,14 +17,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** All keys that a configuration may have, from the resource {@code keys.txt}. Immutable after loading. */
+/** All valid config keys, loaded from {@code keys.txt}. Immutable after loading. */
 final class KeyTable {
 
     /**
-     * A key of a section.
+     * A key in a section.
      *
-     * @param name in its present spelling
-     * @param section the section of its object's keys, empty when it has none
+     * @param name the current name
+     * @param section the section that defines its nested keys, or empty
      */
     record Key(String name, Kind kind, String section) {}
 
@@ -34,7 +34,7 @@ final class KeyTable {
 
     private KeyTable() {}
 
-    /** The table, which is read once in a process. */
+    /** Returns the shared table. */
     static KeyTable load() {
         return ALL;
     }
@@ -87,7 +87,7 @@ final class KeyTable {
         return new Key(name, Kind.valueOf(kind.toUpperCase(Locale.ROOT)), "");
     }
 
-    /** The key of a name in any case; {@code null} when the section has no such key. */
+    /** Looks up a key, ignoring case. Returns {@code null} if the section has no such key. */
     @Nullable
     Key find(String section, String name) {
         Map<String, Key> keys = sections.get(section);
@@ -99,7 +99,7 @@ final class KeyTable {
         return sections.getOrDefault(section, Map.of()).keySet();
     }
 
-    /** The key of a dotted path below the root; {@code null} when there is none. */
+    /** Looks up a key by its dotted path from the root. Returns {@code null} if there is none. */
     @Nullable
     Key path(String path) {
         String section = "root";
@@ -114,7 +114,10 @@ final class KeyTable {
         return key;
     }
 
-    /** All keys that hold values, by dotted paths below a section; {@code []} stands behind lists and maps of objects. Their first names are the present ones. */
+    /**
+     * Returns the dotted paths of all leaf keys below a section, without aliases. Lists and maps of objects get the
+     * suffix {@code []}.
+     */
     List<String> paths(String section) {
         List<String> paths = new ArrayList<>();
         collect(section, "", new ArrayDeque<>(), paths);

@@ -8,32 +8,32 @@ enum Kind {
     UINT,
     FLOAT,
 
-    /** A text in the form of Go's durations. */
+    /** A Go duration string. */
     DURATION,
 
-    /** A list of texts. */
+    /** A list of strings. */
     STRINGS,
 
-    /** Text to text. */
+    /** A map of strings. */
     MAP,
 
-    /** Text to list of texts. */
+    /** A map of string lists. */
     LISTS,
 
-    /** Anything. */
+    /** A free-form object. */
     ANY,
 
-    /** A list of anything. */
+    /** A list of free-form objects. */
     ANYTHINGS,
     /** A list of config entries, kept as parsed. */
     ENTRIES,
 
-    /** An object with keys of its own. */
+    /** An object with known keys. */
     OBJECT,
 
     /** A list of such objects. */
     OBJECTS,
 
-    /** Text to such objects. */
+    /** A map of such objects. */
     OBJECT_MAP
 }

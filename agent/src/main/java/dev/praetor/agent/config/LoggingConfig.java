@@ -3,14 +3,14 @@ package dev.praetor.agent.config;
 import java.time.Duration;
 
 /**
- * Logs and the pid file (config.md section 6).
+ * Logging and PID file settings (config.md section 6).
  *
- * @param level as given; checked when the agent starts. Default INFO, dev DEBUG
- * @param json whether lines are JSON objects
- * @param file a file that gets the lines too, or a directory ending in a slash; empty for none
- * @param rotateBytes 0 for no limit of size
- * @param rotateDuration 0 for a day
- * @param rotateMaxFiles 0 keeps all, a negative number keeps none
+ * @param level validated at startup; default INFO, DEBUG in dev mode
+ * @param json whether to log JSON objects
+ * @param file an additional log file, or a directory with a trailing slash; empty for none
+ * @param rotateBytes 0 for no size limit
+ * @param rotateDuration 0 for one day
+ * @param rotateMaxFiles 0 keeps all files, a negative number keeps none
  * @param pidFile empty for none
  */
 public record LoggingConfig(

@@ -5,19 +5,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Puts decoded sources over each other: scalars are replaced, lists appended, objects merged key by key (config.md section 1). Pure. */
+/**
+ * Merges decoded sources: scalars are replaced, lists are appended and objects are merged by key (config.md section 1).
+ * Pure.
+ */
 final class Merge {
 
     private Merge() {}
 
-    /** A new tree: {@code later} over {@code earlier}. */
+    /** Returns a new tree in which {@code later} overrides {@code earlier}. */
     static Map<String, Object> of(Map<String, Object> earlier, Map<String, Object> later) {
         Map<String, Object> out = new LinkedHashMap<>(earlier);
         later.forEach((key, value) -> out.merge(key, value, Merge::values));
         return out;
     }
 
-    @SuppressWarnings("unchecked") // decoded sources have text keys
+    @SuppressWarnings("unchecked") // decoded sources have string keys
     private static Object values(Object earlier, Object later) {
         if (earlier instanceof Map<?, ?> one && later instanceof Map<?, ?> other) {
             return of((Map<String, Object>) one, (Map<String, Object>) other);
@@ -30,7 +33,7 @@ final class Merge {
         return later;
     }
 
-    /** Moves a source's single service and check behind its lists, so that they append over sources. */
+    /** Appends a source's {@code service} and {@code check} to its lists, so that they accumulate across sources. */
     static Map<String, Object> withSingles(Map<String, Object> source) {
         Map<String, Object> out = new LinkedHashMap<>(source);
         single(out, "service", "services");

@@ -12,7 +12,7 @@ final class MeshRules {
 
     private MeshRules() {}
 
-    /** Looked at with the first settings. */
+    /** Runs with the first validation rules. */
     static void checkEarly(Settings settings) throws ConfigException {
         if (settings.flag(FEDERATION, false) && !settings.flag("connect.enabled", true)) {
             throw new ConfigException("'" + FEDERATION + "=true' requires 'connect.enabled=true'");
@@ -42,7 +42,7 @@ final class MeshRules {
         }
     }
 
-    /** Looked at last. */
+    /** Runs after the other mesh rules. */
     static void checkProvider(Settings settings) throws ConfigException {
         String provider = settings.text("connect.ca_provider", "");
         if (!List.of("", "consul", "vault", "aws-pca").contains(provider)) {

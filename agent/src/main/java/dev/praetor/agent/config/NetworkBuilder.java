@@ -3,7 +3,10 @@ package dev.praetor.agent.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes addresses and ports: templates, defaults, detection, clashes (config.md sections 1, 2 and 10.1). Used by one thread. */
+/**
+ * Resolves addresses and ports: expands templates, applies defaults and detects conflicts (config.md sections 1, 2 and
+ * 10.1). Not thread-safe.
+ */
 final class NetworkBuilder {
 
     private static final int HIGHEST_PORT = 65_535;
@@ -36,7 +39,7 @@ final class NetworkBuilder {
     NetworkConfig build() throws ConfigException {
         NetworkConfig.Ports ports = ports();
         String bind = bind();
-        // Consul reads this one twice, and tells a fault in it twice.
+        // Consul reads this key twice, so it reports an error in it twice.
         single("advertise_addr");
         String serfLan = single("serf_lan");
         String serfWan = single("serf_wan");
@@ -225,7 +228,7 @@ final class NetworkBuilder {
         return addresses.isEmpty() && !key.equals("client_addr") ? otherwise : List.copyOf(addresses);
     }
 
-    /** Two listeners at one place. */
+    /** Rejects listeners that share an address and port. */
     static void checkClashes(NetworkConfig network) throws ConfigException {
         NetworkConfig.Ports ports = network.ports();
         List<String> used = new ArrayList<>();

@@ -5,20 +5,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where this agent listens and how others reach it (config.md section 2). Addresses are IPs.
+ * The agent's listen and advertise addresses, all IP addresses (config.md section 2).
  *
- * @param bind for the cluster; default 0.0.0.0, dev 127.0.0.1
- * @param advertise default the bind address, or the host's only private one
- * @param advertiseWan default the advertised one
- * @param serfLan where gossip of the datacenter listens; default the bind address
- * @param serfWan where gossip between datacenters listens; default the bind address
- * @param client bases of HTTP, gRPC and DNS; default 127.0.0.1
- * @param http where HTTP is served, {@code unix://…} for sockets; empty for nowhere
- * @param https where HTTPS is served
- * @param dns where DNS is served
- * @param grpc where gRPC is served, also on sockets
- * @param grpcTls where gRPC over TLS is served, likewise
- * @param ports -1 stands for off
+ * @param bind the address for cluster traffic; default 0.0.0.0, 127.0.0.1 in dev mode
+ * @param advertise defaults to the bind address, or to the host's only private address
+ * @param advertiseWan defaults to the advertise address
+ * @param serfLan the LAN gossip address; defaults to the bind address
+ * @param serfWan the WAN gossip address; defaults to the bind address
+ * @param client the default addresses for HTTP, gRPC and DNS; default 127.0.0.1
+ * @param http the HTTP addresses, with {@code unix://…} for sockets; empty if disabled
+ * @param https the HTTPS addresses
+ * @param dns the DNS addresses
+ * @param grpc the gRPC addresses or sockets
+ * @param grpcTls the gRPC TLS addresses or sockets
+ * @param ports -1 disables a port
  */
 public record NetworkConfig(
         String bind,
@@ -34,10 +34,10 @@ public record NetworkConfig(
         List<String> grpcTls,
         Ports ports) {
 
-    /** Port numbers; -1 for off. */
+    /** Port numbers; -1 disables a port. */
     public record Ports(int http, int https, int grpc, int grpcTls, int dns, int serfLan, int serfWan, int server) {}
 
-    /** The same with plain HTTP at another port; 0 takes one that is free, which a configuration cannot ask for. */
+    /** Returns a copy with another HTTP port. Unlike in a config file, 0 selects a free port. */
     NetworkConfig withHttpPort(int port) {
         Ports changed = new Ports(
                 port,
@@ -53,7 +53,7 @@ public record NetworkConfig(
     }
 
     /**
-     * Tagged addresses: those derived from what is advertised over the configured ones.
+     * Returns the tagged addresses. Those derived from the advertise addresses override configured values.
      *
      * @param configured {@code tagged_addresses}
      */

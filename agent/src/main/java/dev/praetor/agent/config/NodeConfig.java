@@ -6,20 +6,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who this agent is (config.md section 2).
+ * The node's identity and role (config.md section 2).
  *
- * @param datacenter lower case; default {@code dc1}
- * @param primaryDatacenter default the datacenter
- * @param name default the host's name
- * @param id the configured UUID in lower case; empty to take the one in the data directory or to make one
- * @param idOfHost whether a new ID is made from what the machine calls itself, and not at random; default false
+ * @param datacenter lowercase; default {@code dc1}
+ * @param primaryDatacenter defaults to the datacenter
+ * @param name defaults to the host name
+ * @param id the configured lowercase UUID; if empty, it is read from the data directory or generated
+ * @param idOfHost whether a new ID is derived from the host ID instead of random; default false
  * @param meta at most 64 pairs
- * @param taggedAddresses configured ones with those derived from the advertised addresses over them
+ * @param taggedAddresses the configured addresses, overridden by those derived from the advertise addresses
  * @param dataDirectory {@code null} for a dev agent, which keeps everything in memory
  * @param devMode whether {@code -dev} was given
- * @param server whether it is a server
- * @param bootstrap whether it may be the first server alone
- * @param bootstrapExpect how many servers begin together; 0 for none
+ * @param server whether the agent is a server
+ * @param bootstrap whether the server may bootstrap a cluster on its own
+ * @param bootstrapExpect the number of servers that bootstrap together; 0 if unset
  */
 public record NodeConfig(
         String datacenter,
@@ -36,7 +36,7 @@ public record NodeConfig(
         boolean bootstrap,
         int bootstrapExpect) {
 
-    /** What it is in texts and in names of loggers: {@code server} or {@code client}. */
+    /** Returns {@code server} or {@code client}, for messages and logger names. */
     public String role() {
         return server ? "server" : "client";
     }

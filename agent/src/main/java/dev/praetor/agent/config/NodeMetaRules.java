@@ -3,7 +3,7 @@ package dev.praetor.agent.config;
 import dev.praetor.agent.local.MetadataRules;
 import java.util.Map;
 
-/** What a node's metadata may be (config.md 10.1, node_meta). */
+/** Validates node metadata (config.md 10.1, node_meta). */
 final class NodeMetaRules {
 
     private NodeMetaRules() {}

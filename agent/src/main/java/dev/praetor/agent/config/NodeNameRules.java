@@ -2,7 +2,7 @@ package dev.praetor.agent.config;
 
 import java.util.List;
 
-/** Warns of names that DNS or certificates cannot carry (config.md 10.3). */
+/** Warns about names that are invalid in DNS or certificates (config.md 10.3). */
 final class NodeNameRules {
 
     private static final int LONGEST_LABEL = 63;

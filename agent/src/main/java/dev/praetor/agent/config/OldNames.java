@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Moves values of deprecated keys to their new places, with a warning each; the new key wins (config.md 4.1). Pure. */
+/**
+ * Maps deprecated keys to their replacements and warns about each. If both are set, the new key wins (config.md 4.1).
+ * Pure.
+ */
 final class OldNames {
 
     /** In the order of the warnings. */
@@ -46,12 +49,15 @@ final class OldNames {
         {"ui", "ui_config.enabled"}, {"ui_dir", "ui_config.dir"}, {"ui_content_path", "ui_config.content_path"},
     };
 
-    /** Lists, which are joined. */
+    /** Keys whose lists are concatenated. */
     private static final Set<String> LISTS = Set.of("start_join", "start_join_wan");
 
     private OldNames() {}
 
-    /** The tree with all values in their new places. The old keys stay beside: what is refused is refused under the name that was given. */
+    /**
+     * Returns the tree with values copied to their current keys. The old keys remain, so that errors can use the name
+     * the user wrote.
+     */
     static Map<String, Object> replace(Map<String, Object> tree, List<String> warnings) {
         Map<String, Object> out = new LinkedHashMap<>(tree);
         for (String[] name : NAMES) {
@@ -84,7 +90,7 @@ final class OldNames {
                 .anyMatch(name -> key.equals(name[0]) || key.startsWith(name[0] + "."));
     }
 
-    /** Keys without a new place; told before all others. */
+    /** Warns about deprecated keys that have no replacement. These warnings come first. */
     static void warnOfDead(Settings settings, List<String> warnings) {
         for (Object sink : Settings.mapOf(settings.find("audit.sink")).values()) {
             if (Settings.mapOf(sink).containsKey("name")) {
@@ -96,7 +102,7 @@ final class OldNames {
         }
     }
 
-    /** Those of the web UI, which are told later than the others. */
+    /** Warns about deprecated UI keys. These warnings come after the others. */
     static void warnOfUi(Settings settings, List<String> warnings) {
         for (String[] name : UI_NAMES) {
             if (settings.has(name[0])) {
@@ -109,7 +115,7 @@ final class OldNames {
         return new Settings(tree).find(path);
     }
 
-    /** The deprecated key alone took the deprecated names of versions too. */
+    /** Only the deprecated key accepts the deprecated version names. */
     private static @Nullable Object version(Map<String, Object> tree, List<String> warnings) {
         Object value = tree.get("tls_min_version");
         TlsVersion known = value instanceof String text ? TlsVersion.ofOldName(text) : null;

@@ -1,22 +1,22 @@
 package dev.praetor.agent.config;
 
 /**
- * How many requests a server takes from all clients together ({@code limits.request_limits}; config.md section 3). Can be reloaded.
+ * A server's global rate limits ({@code limits.request_limits}; config.md section 3). Reloadable.
  *
- * @param readRate reads a second; infinite for no limit, which is the default
- * @param writeRate writes a second; likewise
+ * @param readRate reads per second; infinite, the default, for no limit
+ * @param writeRate writes per second; infinite, the default, for no limit
  */
 public record RequestLimits(Mode mode, double readRate, double writeRate) {
 
-    /** What happens to a request beyond a rate. */
+    /** How requests over the limit are handled. */
     public enum Mode {
-        /** Nothing is counted. The default. */
+        /** No limit is applied. This is the default. */
         DISABLED,
 
-        /** It is served, and the log says so. */
+        /** They are served and logged. */
         PERMISSIVE,
 
-        /** It is refused. */
+        /** They are rejected. */
         ENFORCING
     }
 }

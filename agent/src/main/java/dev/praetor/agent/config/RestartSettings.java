@@ -43,7 +43,7 @@ public final class RestartSettings {
             "ui_config",
             "watches");
 
-    /** Keys below those that need a restart anyway. */
+    /** Keys nested in reloadable keys that still need a restart. */
     private static final Set<String> EXCEPTIONS =
             Set.of("acl.tokens.initial_management", "ui_config.content_path", "ui_config.enabled");
 

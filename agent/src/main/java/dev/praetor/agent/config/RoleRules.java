@@ -5,10 +5,13 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 
-/** Checks settings that only servers or only clients may have, and limits of the machine. Runs last (config.md 10.1, auto_*). Used by one thread. */
+/**
+ * Validates server-only and client-only settings, and system limits. Runs last (config.md 10.1, auto_*). Not
+ * thread-safe.
+ */
 final class RoleRules {
 
-    /** Files of an agent beside its clients' connections. */
+    /** File descriptors that an agent needs besides client connections. */
     private static final int OTHER_FILES = 20;
 
     private final Settings settings;

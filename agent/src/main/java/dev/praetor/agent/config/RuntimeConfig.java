@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The configuration that an agent runs with: checked, complete, with units in types. Immutable.
+ * The agent's validated, fully resolved configuration. Immutable.
  *
- * @param services definitions of services, in the form of configuration files
- * @param checks definitions of checks, likewise
- * @param watches likewise; their parameters are free
- * @param settings everything that was given, for what has no typed place yet
- * @param warnings for the log, in order
- * @param unbuilt one line for each given setting that has no effect yet
+ * @param services service definitions in config file format
+ * @param checks check definitions in config file format
+ * @param watches watch definitions, with free-form parameters
+ * @param settings all raw settings, including those without a typed field
+ * @param warnings warnings to log, in order
+ * @param unbuilt one message for each setting that is set but not implemented
  */
 public record RuntimeConfig(
         NodeConfig node,
@@ -38,7 +38,7 @@ public record RuntimeConfig(
         List<String> warnings,
         List<String> unbuilt) {
 
-    /** The same with plain HTTP at another port; 0 takes one that is free, which a configuration cannot ask for. */
+    /** Returns a copy with another HTTP port. Unlike in a config file, 0 selects a free port. */
     public RuntimeConfig withHttpPort(int port) {
         return new RuntimeConfig(
                 node,

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces secrets in what an agent tells of its configuration by {@code hidden}: values whose names say that they are secret, those within texts
- * ({@code secret_access_key=…}, {@code ?token=…}, {@code X-Consul-Token: …}) and passwords in addresses. Consul hides names with key, token or secret in
- * them; passwords and headers are hidden here as well. Pure.
+ * Replaces secrets in the reported configuration with {@code hidden}: values with secret-looking names, secrets inside
+ * strings ({@code secret_access_key=…}, {@code ?token=…}, {@code X-Consul-Token: …}) and passwords in URLs. Consul
+ * redacts names that contain key, token or secret; this class also redacts passwords and headers. Pure.
  */
 final class Secrets {
 
@@ -21,11 +21,11 @@ final class Secrets {
 
     private static final String WORDS = "key|token|secret|passw|passphrase|credential";
 
-    /** {@code name=value} or {@code name: value} with a secret name, up to the next blank, quote or separator of a query. */
+    /** {@code name=value} or {@code name: value} with a secret name, up to the next whitespace, quote or ampersand. */
     private static final Pattern ASSIGNED =
             Pattern.compile("(?i)([\\w.-]{0,64}(?:" + WORDS + ")[\\w.-]{0,64}(?:=|:\\s?))([^\\s&\"']+)");
 
-    /** {@code Authorization: Bearer …} to the end of the text. */
+    /** {@code Authorization: Bearer …} to the end of the string. */
     private static final Pattern AUTHORIZATION = Pattern.compile("(?i)(authorization:\\s?)(.+)", Pattern.DOTALL);
 
     /** {@code //user:password@}. */
@@ -33,16 +33,16 @@ final class Secrets {
 
     private static final Pattern SECRET_OPTION = Pattern.compile("(?i)--?[\\w-]*(?:" + WORDS + ")[\\w-]*");
 
-    /** Each secret name has one of these in it, in any case. */
+    /** Substrings that mark a name as secret, ignoring case. */
     private static final List<String> SIGNS = List.of((WORDS + "|authorization|cookie").split("\\|", -1));
 
-    /** Names with such a word in them that hold no secret. */
+    /** Names that contain such a substring but are not secret. */
     private static final Set<String> PLAIN =
             Set.of("tokenlocality", "introtokenfile", "privatekeytype", "privatekeybits", "aclenablekeylistpolicy");
 
     private Secrets() {}
 
-    /** A copy of a tree without its secrets. */
+    /** Returns a redacted copy of a tree. */
     static Map<String, @Nullable Object> hide(Map<String, @Nullable Object> tree) {
         Map<String, @Nullable Object> out = new LinkedHashMap<>();
         tree.forEach((name, value) -> out.put(name, hide(isSecret(name), value)));
@@ -72,16 +72,16 @@ final class Secrets {
         boolean next = false;
         for (Object each : list) {
             out.add(hide(secret || next, each));
-            // A command's option may have its value behind it: "--password", "x".
+            // An option's value may be the next argument: "--password", "x".
             next = each instanceof String text && SECRET_OPTION.matcher(text).matches();
         }
         return out;
     }
 
-    /** A text without the secrets in it. */
+    /** Redacts the secrets in a string. */
     static String hide(String text) {
         String hidden = replace(ADDRESS, text);
-        // The patterns take much longer than this look, and hardly any text needs them.
+        // The substring test is much faster than the patterns, and few strings pass it.
         return hasSign(hidden) ? replace(ASSIGNED, replace(AUTHORIZATION, hidden)) : hidden;
     }
 

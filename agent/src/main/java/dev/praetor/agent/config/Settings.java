@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The merged configuration by dotted paths. Each getter takes the default for a setting that is not given. Kinds were checked when the sources were decoded.
- * Immutable.
+ * The merged configuration, accessed by dotted path. Each getter takes the default for an absent setting. Types were
+ * validated during decoding. Immutable.
  */
 public final class Settings {
 
@@ -57,7 +57,7 @@ public final class Settings {
         return find(path) instanceof Double number ? number : otherwise;
     }
 
-    /** A duration. A text that is none counts as zero: it is refused by {@link CollectedRules}. */
+    /** Returns a duration, or zero if the value is invalid, which {@link CollectedRules} reports. */
     public Duration duration(String path, Duration otherwise) {
         if (!(find(path) instanceof String text)) {
             return otherwise;
@@ -75,7 +75,7 @@ public final class Settings {
                 : List.of();
     }
 
-    /** Text to text, sorted. */
+    /** Returns a sorted string map. */
     public Map<String, String> pairs(String path) {
         Map<String, String> pairs = new TreeMap<>();
         if (find(path) instanceof Map<?, ?> map) {
@@ -85,7 +85,7 @@ public final class Settings {
     }
 
     /** The objects of a list, as decoded. */
-    @SuppressWarnings("unchecked") // decoded sources have text keys
+    @SuppressWarnings("unchecked") // decoded sources have string keys
     public List<Map<String, Object>> objects(String path) {
         if (!(find(path) instanceof List<?> list)) {
             return List.of();
@@ -93,8 +93,8 @@ public final class Settings {
         return list.stream().map(each -> (Map<String, Object>) each).toList();
     }
 
-    /** A decoded object; empty for what is none. */
-    @SuppressWarnings("unchecked") // decoded sources have text keys
+    /** Returns a decoded object, or an empty map for any other value. */
+    @SuppressWarnings("unchecked") // decoded sources have string keys
     static Map<String, Object> mapOf(@Nullable Object value) {
         return value instanceof Map<?, ?> map ? (Map<String, Object>) map : Map.of();
     }

@@ -1,9 +1,9 @@
 package dev.praetor.agent.config;
 
 /**
- * What signals do (config.md section 2).
+ * Signal handling (config.md section 2).
  *
- * @param leaveOnTerminate whether SIGTERM leaves the cluster; default on clients only
- * @param skipLeaveOnInterrupt whether SIGINT does not; default on servers and dev
+ * @param leaveOnTerminate whether SIGTERM triggers a graceful leave; by default only on clients
+ * @param skipLeaveOnInterrupt whether SIGINT skips the graceful leave; by default on servers and in dev mode
  */
 public record ShutdownConfig(boolean leaveOnTerminate, boolean skipLeaveOnInterrupt) {}

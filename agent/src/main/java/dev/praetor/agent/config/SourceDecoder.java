@@ -11,12 +11,13 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one source against the table of keys and brings it to one form: present names of keys, {@code Long} for whole numbers, {@code Double} for
- * others, no nulls. Collects all that is wrong, in the words of config.md section 1. Used by one thread.
+ * Validates one source against the key table and normalizes it: current key names, {@code Long} for integers,
+ * {@code Double} for other numbers, and no nulls. Collects all errors, with the messages from config.md section 1. Not
+ * thread-safe.
  */
 final class SourceDecoder {
 
-    /** Blocks that HCL files may repeat, as people do who have several, and the list that they then stand for. */
+    /** Blocks that HCL files may repeat, and the list that each then maps to. */
     private static final Map<String, String> PLURALS = Map.of("service", "services", "check", "checks");
 
     private final KeyTable table;
@@ -31,8 +32,8 @@ final class SourceDecoder {
     /**
      * Decodes a source.
      *
-     * @param source its name in the error
-     * @param tree a parsed text, JSON or HCL; {@code null} for none
+     * @param source its name, for error messages
+     * @param tree the parsed JSON or HCL; {@code null} if empty
      */
     static Map<String, Object> decode(KeyTable table, String source, @Nullable Object tree) throws ConfigException {
         if (tree == null) {
@@ -124,7 +125,7 @@ final class SourceDecoder {
         }
     }
 
-    /** Errors name keys in their present spelling; only unknown ones stand as they were written. */
+    /** Errors use a key's current name. Only unknown keys appear as written. */
     private static String below(String path, String name) {
         return path.isEmpty() ? name : path + "." + name;
     }
@@ -148,13 +149,13 @@ final class SourceDecoder {
         };
     }
 
-    /** A list of one stands for that one wherever no list is wanted. */
+    /** Unwraps a single-element list where no list is expected. */
     private static Object single(Object raw) {
         Object only = raw instanceof List<?> list && list.size() == 1 ? list.getFirst() : raw;
         return only == null ? raw : only;
     }
 
-    /** The value of a single key may even be in a list in a list. */
+    /** A scalar may be wrapped in two single-element lists. */
     private static Object scalar(Object raw) {
         return single(single(raw));
     }
@@ -237,7 +238,7 @@ final class SourceDecoder {
         return number.longValue();
     }
 
-    /** An object with any keys. */
+    /** Decodes a free-form object. */
     private @Nullable Object free(Object raw, String path, UnaryOperator<Map<?, ?>> form) {
         return single(raw) instanceof Map<?, ?> fields ? form.apply(fields) : notMap(path, single(raw));
     }

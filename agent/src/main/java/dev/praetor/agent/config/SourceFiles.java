@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Reads configuration files and fragments (config.md section 1, first table). Used by one thread. */
+/** Reads config files and fragments (config.md section 1, first table). Not thread-safe. */
 final class SourceFiles {
 
     private final KeyTable table;
@@ -31,7 +31,7 @@ final class SourceFiles {
         this.warnings = warnings;
     }
 
-    /** The sources of a file or a directory, in order. */
+    /** Reads a file, or the files of a directory in order. */
     List<Map<String, Object>> read(String path) throws ConfigException {
         Path given = Path.of(path);
         if (path.isEmpty()) {
@@ -79,7 +79,7 @@ final class SourceFiles {
         return !format.isEmpty() || hasExtension(name, ".json") || hasExtension(name, ".hcl");
     }
 
-    /** In any case: some systems write file names in capitals. */
+    /** Ignores case, because some systems use uppercase file names. */
     private static boolean hasExtension(String name, String extension) {
         return name.toLowerCase(Locale.ROOT).endsWith(extension);
     }
@@ -98,7 +98,7 @@ final class SourceFiles {
         return parse(name, text, json);
     }
 
-    /** A source from its text. */
+    /** Parses and decodes one source. */
     Map<String, Object> parse(String name, byte[] text, boolean json) throws ConfigException {
         List<RepeatedKey> repeated = new ArrayList<>();
         Object tree;

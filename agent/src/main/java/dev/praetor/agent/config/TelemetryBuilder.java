@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the settings of metrics; faulty filters give warnings and are left out (config.md sections 6 and 10.3). Used by one thread. */
+/**
+ * Builds the telemetry configuration. Invalid filters are skipped with a warning (config.md sections 6 and 10.3). Not
+ * thread-safe.
+ */
 final class TelemetryBuilder {
 
     private final Settings settings;

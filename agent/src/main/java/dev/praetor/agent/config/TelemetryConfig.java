@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Metrics (config.md section 6, metrics.md section 1).
+ * Telemetry settings (config.md section 6, metrics.md section 1).
  *
- * @param prefix before every name; default {@code consul}
- * @param disableHostname whether gauges do not carry the host's name
- * @param filterDefault whether what no filter names is kept; default true
+ * @param prefix the metric name prefix; default {@code consul}
+ * @param disableHostname whether to omit the host name from gauges
+ * @param filterDefault whether to emit metrics that match no filter; default true
  * @param prefixFilter {@code +prefix} or {@code -prefix}
- * @param prometheusRetention 0 for no Prometheus form
+ * @param prometheusRetention 0 disables the Prometheus format
  */
 public record TelemetryConfig(
         String prefix,

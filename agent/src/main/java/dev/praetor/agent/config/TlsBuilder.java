@@ -5,10 +5,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** Makes the settings of TLS, each listener's over the defaults, and checks what can be checked without files (config.md sections 4 and 10.1). Used by one thread. */
+/**
+ * Builds each listener's TLS settings on top of the defaults, and validates them without reading files (config.md
+ * sections 4 and 10.1). Not thread-safe.
+ */
 final class TlsBuilder {
 
-    /** What may be configured: suites of TLS 1.2 with forward secrecy. */
+    /** The configurable cipher suites: TLS 1.2 suites with forward secrecy. */
     private static final Set<String> SUITES = Set.of(
             "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA",
             "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA",
@@ -24,13 +27,15 @@ final class TlsBuilder {
     private final Settings settings;
     private final List<String> collected;
 
-    /** Makes it; {@code collected} takes the errors that are told together. */
+    /**
+     * @param collected receives the errors that are reported together
+     */
     TlsBuilder(Settings settings, List<String> collected) {
         this.settings = settings;
         this.collected = collected;
     }
 
-    /** What is wrong goes to the collected errors. */
+    /** Builds the configuration and adds any errors to the collected errors. */
     TlsConfig build() {
         version("tls.defaults", TlsVersion.TLS_1_2);
         suites("tls.defaults", TlsVersion.TLS_1_2);
@@ -42,7 +47,7 @@ final class TlsBuilder {
                 settings.flag("enable_agent_tls_for_checks", false));
     }
 
-    /** Keys that mean something in other sections only. */
+    /** Rejects keys that are in the wrong stanza. */
     static void checkPlaces(Settings settings) throws ConfigException {
         if (settings.has("tls.grpc.verify_outgoing")) {
             throw new ConfigException("verify_outgoing is not valid in the tls.grpc stanza");
@@ -88,7 +93,9 @@ final class TlsBuilder {
                 grpc && settings.flag("tls.grpc.use_auto_cert", false));
     }
 
-    /** Whether {@code verify_incoming} stands only in its deprecated place, which never reached gRPC. */
+    /**
+     * Returns whether {@code verify_incoming} is set only by its deprecated top-level key, which never applied to gRPC.
+     */
     private boolean onlyFlat() {
         return settings.has("verify_incoming") && !settings.has("tls.grpc.verify_incoming");
     }

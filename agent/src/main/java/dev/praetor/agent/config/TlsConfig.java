@@ -3,29 +3,30 @@ package dev.praetor.agent.config;
 import java.util.List;
 
 /**
- * Certificates of this agent, and which certificates of others it accepts (config.md section 4). The files are read when the agent starts and at each reload.
+ * The agent's certificates and verification settings (config.md section 4). The files are read at startup and on each
+ * reload.
  *
- * @param internalRpc the port of servers, both directions, and what checks present and trust when {@code forChecks}
+ * @param internalRpc incoming and outgoing RPC, and checks if {@code forChecks} is set
  * @param https the HTTPS listener
  * @param grpc the gRPC listeners
- * @param serverName what this node calls itself to others; empty for the node's name
- * @param forChecks {@code enable_agent_tls_for_checks}: checks present the certificate of {@code internalRpc} and trust its authorities
+ * @param serverName this node's TLS server name; empty for the node name
+ * @param forChecks {@code enable_agent_tls_for_checks}: checks use the certificate and CAs of {@code internalRpc}
  */
 public record TlsConfig(Listener internalRpc, Listener https, Listener grpc, String serverName, boolean forChecks) {
 
     /**
-     * TLS of one listener; what it does not set itself it has from {@code tls.defaults}.
+     * One listener's TLS settings. Unset values come from {@code tls.defaults}.
      *
-     * @param caFile PEM file of trusted authorities; empty for none
-     * @param caPath directory of such files; empty for none
-     * @param certificateFile PEM file with the own chain; empty for none
-     * @param keyFile PEM file with its key; empty for none
-     * @param minimumVersion the lowest version that is spoken; default TLS 1.2
-     * @param cipherSuites names as in the configuration, all of TLS 1.2; empty for the default ones
-     * @param verifyIncoming whether clients must present a certificate of a trusted authority
-     * @param verifyOutgoing whether servers that are called must
-     * @param verifyServerHostname whether such a certificate must name a server of its datacenter; RPC only
-     * @param useAutoCert whether certificates of auto-encryption are served; gRPC only
+     * @param caFile a PEM file of trusted CAs, or empty
+     * @param caPath a directory of such files, or empty
+     * @param certificateFile a PEM file with the certificate chain, or empty
+     * @param keyFile a PEM file with the private key, or empty
+     * @param minimumVersion default TLS 1.2
+     * @param cipherSuites TLS 1.2 cipher suite names; empty for the defaults
+     * @param verifyIncoming whether clients must present a certificate from a trusted CA
+     * @param verifyOutgoing whether servers must present a certificate from a trusted CA
+     * @param verifyServerHostname whether that certificate must name a server of its datacenter; RPC only
+     * @param useAutoCert whether to serve auto-encrypt certificates; gRPC only
      */
     public record Listener(
             String caFile,

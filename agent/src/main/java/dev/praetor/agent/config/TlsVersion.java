@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A version of TLS as configurations name it. */
+/** A TLS version in the configuration. */
 public enum TlsVersion {
-    /** The lowest that the platform thinks safe. */
+    /** The lowest version that the platform considers secure. */
     TLS_AUTO("TLS_AUTO", "TLSv1.2", ""),
     TLS_1_0("TLSv1_0", "TLSv1", "tls10"),
     TLS_1_1("TLSv1_1", "TLSv1.1", "tls11"),
@@ -23,12 +23,12 @@ public enum TlsVersion {
         this.old = old;
     }
 
-    /** The name in configurations: {@code TLSv1_2}. */
+    /** Returns the config name, such as {@code TLSv1_2}. */
     public String word() {
         return word;
     }
 
-    /** The names of the JDK for this version and all above it: {@code TLSv1.2}, {@code TLSv1.3}. */
+    /** Returns the JDK names of this version and all later versions. */
     public List<String> protocolsFromHere() {
         return Arrays.stream(values())
                 .filter(each -> each != TLS_AUTO && each.protocol.compareTo(protocol) >= 0)
@@ -36,7 +36,7 @@ public enum TlsVersion {
                 .toList();
     }
 
-    /** The version of a name; {@code null} when there is none. */
+    /** Returns the version with the given name, or {@code null}. */
     static @Nullable TlsVersion of(String word) {
         return Arrays.stream(values())
                 .filter(each -> each.word.equals(word))
@@ -44,7 +44,7 @@ public enum TlsVersion {
                 .orElse(null);
     }
 
-    /** The version of a name that was in use before, {@code tls12}; {@code null} when there is none. */
+    /** Returns the version with the given deprecated name, such as {@code tls12}, or {@code null}. */
     static @Nullable TlsVersion ofOldName(String word) {
         return Arrays.stream(values())
                 .filter(each -> !each.old.isEmpty() && each.old.equals(word))
@@ -52,7 +52,7 @@ public enum TlsVersion {
                 .orElse(null);
     }
 
-    /** All names, as errors list them. */
+    /** Lists all names, for error messages. */
     static String words() {
         return "["
                 + String.join(

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Makes the settings of the web UI (config.md section 3). Used by one thread. */
+/** Builds the web UI configuration (config.md section 3). Not thread-safe. */
 final class UiBuilder {
 
     private final Settings settings;

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The web UI (config.md section 3).
+ * Web UI settings (config.md section 3).
  *
- * @param enabled whether the built-in one is served; default false, dev true
- * @param directory with files to serve in place of the built-in ones; empty for none
- * @param contentPath where it is served, with both slashes; default {@code /ui/}
- * @param metricsProvider the UI's plug-in for metrics; empty for none
- * @param metricsProviderFiles scripts that the UI loads for it
- * @param metricsProviderOptions a JSON object as text; empty for none
+ * @param enabled whether to serve the built-in UI; default false, true in dev mode
+ * @param directory a directory to serve instead of the built-in UI, or empty
+ * @param contentPath the URL path, with leading and trailing slashes; default {@code /ui/}
+ * @param metricsProvider the UI's metrics provider, or empty
+ * @param metricsProviderFiles scripts that the UI loads for the provider
+ * @param metricsProviderOptions a JSON object, or empty
  * @param metricsProxy the metrics server that the agent forwards the UI's queries to
  * @param dashboardUrlTemplates links by name
  */
@@ -27,21 +27,21 @@ public record UiConfig(
 
     static final String DEFAULT_PATH = "/ui/";
 
-    /** Whether there is a page at all: one of the user's own needs no further setting. */
+    /** Returns whether a UI is served. Setting a directory is enough to enable it. */
     public boolean isServed() {
         return enabled || !directory.isEmpty();
     }
 
     /**
-     * Where the page truly is: requests have no empty parts in their paths, and all unknown paths would be the page's if it had the root (Consul then redirects
-     * without end).
+     * Returns the effective URL path. Empty segments are removed, as they are in requests. The root is replaced by the
+     * default, because the UI would capture all unknown paths (Consul redirects in a loop).
      */
     public String address() {
         String path = contentPath.replaceAll("/{2,}", "/");
         return path.equals("/") ? DEFAULT_PATH : path;
     }
 
-    /** What is in force after a reload to another configuration: whether there is a page, and where, stays as it was (config.md section 9). */
+    /** Returns the settings after a reload, which cannot enable, disable or move the UI (config.md section 9). */
     public UiConfig reloadedTo(UiConfig changed) {
         return new UiConfig(
                 isServed(),
@@ -55,14 +55,13 @@ public record UiConfig(
     }
 
     /**
-     * A proxy for the UI's questions for metrics.
+     * The proxy for the UI's metrics queries.
      *
-     * @param baseUrl empty for no proxy
-     * @param pathAllowlist paths that may be asked
-     * @param addHeaders set on every request that is passed on
+     * @param baseUrl empty to disable the proxy
+     * @param pathAllowlist the allowed paths
+     * @param addHeaders headers set on every forwarded request
      */
     public record MetricsProxy(String baseUrl, List<String> pathAllowlist, List<Header> addHeaders) {}
 
-    /** A header of a request. */
     public record Header(String name, String value) {}
 }

@@ -13,13 +13,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the given settings that are accepted and do nothing yet, by the resource {@code unbuilt-settings.txt}, so that nobody relies on them. Pure.
+ * Reports settings that are accepted but not implemented, as listed in {@code unbuilt-settings.txt}, so that nobody
+ * relies on them. Pure.
  */
 final class UnbuiltSettings {
 
     private UnbuiltSettings() {}
 
-    /** One line for each such setting, in the order of the resource. */
+    /** Returns one message per setting, in resource order. */
     static List<String> named(Settings settings) {
         List<String> lines = new ArrayList<>();
         for (String row : rows()) {
@@ -56,7 +57,7 @@ final class UnbuiltSettings {
         };
     }
 
-    /** Whether it says anything: an empty text or list, or an object of such, asks for nothing. */
+    /** Returns false for an empty string or list, and for an object that contains only empty values. */
     private static boolean isSet(@Nullable Object value) {
         return switch (value) {
             case null -> false;

@@ -1,11 +1,11 @@
 package dev.praetor.agent.config;
 
 /**
- * Owner, group and mode of the Unix sockets that this agent makes (config.md section 2). They are checked when a socket is made, as in Consul: without a
- * socket a wrong value stops nothing.
+ * The owner, group and mode of the agent's Unix sockets (config.md section 2). As in Consul, they are validated only
+ * when a socket is created.
  *
- * @param user name or number of the owner; empty for the user that the agent runs as
- * @param group number of the group; empty for that of the agent
- * @param mode octal, {@code 0755}; empty to leave it to the process' mask
+ * @param user a user name or ID; empty for the agent's user
+ * @param group a group ID; empty for the agent's group
+ * @param mode octal, such as {@code 0755}; empty to use the umask
  */
 public record UnixSocketConfig(String user, String group, String mode) {}

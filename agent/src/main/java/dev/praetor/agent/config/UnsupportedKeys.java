@@ -1,8 +1,8 @@
 package dev.praetor.agent.config;
 
 /**
- * Security settings whose feature does not exist yet: set to a restricting value they stop the start, so that nothing is ever open by omission
- * (docs/divergence.md).
+ * Security settings that are not implemented. Enabling one prevents startup, so that the agent is never silently less
+ * secure than configured (docs/divergence.md).
  */
 final class UnsupportedKeys {
 
@@ -12,7 +12,7 @@ final class UnsupportedKeys {
 
     private UnsupportedKeys() {}
 
-    /** Refuses the first such key. */
+    /** Rejects the first such key that is enabled. */
     static void check(Settings settings) throws ConfigException {
         for (String key : SWITCHES) {
             if (settings.flag(key, false)) {

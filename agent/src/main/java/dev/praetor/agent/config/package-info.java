@@ -1,4 +1,4 @@
-/** The agent's configuration: sources, their merge, the keys that exist, and the typed result. */
+/** Loads, merges and validates the agent's configuration. */
 @NullMarked
 package dev.praetor.agent.config;
 

@@ -8,23 +8,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How DNS answers (config.md section 3, keys {@code domain}, {@code alt_domain}, {@code recursors} and {@code dns_config}). Immutable; a reload replaces it.
+ * The DNS server's settings (config.md section 3: {@code domain}, {@code alt_domain}, {@code recursors} and
+ * {@code dns_config}). Immutable; replaced on reload.
  *
- * @param datacenter the datacenter of this agent
- * @param wideAddresses {@code translate_wan_addrs}: whether those of other datacenters are found by the addresses that count between them; default false
+ * @param datacenter this agent's datacenter
+ * @param wideAddresses {@code translate_wan_addrs}: whether to return WAN addresses for other datacenters; default
+ *     false
  * @param domain default {@code consul.}
- * @param alternative a second domain, {@code null} for none
- * @param nodeTtl seconds, default 0
- * @param serviceTtls default 0 for all
- * @param onlyPassing whether instances with a warning are left out too; default false
- * @param addressLimit the most A and AAAA records in an answer about a service; 0 (the default) for no limit
- * @param udpAnswerLimit the most records in a UDP answer to a client that takes no more than 512 bytes; default 3
- * @param truncationFlag whether an answer that was cut says so; default false
+ * @param alternative the alternate domain, or {@code null}
+ * @param nodeTtl in seconds; default 0
+ * @param serviceTtls default 0 for all services
+ * @param onlyPassing whether to also exclude instances in the warning state; default false
+ * @param addressLimit the maximum number of A and AAAA records for a service; 0, the default, for no limit
+ * @param udpAnswerLimit the maximum number of records in a UDP response limited to 512 bytes; default 3
+ * @param truncationFlag whether truncated responses set the TC flag; default false
  * @param compress default true
- * @param metaInAdditional whether the metadata of nodes goes with answers as TXT records; default true
- * @param staleness what reads may be answered with
- * @param soa what SOA records say
- * @param recursion who is asked for names outside the domains
+ * @param metaInAdditional whether to add node metadata as TXT records; default true
+ * @param staleness the consistency settings for catalog reads
+ * @param soa the SOA timers
+ * @param recursion the recursors for names outside the domains
  */
 public record DnsSettings(
         String datacenter,
@@ -44,24 +46,24 @@ public record DnsSettings(
         Recursion recursion) {
 
     /**
-     * How old what is answered may be.
+     * Limits on stale results.
      *
-     * @param allowStale whether any server may answer; default true
-     * @param maximum an answer that is older is asked for again, of the leader; default ten years
-     * @param useCache whether the agent's cache may answer; default false
-     * @param cacheMaximumAge how old a cached answer may be, 0 for any age
+     * @param allowStale whether any server may respond; default true
+     * @param maximum the age above which a read is retried on the leader; default ten years
+     * @param useCache whether to use the agent cache; default false
+     * @param cacheMaximumAge the maximum age of a cached result; 0 for no limit
      */
     public record Staleness(boolean allowStale, Duration maximum, boolean useCache, Duration cacheMaximumAge) {}
 
-    /** Seconds of the SOA record: 3600, 600, 86400 and 0 by default. */
+    /** The SOA timers in seconds, by default 3600, 600, 86400 and 0. */
     public record Soa(int refresh, int retry, int expire, int minimumTtl) {}
 
     /**
-     * Where names outside the domains are resolved.
+     * The recursors for names outside the domains.
      *
-     * @param servers in the order they are asked; empty to refuse such names
-     * @param random whether each query asks them in a random order instead; default false
-     * @param timeout how long each may take; default 2 s
+     * @param servers tried in order; empty to refuse such queries
+     * @param random whether to shuffle the servers for each query; default false
+     * @param timeout the timeout per server; default 2 s
      */
     public record Recursion(List<InetSocketAddress> servers, boolean random, Duration timeout) {}
 

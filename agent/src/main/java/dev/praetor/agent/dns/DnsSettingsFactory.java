@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Takes the configuration for what DNS runs by. */
+/** Builds the DNS settings from the configuration. */
 public final class DnsSettingsFactory {
 
     private DnsSettingsFactory() {}
 
     /**
-     * The settings. Blocks while host names of recursors are looked up.
+     * Builds the settings. Blocks while resolving recursor host names.
      *
      * @param wideAddresses {@code translate_wan_addrs}
-     * @param domains where the domains come from, which a reload does not change
-     * @throws ConfigException with Consul's text when the address of a recursor cannot be used
+     * @param domains supplies the domains, which are not reloadable
+     * @throws ConfigException with Consul's message, if a recursor address is invalid
      */
     public static DnsSettings config(DnsConfig config, DnsConfig domains, String datacenter, boolean wideAddresses)
             throws ConfigException {

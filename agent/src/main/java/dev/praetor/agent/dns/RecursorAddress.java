@@ -5,7 +5,7 @@ import dev.praetor.base.go.GoHosts;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
-/** The address of a recursor as the configuration gives it (config.md section 3, {@code recursors}). */
+/** Parses recursor addresses (config.md section 3, {@code recursors}). */
 final class RecursorAddress {
 
     private static final int DNS_PORT = 53;
@@ -14,9 +14,10 @@ final class RecursorAddress {
     private RecursorAddress() {}
 
     /**
-     * Reads {@code host}, {@code host:port}, {@code [v6]:port}, or an IPv6 address as it is. Blocks while a host name is looked up.
+     * Parses {@code host}, {@code host:port}, {@code [v6]:port} or a bare IPv6 address. Blocks while resolving a host
+     * name.
      *
-     * @throws ConfigException with Consul's text when the port is none or nobody has the name
+     * @throws ConfigException with Consul's message, if the port is invalid or the host is unknown
      */
     static InetSocketAddress parse(String text) throws ConfigException {
         int colon = text.lastIndexOf(':');

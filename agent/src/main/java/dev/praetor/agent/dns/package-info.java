@@ -1,4 +1,4 @@
-/** The DNS interface: what it is told, and the server that wires its parts. */
+/** The DNS server's settings. */
 @NullMarked
 package dev.praetor.agent.dns;
 

@@ -8,10 +8,10 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The last {@value #MAXIMUM} events that reached this agent, the newest last (semantics.md 8.1). Immutable. */
+/** The last {@value #MAXIMUM} events that this agent received, oldest first (semantics.md 8.1). Immutable. */
 record EventList(List<UserEvent> events) {
 
-    /** How many events are kept; the oldest makes room for a further one. */
+    /** The number of events retained. A new event evicts the oldest. */
     static final int MAXIMUM = 256;
 
     /** The index of a list without events. */
@@ -23,7 +23,7 @@ record EventList(List<UserEvent> events) {
         events = List.copyOf(events);
     }
 
-    /** The list with a further event; the same list when it has that event already. */
+    /** Returns the list with an event appended, or this list if it already contains the event. */
     EventList with(UserEvent event) {
         if (events.contains(event)) {
             return this;
@@ -34,21 +34,21 @@ record EventList(List<UserEvent> events) {
         return new EventList(more);
     }
 
-    /** The events whose names a rule lets through; the same list when those are all. */
+    /** Returns the events with visible names, or this list if all are visible. */
     EventList withNames(Predicate<String> visible) {
         List<UserEvent> left =
                 events.stream().filter(event -> visible.test(event.name())).toList();
         return left.size() == events.size() ? this : new EventList(left);
     }
 
-    /** The events of a name, of all names when it is empty. */
+    /** Returns the events with the given name, or all events if it is empty. */
     List<UserEvent> named(String name) {
         return name.isEmpty()
                 ? events
                 : events.stream().filter(event -> event.name().equals(name)).toList();
     }
 
-    /** The last event of a name, of any name when it is empty; {@code null} when there is none. */
+    /** Returns the last event with the given name (any name if empty), or {@code null}. */
     @Nullable
     UserEvent last(String name) {
         for (UserEvent event : events.reversed()) {
@@ -59,7 +59,7 @@ record EventList(List<UserEvent> events) {
         return null;
     }
 
-    /** What changes when a further event of a name comes: made of the ID of the last one (semantics.md 8.2). */
+    /** Returns the blocking query index for a name, derived from the ID of its last event (semantics.md 8.2). */
     @Unsigned
     long index(String name) {
         UserEvent last = last(name);

@@ -7,15 +7,15 @@ import dev.praetor.model.filter.GoRegexp;
 import java.util.Collection;
 import java.util.List;
 
-/** Which agents an event concerns (semantics.md 8.1). Pure. */
+/** Validates and applies event filters (semantics.md 8.1). Pure. */
 public final class EventRules {
 
     private EventRules() {}
 
     /**
-     * Refuses an event whose filters mean nothing; of several faults in Consul's order.
+     * Rejects an event with invalid filters, checking in Consul's order.
      *
-     * @throws GoParseException with the text for the client
+     * @throws GoParseException with the message for the client
      */
     public static void check(UserEvent event) {
         if (!event.tagFilter().isEmpty() && event.serviceFilter().isEmpty()) {
@@ -38,11 +38,11 @@ public final class EventRules {
     }
 
     /**
-     * Whether an event concerns an agent. As in Consul, the filter for services is held against their IDs, which are
-     * their names as long as nobody gives them others.
+     * Returns whether an event's filters match an agent. As in Consul, the service filter matches service IDs, which
+     * default to the names.
      *
-     * @param services those of the agent
-     * @throws GoParseException when a filter is none, which an agent that checks before it fires cannot cause
+     * @param services the agent's services
+     * @throws GoParseException if a filter is invalid, which cannot happen if the sender validated it
      */
     static boolean concerns(UserEvent event, String nodeName, Collection<LocalService> services) {
         if (!event.nodeFilter().isEmpty()

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for a further event of a name, or for a time. Frees what it holds when it ends or is cancelled. State is
- * guarded by this object's lock.
+ * A blocking query that waits for a new event or a timeout. Releases its resources when it completes or is canceled.
+ * State is guarded by this object's lock.
  */
 final class EventWait {
 
@@ -23,10 +23,8 @@ final class EventWait {
     private boolean ended;
 
     /**
-     * Prepares to wait.
-     *
-     * @param visible tells which names may be shown
-     * @param known the index that the client knows
+     * @param visible selects the event names that the caller may see
+     * @param known the client's index
      */
     EventWait(UserEvents events, String name, Predicate<String> visible, @Unsigned long known) {
         this.events = events;
@@ -35,7 +33,7 @@ final class EventWait {
         this.known = known;
     }
 
-    /** Called once, after the events know of this. */
+    /** Starts waiting. Call once, after registering with {@link UserEvents}. */
     Reply<UserEvents.Found> begin(Timers timers, Duration time) {
         look();
         synchronized (this) {
@@ -46,7 +44,7 @@ final class EventWait {
         return reply;
     }
 
-    /** There is a further event, of this name or another one. */
+    /** Called when an event of any name arrives. */
     void look() {
         if (events.find(name, visible).index() != known) {
             end();

@@ -21,32 +21,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The events that concern this agent, as they arrive, and who waits for further ones. Whoever carries events delivers
- * them; anybody reads. The newest list is replaced under this object's lock. Those who wait are told by an executor, so
- * that delivery takes no time.
+ * Stores the user events that match this agent and notifies waiters. Thread-safe; the list is replaced under this
+ * object's lock. Waiters are notified on an executor, so that delivery stays fast.
  */
 public final class UserEvents implements EventReceiver {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    /** The event of remote execution, which no one lists. */
+    /** The remote exec event, which is never listed. */
     private static final String REMOTE_EXECUTION = "_rexec";
 
     private final String nodeName;
     private final LocalState local;
     private final Timers timers;
     private final Executor executor;
-    private final AtomicBoolean telling = new AtomicBoolean();
+    private final AtomicBoolean notifyPending = new AtomicBoolean();
     private final Set<EventWait> waiting = ConcurrentHashMap.newKeySet();
     private volatile EventList list = EventList.EMPTY;
     private volatile @Unsigned long clock = 1;
 
     /**
-     * No events yet.
+     * Creates an empty event store.
      *
-     * @param nodeName this agent's
-     * @param local has the services that filters are held against
-     * @param executor tells those who wait
+     * @param nodeName this agent's node name
+     * @param local supplies the services that filters are matched against
+     * @param executor notifies waiters
      */
     public UserEvents(String nodeName, LocalState local, Timers timers, Executor executor) {
         this.nodeName = nodeName;
@@ -56,17 +55,17 @@ public final class UserEvents implements EventReceiver {
     }
 
     /**
-     * Events of a name and the index that tells that there are further ones.
+     * The result of an event query.
      *
-     * @param index to wait with; any 64 bits
-     * @param hidden whether there are others, of names that may not be shown
+     * @param index the blocking query index; may be any 64-bit value
+     * @param hidden whether events were filtered out because the caller may not see them
      */
     public record Found(@Unsigned long index, List<UserEvent> events, boolean hidden) {}
 
     /**
-     * The events of a name, of all names when it is empty, the newest last.
+     * Returns the events with the given name (all if empty), oldest first.
      *
-     * @param visible tells which names may be shown
+     * @param visible selects the event names that the caller may see
      */
     public Found find(String name, Predicate<String> visible) {
         EventList all = list;
@@ -76,14 +75,14 @@ public final class UserEvents implements EventReceiver {
                 shown.index(name), events, events.size() < all.named(name).size());
     }
 
-    /** The same as soon as its index is another one than the given, or when the time is over. */
+    /** Like {@link #find}, but waits until the index differs from {@code known} or the time elapses. */
     public Reply<Found> await(String name, Predicate<String> visible, @Unsigned long known, Duration time) {
         EventWait wait = new EventWait(this, name, visible, known);
         waiting.add(wait);
         return wait.begin(timers, time);
     }
 
-    /** How many wait. */
+    /** Returns the number of waiters. */
     int waiting() {
         return waiting.size();
     }
@@ -92,7 +91,7 @@ public final class UserEvents implements EventReceiver {
         waiting.remove(wait);
     }
 
-    /** The datacenter's Lamport clock as this agent knows it: later than all that reached it. */
+    /** Returns this agent's Lamport clock, which is later than every event it has received. */
     public @Unsigned long clock() {
         return clock;
     }
@@ -134,8 +133,8 @@ public final class UserEvents implements EventReceiver {
         add(event);
     }
 
-    private void tell() {
-        telling.set(false);
+    private void notifyWaiters() {
+        notifyPending.set(false);
         waiting.forEach(EventWait::look);
     }
 
@@ -143,8 +142,8 @@ public final class UserEvents implements EventReceiver {
         synchronized (this) {
             list = list.with(event);
         }
-        if (telling.compareAndSet(false, true)) {
-            executor.execute(this::tell);
+        if (notifyPending.compareAndSet(false, true)) {
+            executor.execute(this::notifyWaiters);
         }
     }
 }

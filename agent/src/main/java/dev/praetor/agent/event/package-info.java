@@ -1,4 +1,4 @@
-/** User events as this agent knows them. */
+/** User events received by this agent. */
 @NullMarked
 package dev.praetor.agent.event;
 

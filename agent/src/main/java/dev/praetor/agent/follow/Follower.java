@@ -11,12 +11,13 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows an answer by blocking reads, one at a time: each waits for a state later than the last answer. After a failure it asks for the present state again,
- * 1 s later at first, then after twice the time, up to a minute, and up to half as much more at random. A read that ends at once with nothing new counts as a
- * failure in this.
+ * Watches a result with consecutive blocking queries. After a failure it reads the current state again, with
+ * exponential backoff from 1 s to one minute plus up to 50% jitter. A query that returns immediately with the same
+ * index also causes a backoff.
  *
- * <p>Each read is begun by a timer, never by the end of the last one: a burst of changes costs one read a tick, and replies that are ready do not nest. Any
- * thread; state is guarded by this object's lock, which is never held while others' code runs.
+ * <p>Each query is started by a timer, not by the previous completion, so a burst of changes costs one query per tick
+ * and ready replies do not recurse. Thread-safe; state is guarded by this object's lock, which is never held during
+ * callbacks.
  */
 public final class Follower<R> implements AutoCloseable {
 
@@ -25,19 +26,19 @@ public final class Follower<R> implements AutoCloseable {
     private static final Duration SUSPICIOUSLY_SHORT = Duration.ofSeconds(1);
 
     /**
-     * What is read.
+     * The query to watch.
      *
-     * @param read begins one read: for a state later than an index, or for the present state when that is 0
-     * @param index the index of an answer
+     * @param read starts a query that blocks on the given index, or returns the current state for index 0
+     * @param index extracts the index from a response
      */
     public record Subject<R>(LongFunction<Reply<R>> read, ToLongFunction<R> index) {}
 
-    /** Is told how each read ended; must not block. May close the follower. */
+    /** Receives the outcome of each query. Must not block, but may close the follower. */
     public interface Listener<R> {
 
         void answered(R answer);
 
-        /** The next read comes by itself. */
+        /** Called on failure. The follower retries automatically. */
         void failed(Throwable cause);
     }
 
@@ -55,9 +56,9 @@ public final class Follower<R> implements AutoCloseable {
     private Timers.@Nullable Timeout next;
 
     /**
-     * Makes one that reads nothing before {@link #begin}.
+     * Creates a follower that is idle until {@link #begin}.
      *
-     * @param between the shortest time from an answer to the next read
+     * @param between the minimum delay from a response to the next query
      */
     public Follower(
             Subject<R> subject,
@@ -74,7 +75,7 @@ public final class Follower<R> implements AutoCloseable {
         this.random = random;
     }
 
-    /** Makes the first read now. Once. */
+    /** Starts the first query. Call only once. */
     public void begin() {
         long after;
         synchronized (this) {
@@ -112,7 +113,7 @@ public final class Follower<R> implements AutoCloseable {
                 return;
             }
             boolean hasty = answered == index && took.compareTo(SUSPICIOUSLY_SHORT) < 0;
-            // An index that went back is from a state that was restored: waiting for a later one could take for ever.
+            // The index goes backward after a restore. Reset it, or the next query could block indefinitely.
             index = Long.compareUnsigned(answered, index) < 0 ? 0 : answered;
             failures = 0;
             pause = hasty ? pause(1) : between;
@@ -148,7 +149,7 @@ public final class Follower<R> implements AutoCloseable {
         }
     }
 
-    /** Ends it, and the read that is under way. Idempotent. */
+    /** Stops watching and cancels the current query. Idempotent. */
     @Override
     public void close() {
         Reply<R> open;

@@ -1,4 +1,4 @@
-/** Keeps up with answers of the servers by blocking reads. */
+/** Watches server results with blocking queries. */
 @NullMarked
 package dev.praetor.agent.follow;
 

@@ -11,13 +11,13 @@ import dev.praetor.grpc.proto.MessageWriter;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
-/** {@code Query}: answers a DNS message as the DNS interface does (wire-grpc.md section 7.5). */
+/** The gRPC {@code Query} method, which handles a DNS message like the DNS server (wire-grpc.md section 7.5). */
 public record DnsQuery(DnsServer dns) implements Method {
 
     private static final int TCP = 1;
     private static final int UDP = 2;
 
-    /** The head of a DNS message in bytes. */
+    /** The size of a DNS header in bytes. */
     private static final int HEAD = 12;
 
     @Override

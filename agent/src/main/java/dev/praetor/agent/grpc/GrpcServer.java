@@ -24,34 +24,34 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Listeners whose clients speak gRPC, on event loops of others: plain and TLS, on addresses and on Unix sockets. What is answered is made when the first client
- * comes. Made and closed by one owner.
+ * Plaintext and TLS gRPC listeners on TCP addresses and Unix sockets, using shared event loops. The service is created
+ * on the first connection. Created and closed by a single owner.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
+@SuppressWarnings("FutureReturnValueIgnored") // no need to wait for the close
 public final class GrpcServer implements AutoCloseable {
 
     private static final int BACKLOG = 1024;
 
-    /** Connections at the same time. The service limits those of each address, and their memory. */
-    private static final int MOST_CONNECTIONS = 16_384;
+    /** The limit on concurrent connections. The service limits connections per address, and their memory. */
+    private static final int MAX_CONNECTIONS = 16_384;
 
     private static final long CLOSE_MILLIS = 2000;
 
-    /** The alert {@code internal_error}: there is no certificate to show. */
+    /** The TLS {@code internal_error} alert, sent when there is no certificate. */
     private static final byte[] NO_CERTIFICATE = {0x15, 3, 1, 0, 2, 2, 80};
 
     private final Supplier<ChannelTakeover> service;
     private final Supplier<Duration> handshakeTimeout;
     private final ListeningSockets listeners;
-    /** Closes what is added after it was closed itself. */
+    /** Also closes channels that are added after shutdown. */
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     /**
-     * Makes one that does not listen yet.
+     * Creates a server that is not listening yet.
      *
-     * @param group the event loops that it shares with others, who close them later
-     * @param service takes the connections; asked for each of them, on any event loop
-     * @param handshakeTimeout how long a client has to agree on TLS; zero for any time
+     * @param group shared event loops, which the caller closes later
+     * @param service accepts connections; called for each connection, on any event loop
+     * @param handshakeTimeout the TLS handshake timeout; zero for none
      */
     public GrpcServer(EventLoopGroup group, Supplier<ChannelTakeover> service, Supplier<Duration> handshakeTimeout) {
         listeners = new ListeningSockets(group);
@@ -62,15 +62,15 @@ public final class GrpcServer implements AutoCloseable {
     /**
      * Listens on an address.
      *
-     * @param tls asked at every connection; {@code null} for none
-     * @return the address, with the port that was chosen when 0 was asked for
-     * @throws IOException when it cannot be had
+     * @param tls called for each connection; {@code null} for plaintext
+     * @return the bound address, with the assigned port if 0 was requested
+     * @throws IOException if the address cannot be bound
      */
     public InetSocketAddress bind(InetSocketAddress address, @Nullable Supplier<ServerTls> tls) throws IOException {
         return listeners.bind(address, bootstrap(tls));
     }
 
-    /** The same on a Unix socket, in place of a file that stands there. */
+    /** Listens on a Unix socket, replacing any existing file. */
     public void bind(Path socket, UnixSocketFile owner, @Nullable Supplier<ServerTls> tls) throws IOException {
         listeners.bind(socket, owner, bootstrap(tls));
     }
@@ -86,7 +86,7 @@ public final class GrpcServer implements AutoCloseable {
         connections.close().awaitUninterruptibly(CLOSE_MILLIS);
     }
 
-    /** Hands each accepted connection over, behind TLS where that is spoken. */
+    /** Passes each accepted connection to the service, adding TLS if configured. */
     private final class Acceptor extends ChannelInitializer<Channel> {
 
         private final @Nullable Supplier<ServerTls> tls;
@@ -97,7 +97,7 @@ public final class GrpcServer implements AutoCloseable {
 
         @Override
         protected void initChannel(Channel channel) {
-            if (connections.size() >= MOST_CONNECTIONS) {
+            if (connections.size() >= MAX_CONNECTIONS) {
                 channel.close();
                 return;
             }

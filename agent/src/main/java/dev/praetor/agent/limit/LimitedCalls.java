@@ -5,7 +5,7 @@ import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.server.route.RpcException;
 
-/** The calls that come in at a server's port, within its limits. Refused before their body is decoded. Any thread. */
+/** Rate limits RPCs on the server port before decoding their bodies. Thread-safe. */
 public record LimitedCalls(CallHandler handler, CallLimiter limiter) implements CallHandler {
 
     @Override

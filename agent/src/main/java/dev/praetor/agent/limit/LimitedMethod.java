@@ -7,9 +7,9 @@ import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 
 /**
- * The calls of a gRPC method, within the server's limits. Any thread.
+ * Rate limits a gRPC method. Thread-safe.
  *
- * @param name under which they are counted
+ * @param name the method name given to the limiter
  */
 public record LimitedMethod(Method method, String name, CallLimiter limiter) implements Method {
 

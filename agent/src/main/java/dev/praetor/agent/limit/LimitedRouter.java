@@ -7,7 +7,7 @@ import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
 
-/** The calls of an agent to the server in its own process, within that server's limits. Any thread. */
+/** Rate limits an agent's RPCs to its in-process server. Thread-safe. */
 public record LimitedRouter(Router router, CallLimiter limiter) implements Router {
 
     @Override

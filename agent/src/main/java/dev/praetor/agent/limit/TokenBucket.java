@@ -1,6 +1,6 @@
 package dev.praetor.agent.limit;
 
-/** Allows so many calls a second, and ten seconds' worth of them at once. Takes the time; guarded by its own lock. */
+/** A token bucket with a burst of ten seconds' worth of calls. The caller supplies the time. Thread-safe. */
 final class TokenBucket {
 
     private static final int BURST_SECONDS = 10;
@@ -11,9 +11,9 @@ final class TokenBucket {
     private long filledAt;
 
     /**
-     * Begins full.
+     * Creates a full bucket.
      *
-     * @param rate calls a second; infinite for no bound. Below one a second nothing is ever allowed, as in Consul
+     * @param rate calls per second; infinite for no limit. As in Consul, a rate below 1 allows nothing
      */
     TokenBucket(double rate, long nanoTime) {
         this.rate = rate;
@@ -22,7 +22,7 @@ final class TokenBucket {
         this.filledAt = nanoTime;
     }
 
-    /** Takes one call's token; false when there is none. */
+    /** Takes a token, or returns false if the bucket is empty. */
     synchronized boolean take(long nanoTime) {
         if (Double.isInfinite(rate)) {
             return true;

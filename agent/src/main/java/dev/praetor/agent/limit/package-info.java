@@ -1,4 +1,4 @@
-/** How many calls a server takes ({@code limits.request_limits}). */
+/** Server rate limits ({@code limits.request_limits}). */
 @NullMarked
 package dev.praetor.agent.limit;
 

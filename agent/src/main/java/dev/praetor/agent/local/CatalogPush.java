@@ -2,9 +2,12 @@ package dev.praetor.agent.local;
 
 import dev.praetor.base.reply.Reply;
 
-/** Brings changes of the local state into the catalog. */
+/** Syncs local changes to the catalog. */
 public interface CatalogPush {
 
-    /** Succeeds when all that is in the local state now was pushed, or when pushing it failed: it is tried again later, and the caller cannot help. */
+    /**
+     * Succeeds once the current local state has been pushed, or the push has failed. Failed pushes are retried later,
+     * so the caller need not handle them.
+     */
     Reply<Done> push();
 }

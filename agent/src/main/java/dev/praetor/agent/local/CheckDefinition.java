@@ -7,11 +7,11 @@ import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
 /**
- * A check as {@code agent/check/register} takes it: of the node, or of a registered service.
+ * The body of {@code agent/check/register}: a check of the node or of a registered service.
  *
- * @param id empty to take the name
- * @param serviceId the service that it checks; empty for the node
- * @param token not used over HTTP, where the token of the request counts
+ * @param id defaults to the name if empty
+ * @param serviceId empty for a node check
+ * @param token ignored over HTTP, where the request's token applies
  */
 @GoStruct(
         value = "CheckDefinition",
@@ -35,7 +35,7 @@ public record CheckDefinition(
         @Alias("disable_redirects") boolean disableRedirects,
         @Inline(inGo = false) Probe probe) {
 
-    /** The ID that the check will have. */
+    /** Returns the ID, or the name if no ID is set. */
     public String effectiveId() {
         return id.isEmpty() ? name : id;
     }
@@ -44,7 +44,7 @@ public record CheckDefinition(
         return new CheckType(id, name, status, notes, disableRedirects, "", probe);
     }
 
-    /** Never shows the secret. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "CheckDefinition[" + effectiveId() + "]";

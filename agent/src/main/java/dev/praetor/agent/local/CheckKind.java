@@ -1,6 +1,6 @@
 package dev.praetor.agent.local;
 
-/** The kinds of checks, with the word that shows as their type. */
+/** The check types and their names in the API. */
 public enum CheckKind {
     HTTP("http"),
     TCP("tcp"),
@@ -12,7 +12,7 @@ public enum CheckKind {
     H2PING("h2ping"),
     ALIAS("alias"),
     TTL("ttl"),
-    /** Enabled by an operator: it is critical for as long as it is there. */
+    /** Created by an operator, and critical for as long as it exists. */
     MAINTENANCE("maintenance");
 
     private final String word;
@@ -25,7 +25,7 @@ public enum CheckKind {
         return word;
     }
 
-    /** The kind that runs: where a definition names several, the first one in this order does (semantics.md 5.6). */
+    /** Returns the type that runs. If a definition sets several, the first in this order wins (semantics.md 5.6). */
     public static CheckKind running(Probe probe) {
         if (!probe.http().isEmpty()) {
             return HTTP;
@@ -57,7 +57,7 @@ public enum CheckKind {
         return TTL;
     }
 
-    /** The kind that shows as the check's type: gRPC comes first there, whatever runs. */
+    /** Returns the type that the API reports. Here gRPC takes precedence, whichever type runs. */
     public static CheckKind shown(Probe probe) {
         return probe.grpc().isEmpty() ? running(probe) : GRPC;
     }
@@ -66,12 +66,12 @@ public enum CheckKind {
         return !probe.aliasNode().isEmpty() || !probe.aliasService().isEmpty();
     }
 
-    /** Whether something is to be run at intervals. */
+    /** Returns whether the check runs periodically. */
     public boolean isProbe() {
         return this != ALIAS && this != TTL && this != MAINTENANCE;
     }
 
-    /** Whether a command of the definition is run, which needs to be allowed. */
+    /** Returns whether the check runs a command, which requires script checks to be enabled. */
     public boolean runsCommand() {
         return this == DOCKER || this == SCRIPT;
     }

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a check definition must satisfy, in Consul's words (semantics.md A.4). Pure. */
+/** Validates check definitions with Consul's messages (semantics.md A.4). Pure. */
 public final class CheckRules {
 
     private static final Set<String> STATUSES = Set.of("passing", "warning", "critical");
 
     private CheckRules() {}
 
-    /** Whether a check may begin with a status; an empty one leaves it open. */
+    /** Returns whether a status is valid as the initial status. An empty status is allowed. */
     public static boolean isStatus(String status) {
         return status.isEmpty() || isExplicitStatus(status);
     }
@@ -20,7 +20,7 @@ public final class CheckRules {
         return STATUSES.contains(status);
     }
 
-    /** What is wrong with a definition; {@code null} when nothing is. */
+    /** Returns the validation error, or {@code null} if the definition is valid. */
     public static @Nullable String violation(CheckType type) {
         Probe probe = type.probe();
         CheckKind kind = CheckKind.running(probe);

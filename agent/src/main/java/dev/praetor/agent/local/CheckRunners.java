@@ -6,30 +6,30 @@ import org.jspecify.annotations.Nullable;
 public interface CheckRunners {
 
     /**
-     * Why a definition cannot be run by this agent, as the answer to the client; {@code null} when it can.
+     * Returns the client-facing reason why this agent cannot run a check, or {@code null} if it can.
      *
-     * @param origin commands may be allowed for definitions of the configuration only
+     * @param origin matters because script checks may be allowed only from config files
      */
     @Nullable
     String refusal(CheckType type, Origin origin);
 
-    /** Begins to run a check, in place of the one with the same ID. */
+    /** Starts a check, replacing any check with the same ID. */
     void start(LocalCheck check);
 
     /**
-     * Begins to run a TTL check whose last update is still valid.
+     * Starts a TTL check whose last update is still valid.
      *
      * @param state the last update
      */
     void resume(LocalCheck check, CheckState state);
 
-    /** Ends running a check. Without effect when it is not run. */
+    /** Stops a check if it is running. */
     void stop(String checkId);
 
     /**
-     * Gives a TTL check its status.
+     * Updates the status of a TTL check.
      *
-     * @return whether there is a TTL check with that ID
+     * @return whether a TTL check with that ID exists
      */
     boolean updateTtl(String checkId, String status, String output);
 }

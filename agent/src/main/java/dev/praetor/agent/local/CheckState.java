@@ -4,9 +4,9 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 
 /**
- * What a TTL check was last told, as it is persisted.
+ * The persisted last update of a TTL check.
  *
- * @param expires when that is no longer valid, in seconds since 1970
+ * @param expires the expiry time in seconds since the epoch
  */
 @GoStruct("persistedCheckState")
 public record CheckState(@Key("CheckID") String checkId, String output, String status, long expires) {}

@@ -7,11 +7,11 @@ import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
 
 /**
- * A check as it is defined with a service, and as the agent keeps every check.
+ * A check as defined inside a service, and the agent's internal representation of every check.
  *
- * @param checkId empty for one made from the service's ID
- * @param status the status to begin with; empty for critical, or for the one it had
- * @param serviceId accepted for the sake of clients and not used: the check belongs to the service it is defined with
+ * @param checkId derived from the service ID if empty
+ * @param status the initial status; if empty, critical or the previous status
+ * @param serviceId accepted for compatibility and ignored, because the check belongs to the enclosing service
  */
 @GoStruct(
         value = "CheckType",
@@ -35,7 +35,7 @@ public record CheckType(
         @Key("ServiceID") @Alias("service_id") String serviceId,
         @Inline(inGo = false) Probe probe) {
 
-    /** Whether nothing at all is given: such a check is no check. */
+    /** Returns whether no field is set, in which case this does not define a check. */
     public boolean isEmpty() {
         return equals(CheckTypeCodec.ZERO);
     }

@@ -1,6 +1,9 @@
 package dev.praetor.agent.local;
 
-/** A definition of the configuration cannot be used. The message names it and says why; the agent does not start with it. */
+/**
+ * A definition in the configuration is invalid, which prevents startup. The message names the definition and the
+ * reason.
+ */
 public final class ConfiguredDefinitionException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

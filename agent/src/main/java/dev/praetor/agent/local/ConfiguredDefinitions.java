@@ -14,23 +14,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads definitions in the form of configuration files (config.md section 5): the same fields as over HTTP, all keys in snake_case, and {@code id} for the
- * ID of a service's check. Pure.
+ * Decodes definitions in config file format (config.md section 5). The fields are those of the HTTP API, but keys are
+ * snake_case and a service's check uses {@code id}. Pure.
  */
 public final class ConfiguredDefinitions {
 
-    /** Keys below which names are the user's own. */
+    /** Keys whose nested keys are user-defined. */
     private static final Set<String> OPAQUE = Set.of("meta", "header", "config", "arguments");
 
-    /** Maps by names of the user's own whose values are structs. */
+    /** Maps with user-defined keys and struct values. */
     private static final Set<String> NAMED = Set.of("tagged_addresses");
 
     private ConfiguredDefinitions() {}
 
     /**
-     * A service; its checks are those of the list, then the single one.
+     * Decodes a service. The {@code checks} list comes before the single {@code check}.
      *
-     * @throws ConfiguredDefinitionException when it is not one
+     * @throws ConfiguredDefinitionException if the definition is malformed
      */
     public static ServiceDefinition service(Map<String, ?> tree) {
         Map<String, @Nullable Object> service = new LinkedHashMap<>(tree);
@@ -45,12 +45,11 @@ public final class ConfiguredDefinitions {
         return decode(service, ServiceDefinitionCodec.INSTANCE);
     }
 
-    /** A check. */
     public static CheckDefinition check(Map<String, ?> tree) {
         return decode(tree, CheckDefinitionCodec.INSTANCE);
     }
 
-    /** The checks of a service as they are given: those of the list, then the single one. */
+    /** Returns a service's raw checks: the {@code checks} list, then the single {@code check}. */
     public static List<Map<String, Object>> checksOf(Map<String, ?> service) {
         List<Map<String, Object>> all = new ArrayList<>();
         if (service.get("checks") instanceof List<?> list) {
@@ -60,7 +59,7 @@ public final class ConfiguredDefinitions {
         return all;
     }
 
-    @SuppressWarnings("unchecked") // decoded sources have text keys
+    @SuppressWarnings("unchecked") // decoded sources have string keys
     private static void add(@Nullable Object check, List<Map<String, Object>> all) {
         if (check instanceof Map<?, ?> map) {
             all.add((Map<String, Object>) map);
@@ -87,7 +86,7 @@ public final class ConfiguredDefinitions {
 
     private static Map<String, @Nullable Object> withCheckId(Map<String, Object> check) {
         Map<String, @Nullable Object> changed = new LinkedHashMap<>(check);
-        // The check goes with its service, whose token counts.
+        // A service's check uses the service's token.
         changed.remove("token");
         if (changed.containsKey("id")) {
             changed.put("check_id", changed.remove("id"));
@@ -95,7 +94,7 @@ public final class ConfiguredDefinitions {
         return changed;
     }
 
-    /** The tree with the keys of structs as in Go but for their case, which does not matter to the decoder. */
+    /** Converts struct keys to Go field names, except for case, which the decoder ignores. */
     private static @Nullable Object renamed(@Nullable Object tree) {
         return switch (tree) {
             case Map<?, ?> map -> {
@@ -136,7 +135,7 @@ public final class ConfiguredDefinitions {
         return renamed(value);
     }
 
-    /** The tree with its keys as they are. */
+    /** Converts values but leaves the keys unchanged. */
     private static @Nullable Object plain(@Nullable Object tree) {
         return switch (tree) {
             case Map<?, ?> map -> {

@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes what goes to the catalog from definitions: default IDs, names, weights, addresses and types (semantics.md 4.12 and 5.10). Pure. */
+/**
+ * Converts definitions to catalog entries, applying default IDs, names, weights, addresses and types (semantics.md 4.12
+ * and 5.10). Pure.
+ */
 public final class Conversions {
 
     private static final Weights DEFAULT_WEIGHTS = new Weights(1, 1);
@@ -72,10 +75,10 @@ public final class Conversions {
     }
 
     /**
-     * A check of a service, as it is defined with it.
+     * Converts a check that is defined inside a service.
      *
-     * @param place its place among all checks of the definition, from 1
-     * @param count how many there are
+     * @param place its one-based position among the service's checks
+     * @param count the number of checks in the service
      */
     public static HealthCheck serviceCheck(String node, NodeService service, CheckType type, int place, int count) {
         return base(node, type)
@@ -103,9 +106,9 @@ public final class Conversions {
     }
 
     /**
-     * A check registered by itself. One of the configuration does not say of which type it is, as in Consul.
+     * Converts a standalone check. As in Consul, checks from config files have no type.
      *
-     * @param service the one that it belongs to, {@code null} for the node
+     * @param service its service, or {@code null} for a node check
      */
     public static HealthCheck check(
             String node, CheckDefinition definition, @Nullable NodeService service, Origin origin) {

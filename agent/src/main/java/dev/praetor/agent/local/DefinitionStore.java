@@ -3,19 +3,20 @@ package dev.praetor.agent.local;
 import dev.praetor.base.reply.Reply;
 import java.util.List;
 
-/** Keeps the definitions that came over the API, and the state of TTL checks, over a restart. Thread-safe. */
+/** Persists API registrations and TTL check state across restarts. Thread-safe. */
 public interface DefinitionStore {
 
     /**
-     * Persists changes in order, after all that were given before. The reply succeeds when they are durable; it fails with a
-     * {@link java.io.UncheckedIOException} that names the file when one could not be written, and the others are written all the same.
+     * Persists changes in order, after all earlier changes. The reply succeeds once they are durable. If a file cannot
+     * be written, the others are still written and the reply fails with a {@link java.io.UncheckedIOException} that
+     * names the file.
      */
     Reply<Done> write(List<StoreChange> changes);
 
-    /** What was persisted; what cannot be read is logged and left out. Blocks: called once, while the agent starts. */
+    /** Loads the persisted definitions, logging and skipping unreadable entries. Blocks; called once at startup. */
     StoredDefinitions load();
 
-    /** Keeps nothing: for an agent without a data directory. */
+    /** Persists nothing. Used by agents without a data directory. */
     DefinitionStore NONE = new DefinitionStore() {
         @Override
         public Reply<Done> write(List<StoreChange> changes) {

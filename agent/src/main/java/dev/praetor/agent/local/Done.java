@@ -1,6 +1,6 @@
 package dev.praetor.agent.local;
 
-/** The value of a reply that only says that something is done. */
+/** The value of a reply that carries no result. */
 public enum Done {
     DONE
 }

@@ -4,12 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tags that a definition gives its service. There is one object for each time that the definition changed them: who wants to know whether the catalog
- * has had them compares objects, since tags may change and change back.
+ * The tags from a service's definition. Each change of the tags creates a new instance. Compare by identity to tell
+ * whether they have been synced, because tags may change and then change back.
  */
 public record GivenTags(@Nullable List<String> tags) {
 
-    /** Whether these are the same tags; no list is as good as an empty one. */
+    /** Returns whether the tags are equal, treating {@code null} as empty. */
     public boolean are(@Nullable List<String> others) {
         return (tags == null ? List.of() : tags).equals(others == null ? List.of() : others);
     }

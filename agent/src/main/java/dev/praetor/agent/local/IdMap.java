@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map from IDs to values, in the order of the IDs' UTF-8 bytes. A changed copy shares nearly everything with the map it was made from, so a
- * change costs the same in a map of ten entries and in one of ten thousand.
+ * An immutable map keyed by ID, in UTF-8 byte order. Modified copies share structure with the original, so an update
+ * costs about the same for ten entries as for ten thousand.
  */
 final class IdMap<V> extends AbstractMap<String, V> {
 
@@ -30,14 +30,14 @@ final class IdMap<V> extends AbstractMap<String, V> {
         return new IdMap<>(ArtTree.empty());
     }
 
-    /** A copy with one more entry, or with another value for an ID. */
+    /** Returns a copy with an entry added or replaced. */
     IdMap<V> with(String id, V value) {
         ArtEditor<Map.Entry<String, V>> editor = entries.edit();
         editor.put(key(id), Map.entry(id, value));
         return new IdMap<>(editor.freeze());
     }
 
-    /** A copy without an ID; this map when it does not have it. */
+    /** Returns a copy without an ID, or this map if the ID is absent. */
     IdMap<V> without(String id) {
         if (get(id) == null) {
             return this;
@@ -82,7 +82,6 @@ final class IdMap<V> extends AbstractMap<String, V> {
         };
     }
 
-    /** Walks over the entries. Owned by its caller. */
     private static final class Entries<V> implements Iterator<Map.Entry<String, V>> {
         private final Cursor<Map.Entry<String, V>> cursor;
         private boolean more;

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a service must satisfy for its kind and its part in the mesh, in Consul's words and order (http-api.md row 61). Pure. */
+/** Validates a service's kind and mesh settings, with Consul's messages and order (http-api.md row 61). Pure. */
 public final class KindRules {
 
     private static final int HIGHEST_PORT = 65_535;
@@ -21,7 +21,7 @@ public final class KindRules {
 
     private KindRules() {}
 
-    /** All that is wrong; empty when nothing is. */
+    /** Returns all validation errors. */
     public static List<String> violations(ServiceDefinition definition) {
         List<String> violations = new ArrayList<>();
         Locality locality = definition.locality();
@@ -106,7 +106,7 @@ public final class KindRules {
         return upstreams == null ? List.of() : upstreams;
     }
 
-    /** The first fault of an upstream; those before it are known by what they reach and by where they listen. */
+    /** Returns an upstream's first error. The sets hold the destinations and bind addresses of earlier upstreams. */
     private static @Nullable String violation(Upstream upstream, Set<String> destinations, Set<String> places) {
         if (upstream.destinationName().isEmpty()) {
             return "upstream destination name cannot be empty";

@@ -3,10 +3,10 @@ package dev.praetor.agent.local;
 import java.util.Set;
 
 /**
- * What one change of the local state was about.
+ * The IDs affected by one update of the local state.
  *
- * @param services IDs of services that were put or removed
- * @param checks IDs of checks that were put or removed
+ * @param services the services added, replaced or removed
+ * @param checks the checks added, replaced or removed
  */
 public record LocalChange(Set<String> services, Set<String> checks) {
 

@@ -5,13 +5,13 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A check of this agent.
+ * A locally registered check.
  *
- * @param check as it goes to the catalog, without indexes
- * @param type how it is run
- * @param token the token that registers it in the catalog; empty for the agent's default
- * @param criticalSinceNanos since when its results have been critical, in the agent's monotonic time; {@code null} while they are not, and as long as
- *     there was no result
+ * @param check the catalog representation, without indexes
+ * @param type how it runs
+ * @param token the token for catalog registration; empty for the agent's default
+ * @param criticalSinceNanos the monotonic time when its results became critical; {@code null} if they are not critical
+ *     or there is no result yet
  */
 public record LocalCheck(
         HealthCheck check,
@@ -24,7 +24,7 @@ public record LocalCheck(
         return check.checkId();
     }
 
-    /** The same check after a result. */
+    /** Returns a copy with a new result. */
     public LocalCheck with(String status, String output, @Nullable Long criticalSince) {
         HealthCheck updated =
                 HealthCheckBuilder.from(check).status(status).output(output).build();

@@ -6,15 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service of this agent.
+ * A locally registered service.
  *
- * @param service as it goes to the catalog, without indexes
- * @param token the token that registers it there; empty for the agent's default
- * @param given the tags of its definition; those of {@code service} differ when somebody changed them in the catalog, which {@code EnableTagOverride} allows
+ * @param service the catalog representation, without indexes
+ * @param token the token for catalog registration; empty for the agent's default
+ * @param given the tags of its definition, which differ from those of {@code service} if they were changed in the
+ *     catalog under {@code EnableTagOverride}
  */
 public record LocalService(NodeService service, String token, Origin origin, GivenTags given) {
 
-    /** A service as it is defined. */
+    /** Creates a service with the tags of its definition. */
     public LocalService(NodeService definition, String token, Origin origin) {
         this(definition, token, origin, new GivenTags(definition.tags()));
     }
@@ -28,7 +29,7 @@ public record LocalService(NodeService service, String token, Origin origin, Giv
         return tagged(given.tags());
     }
 
-    /** The same service with the tags that the catalog has. */
+    /** Returns a copy with the catalog's tags. */
     public LocalService withTags(@Nullable List<String> tags) {
         return new LocalService(tagged(tags), token, origin, given);
     }
@@ -38,9 +39,10 @@ public record LocalService(NodeService service, String token, Origin origin, Giv
     }
 
     /**
-     * This service when it takes the place of another one. Tags that were changed in the catalog stay as long as the definition gives the same ones.
+     * Returns this service as the replacement of another. Tags overridden in the catalog are kept as long as the
+     * definition's tags are unchanged.
      *
-     * @param before the one with the same ID; {@code null} for none
+     * @param before the previous service with the same ID, or {@code null}
      */
     LocalService inPlaceOf(@Nullable LocalService before) {
         if (before == null

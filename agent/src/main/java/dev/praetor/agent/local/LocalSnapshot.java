@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services and checks of this agent at one moment, both by ID in its order. Immutable; what did not change stays the same object. A change costs the
- * same however many services and checks there are.
+ * An immutable snapshot of the agent's services and checks, ordered by ID. Unchanged entries keep their identity, and
+ * the cost of an update does not depend on the number of entries.
  */
 public final class LocalSnapshot {
 
@@ -16,12 +16,12 @@ public final class LocalSnapshot {
 
     private final IdMap<LocalService> services;
     private final IdMap<LocalCheck> checks;
-    /** The checks by the ID of their service, then by their own. */
+    /** The checks by service ID and check ID. */
     private final IdMap<IdMap<LocalCheck>> checksByService;
-    /** What was changed since the published snapshot that this one is made from, the last change first. */
+    /** The edits since the last published snapshot, newest first. */
     private final @Nullable Edit edits;
 
-    /** One service or check that was put or removed. */
+    /** The addition, replacement or removal of one service or check. */
     private record Edit(
             boolean service, String id, @Nullable Edit before) {}
 
@@ -54,7 +54,7 @@ public final class LocalSnapshot {
         return checks.get(id);
     }
 
-    /** The checks of one service; those of the node have an empty service ID. */
+    /** Returns a service's checks, or the node checks for an empty ID. */
     public List<LocalCheck> checksOf(String serviceId) {
         IdMap<LocalCheck> found = checksByService.get(serviceId);
         return found == null ? List.of() : List.copyOf(found.values());
@@ -88,7 +88,7 @@ public final class LocalSnapshot {
                 : this;
     }
 
-    /** All checks but one, by their services. */
+    /** Returns the by-service index without the given check. */
     private IdMap<IdMap<LocalCheck>> othersByService(String checkId) {
         LocalCheck check = checks.get(checkId);
         if (check == null) {
@@ -102,12 +102,12 @@ public final class LocalSnapshot {
         return checksByService.with(service, siblings.without(checkId));
     }
 
-    /** This snapshot as it is published: later changes are counted from it. */
+    /** Returns a copy with an empty edit log, for publishing. */
     LocalSnapshot published() {
         return new LocalSnapshot(services, checks, checksByService, null);
     }
 
-    /** What was changed since the published snapshot that this one is made from. */
+    /** Returns the changes since the last published snapshot. */
     LocalChange change() {
         Set<String> changedServices = new HashSet<>();
         Set<String> changedChecks = new HashSet<>();

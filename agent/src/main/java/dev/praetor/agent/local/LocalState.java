@@ -6,12 +6,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
 /**
- * The services and checks of this agent. Changes are made one at a time under this object's lock; anybody reads the newest {@link LocalSnapshot} without
- * one. Listeners are called after each change, on the thread that made it and without the lock: they must not block, and may hear of a later change first.
+ * The agent's services and checks. Updates are serialized by this object's lock, and reading the latest
+ * {@link LocalSnapshot} takes no lock. Listeners run after each update, on the updating thread and outside the lock.
+ * They must not block, and may see updates out of order.
  */
 public final class LocalState {
 
-    /** Is told that there is a new snapshot. */
+    /** Notified of each new snapshot. */
     public interface Listener {
 
         void changed(LocalChange change);
@@ -20,7 +21,7 @@ public final class LocalState {
     /** A registered listener. */
     public interface Subscription {
 
-        /** Ends it. Idempotent, any thread; a call that is under way may still come. */
+        /** Unsubscribes. Thread-safe and idempotent; an in-flight notification may still arrive. */
         void close();
     }
 
@@ -36,8 +37,8 @@ public final class LocalState {
         return () -> listeners.remove(listener);
     }
 
-    /** Replaces the snapshot by one made from it; false when the change gave the same one. */
-    @SuppressWarnings("ReferenceEquality") // the same object means that the change changed nothing
+    /** Applies an update atomically. Returns false if the function returned the same snapshot. */
+    @SuppressWarnings("ReferenceEquality") // the same instance means that nothing changed
     public boolean update(UnaryOperator<LocalSnapshot> change) {
         LocalChange made;
         synchronized (this) {

@@ -4,7 +4,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
 
-/** The checks that stand for maintenance mode (semantics.md 5.11). Pure. */
+/** Builds the checks that represent maintenance mode (semantics.md 5.11). Pure. */
 public final class Maintenance {
 
     public static final String NODE_CHECK = "_node_maintenance";

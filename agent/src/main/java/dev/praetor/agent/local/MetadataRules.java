@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The limits of metadata, in Consul's words (http-api.md 1.6). Pure. */
+/** Validates metadata with Consul's messages (http-api.md 1.6). Pure. */
 public final class MetadataRules {
 
     private static final int MAX_PAIRS = 64;
@@ -14,7 +14,7 @@ public final class MetadataRules {
 
     private MetadataRules() {}
 
-    /** What is wrong with metadata; {@code null} when nothing is. Of several faults the one of the first key is told. */
+    /** Returns the error for the first invalid key, or {@code null} if the metadata is valid. */
     public static @Nullable String violation(@Nullable Map<String, String> metadata) {
         if (metadata == null) {
             return null;

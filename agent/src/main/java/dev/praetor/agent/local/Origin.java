@@ -1,8 +1,8 @@
 package dev.praetor.agent.local;
 
-/** Where a definition comes from: it decides what is persisted, and which commands may run. */
+/** The source of a definition, which determines whether it is persisted and whether it may run scripts. */
 public enum Origin {
-    /** The agent's configuration. Not persisted: the files say it again after a restart. */
+    /** The agent's configuration. Not persisted, because the files are read again on restart. */
     CONFIG("local"),
     /** The HTTP API. Persisted until deregistered. */
     API("remote");
@@ -13,7 +13,7 @@ public enum Origin {
         this.word = word;
     }
 
-    /** The word that stands in persisted files. */
+    /** Returns the name used in persisted files. */
     public String word() {
         return word;
     }

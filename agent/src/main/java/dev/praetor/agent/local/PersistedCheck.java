@@ -9,7 +9,7 @@ import dev.praetor.model.wire.Key;
 public record PersistedCheck(
         HealthCheck check, @Key("ChkType") CheckType type, String token, String source) {
 
-    /** Never shows the secret. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "PersistedCheck[" + check.checkId() + "]";

@@ -7,7 +7,7 @@ import dev.praetor.model.wire.GoStruct;
 @GoStruct(value = "persistedService", lenient = true)
 public record PersistedService(String token, NodeService service, String source) {
 
-    /** Never shows the secret. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "PersistedService[" + service.id() + "]";

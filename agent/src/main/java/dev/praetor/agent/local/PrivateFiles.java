@@ -14,14 +14,16 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Set;
 
-/** Files that only the agent's user may read, written so that after a crash, of the process or of the machine, a file has its old or its new content. */
+/**
+ * Writes owner-only files atomically: after a process or machine crash, a file has either its old or its new content.
+ */
 public final class PrivateFiles {
 
     private static final String TEMPORARY = ".tmp";
 
     private PrivateFiles() {}
 
-    /** A file name for an ID that a user chose. */
+    /** Returns a safe file name for a user-supplied ID. */
     static String nameOf(String id) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -36,7 +38,7 @@ public final class PrivateFiles {
         return file.toString().endsWith(TEMPORARY);
     }
 
-    /** Replaces a file's content, which is on disk when this returns. Makes its directory when there is none. */
+    /** Durably replaces a file's content, creating its directory if needed. */
     public static void write(Path file, byte[] content) throws IOException {
         Path directory = file.getParent();
         if (directory == null) {

@@ -9,18 +9,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a check finds out about the health of what it checks, common to checks of their own and to those defined with a service. Several kinds may be
- * given at once; {@link CheckKind} says which one runs. The aliases are what the HTTP API accepts besides the names (semantics.md A.4).
+ * The probe settings shared by standalone checks and service checks. If several types are set, {@link CheckKind}
+ * decides which runs. The aliases are alternative field names in the HTTP API (semantics.md A.4).
  *
- * @param scriptArgs command and arguments
- * @param interval from the end of one run to the start of the next
- * @param timeout of one run; zero takes the default of the kind
- * @param ttl how long an update of the status lasts
+ * @param scriptArgs the command and its arguments
+ * @param interval the time from the end of one run to the start of the next
+ * @param timeout the timeout per run; zero for the type's default
+ * @param ttl how long a status update is valid
  * @param successBeforePassing consecutive successes before the check passes
- * @param failuresBeforeWarning consecutive failures before the check warns; zero takes {@code failuresBeforeCritical}
+ * @param failuresBeforeWarning consecutive failures before the check warns; zero means {@code failuresBeforeCritical}
  * @param failuresBeforeCritical consecutive failures before the check is critical
- * @param deregisterCriticalServiceAfter how long the check may be critical before its service is removed; zero for ever
- * @param outputMaxSize bytes of output kept; zero takes the agent's setting
+ * @param deregisterCriticalServiceAfter how long the check may be critical before its service is deregistered; zero for
+ *     no limit
+ * @param outputMaxSize the output limit in bytes; zero for the agent's setting
  */
 @GoStruct("CheckType")
 public record Probe(

@@ -11,27 +11,26 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What becomes of the services and checks of this agent when the configuration is loaded again. Pure.
+ * The effect of a config reload on the agent's services and checks. Pure.
  *
  * <ul>
- *   <li>What the new configuration does not have any more is removed.
- *   <li>What did not change stays the same object, and its checks run on.
- *   <li>A check that changed keeps its status and output until its next result.
- *   <li>What clients registered stays. Two things are removed: checks of a service that is removed, and whatever has the ID of something in the new
- *       configuration.
+ *   <li>Definitions missing from the new configuration are removed.
+ *   <li>Unchanged definitions keep their identity, and their checks keep running.
+ *   <li>A changed check keeps its status and output until its next result.
+ *   <li>API registrations remain, except checks of a removed service and entries whose ID is in the new configuration.
  * </ul>
  *
- * @param next the state after it
- * @param changed checks that have to be started, in place of those with the same ID
- * @param stopped IDs of checks that are gone
- * @param stored what need not be persisted any more
+ * @param next the resulting state
+ * @param changed the checks to start, replacing those with the same ID
+ * @param stopped the IDs of the removed checks
+ * @param stored the persisted entries to delete
  */
 record Reconfiguration(LocalSnapshot next, List<LocalCheck> changed, List<String> stopped, List<StoreChange> stored) {
 
     /**
-     * Computes it. Of several definitions with one ID the last counts.
+     * Computes the reconfiguration. If definitions share an ID, the last wins.
      *
-     * @param checks each of the node, of a service among {@code services}, or of one that a client registered
+     * @param checks each belongs to the node, to one of {@code services} or to a service registered through the API
      */
     static Reconfiguration of(
             String node, LocalSnapshot before, List<ServiceDefinition> services, List<CheckDefinition> checks) {
@@ -58,7 +57,7 @@ record Reconfiguration(LocalSnapshot next, List<LocalCheck> changed, List<String
         return new Difference(before, wantedServices, wantedChecks).compute();
     }
 
-    /** The comparison of what is there with what is wanted. Used once. */
+    /** Compares the current state with the desired state. Used once. */
     private static final class Difference {
 
         private final LocalSnapshot before;

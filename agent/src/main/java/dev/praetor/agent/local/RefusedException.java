@@ -1,6 +1,6 @@
 package dev.praetor.agent.local;
 
-/** A definition that this agent cannot run. The message is Consul's text; the same request fails again until the configuration changes. */
+/** This agent cannot run a definition. The message matches Consul's. Retrying fails until the configuration changes. */
 public final class RefusedException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -13,12 +13,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers and removes services and checks. This is the only class that changes the local state, the running checks, the persisted definitions and the
- * catalog together. Callers check definitions by their rules first ({@link ServiceRules}, {@link CheckRules}).
+ * Registers and deregisters services and checks. This is the only class that updates the local state, running checks,
+ * persisted definitions and catalog together. Callers must validate definitions first ({@link ServiceRules},
+ * {@link CheckRules}).
  *
- * <p>Thread-safe: this object's lock orders all registrations; it is held while the local state changes and the checks are started, never while
- * something is written to disk or to the catalog. The replies succeed when both are done; a failed push to the catalog is no failure (it is repeated),
- * a failed write to disk is.
+ * <p>Thread-safe. This object's lock serializes registrations. It is held while updating the local state and starting
+ * checks, but not while writing to disk or to the catalog. Replies complete after both writes. A failed disk write
+ * fails the reply; a failed catalog push does not, because it is retried.
  */
 public final class Registrar {
 
@@ -45,10 +46,11 @@ public final class Registrar {
     }
 
     /**
-     * Registers a service with its checks, in place of the one with the same ID. An existing check keeps its status and output (semantics.md 5.10).
+     * Registers a service and its checks, replacing any service with the same ID. An existing check keeps its status
+     * and output (semantics.md 5.10).
      *
-     * @param replaceExistingChecks whether checks of the service that are not in the definition go
-     * @throws RefusedException when this agent cannot run one of the checks
+     * @param replaceExistingChecks whether to remove the service's checks that are not in the definition
+     * @throws RefusedException if this agent cannot run one of the checks
      */
     public Reply<Done> registerService(
             ServiceDefinition definition, String token, Origin origin, boolean replaceExistingChecks) {
@@ -127,10 +129,10 @@ public final class Registrar {
     }
 
     /**
-     * The same for a service that was removed through the servers; one that was registered anew since stays. What is persisted of a service that is not registered
-     * goes too.
+     * Deregisters a service that was removed through the servers, unless it has been registered again since. Also
+     * deletes the persisted data of a service that is not registered.
      *
-     * @param removedNanos when it was removed there, in this agent's monotonic time
+     * @param removedNanos the time of the removal, on this agent's monotonic clock
      */
     public Reply<Done> deregisterService(String id, long removedNanos) {
         List<StoreChange> changes = new ArrayList<>();
@@ -180,17 +182,17 @@ public final class Registrar {
         return finish(changes);
     }
 
-    /** Gives a TTL check its status; {@code null} when it is not a TTL check. */
+    /** Updates a TTL check. Returns {@code null} if there is no such TTL check. */
     public @Nullable Reply<Done> updateTtl(String id, String status, String output) {
         return runners.updateTtl(id, status, output) ? push.push() : null;
     }
 
-    /** Puts the node into maintenance, or takes it out; the first reason stays. */
+    /** Enables or disables node maintenance mode. Enabling it again keeps the original reason. */
     public Reply<Done> nodeMaintenance(boolean enable, String reason, String token) {
         return maintenance(Maintenance.ofNode(node.name(), reason), enable, token);
     }
 
-    /** Puts a service into maintenance, or takes it out; {@code null} when there is no such service. */
+    /** Enables or disables service maintenance mode. Returns {@code null} if there is no such service. */
     public @Nullable Reply<Done> serviceMaintenance(String serviceId, boolean enable, String reason, String token) {
         LocalService service = state.snapshot().service(serviceId);
         if (service == null) {
@@ -224,9 +226,9 @@ public final class Registrar {
     }
 
     /**
-     * Puts the definitions of a configuration that was loaded again in place of those of the one before; everything is checked before anything changes.
+     * Replaces the configured definitions after a reload, validating all of them first.
      *
-     * @throws ConfiguredDefinitionException when one of them cannot be used; nothing changed then
+     * @throws ConfiguredDefinitionException if a definition is invalid, in which case nothing has changed
      */
     public Reply<Done> reconfigure(List<ServiceDefinition> services, List<CheckDefinition> checks) {
         List<StoreChange> changes = new ArrayList<>();
@@ -293,7 +295,7 @@ public final class Registrar {
                 .orElse(null);
     }
 
-    /** Takes up what was persisted, after the definitions of the configuration, which win. Once, before clients are served. */
+    /** Restores persisted definitions. Configured definitions take precedence. Call once, before serving clients. */
     public synchronized void restore(StoredDefinitions stored, long wallSeconds) {
         Restoration restoration = new Restoration(stored, wallSeconds);
         state.update(restoration::into);

@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** When the services of this agent were registered last, in its monotonic time. Guarded by the lock of {@link Registrar}. */
+/**
+ * The last registration time of each local service, on the monotonic clock. Guarded by the lock of {@link Registrar}.
+ */
 final class RegistrationTimes {
 
     private final Clock clock;
@@ -15,15 +17,15 @@ final class RegistrationTimes {
         this.clock = clock;
     }
 
-    /** A service is registered now. */
+    /** Records a registration at the current time. */
     void registered(String id) {
         nanos.put(id, clock.nanoTime());
     }
 
     /**
-     * A service was registered before this agent started, unless it has been again since.
+     * Records a registration from before startup, unless there is a newer one.
      *
-     * @param wallMillis when, by the wall clock
+     * @param wallMillis the wall clock time of the registration
      */
     void restored(String id, long wallMillis) {
         long ago = Math.max(0, clock.wallMillis() - wallMillis);

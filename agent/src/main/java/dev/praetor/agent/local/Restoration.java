@@ -7,9 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of persisted definitions when the agent starts (semantics.md 5.4 and 5.12). A definition of the configuration replaces the persisted one with
- * the same ID. A check whose service does not exist any more is dropped. All checks begin critical, except TTL checks whose last update is still valid: they
- * keep its status. One thread.
+ * Restores persisted definitions at startup (semantics.md 5.4 and 5.12). A configured definition replaces a persisted
+ * one with the same ID, and checks of missing services are dropped. Checks start critical, except TTL checks whose last
+ * update is still valid. Not thread-safe.
  */
 final class Restoration {
 
@@ -60,7 +60,6 @@ final class Restoration {
         return check.with(state.status(), state.output(), null);
     }
 
-    /** The checks that were taken up. */
     List<LocalCheck> restoredChecks() {
         return restored;
     }
@@ -71,7 +70,7 @@ final class Restoration {
         return valid.get(checkId);
     }
 
-    /** What need not be persisted any more. */
+    /** Returns the persisted entries to delete. */
     List<StoreChange> outdated() {
         return List.copyOf(outdated);
     }

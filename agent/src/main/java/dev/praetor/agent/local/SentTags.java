@@ -6,8 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tags of a service's definition that the catalog has had, as they are persisted for services with {@code EnableTagOverride}. After a restart they tell
- * a definition that was changed in the meantime, whose tags go to the catalog, from tags that were changed in the catalog, which stay there.
+ * The definition tags last synced to the catalog, persisted for services with {@code EnableTagOverride}. After a
+ * restart they distinguish a changed definition, whose tags must be synced, from tags overridden in the catalog, which
+ * must be kept.
  */
 @GoStruct("sentTags")
 public record SentTags(

@@ -14,11 +14,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service as {@code agent/service/register} takes it.
+ * The body of {@code agent/service/register}.
  *
- * @param id empty to take the name
- * @param weights {@code null} for 1 and 1
- * @param token not used over HTTP, where the token of the request counts
+ * @param id defaults to the name if empty
+ * @param weights {@code null} means 1 for both weights
+ * @param token ignored over HTTP, where the request's token applies
  */
 @GoStruct(
         value = "ServiceDefinition",
@@ -45,12 +45,12 @@ public record ServiceDefinition(
         @Nullable ConnectProxyConfig proxy,
         @Nullable ConnectDefinition connect) {
 
-    /** The ID that the service will have. */
+    /** Returns the ID, or the name if no ID is set. */
     public String effectiveId() {
         return id.isEmpty() ? name : id;
     }
 
-    /** All checks in their order: an empty single one counts as none, an empty one of the list does not. */
+    /** Returns all checks in order. An empty {@code check} is skipped, but empty entries in {@code checks} are kept. */
     public List<CheckType> allChecks() {
         List<CheckType> all = new ArrayList<>();
         if (!check.isEmpty()) {
@@ -62,7 +62,7 @@ public record ServiceDefinition(
         return List.copyOf(all);
     }
 
-    /** Never shows the secret. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "ServiceDefinition[" + effectiveId() + "]";

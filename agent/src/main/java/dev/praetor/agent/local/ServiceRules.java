@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a service definition must satisfy, in Consul's words and order (http-api.md row 61). Pure. */
+/** Validates service definitions, with Consul's messages and order (http-api.md row 61). Pure. */
 public final class ServiceRules {
 
     private static final int MAX_WEIGHT = 65_535;
@@ -13,7 +13,9 @@ public final class ServiceRules {
 
     private ServiceRules() {}
 
-    /** What is wrong with name or address, which is found before anybody asks who may register it; {@code null} when nothing is. */
+    /**
+     * Validates the name and address, which happens before the permission check. Returns the error, or {@code null}.
+     */
     public static @Nullable String firstViolation(ServiceDefinition definition) {
         if (definition.name().isEmpty()) {
             return "Missing service name";
@@ -24,7 +26,7 @@ public final class ServiceRules {
         return null;
     }
 
-    /** What is wrong with a definition, as a whole answer; {@code null} when nothing is. */
+    /** Returns the complete error message for an invalid definition, or {@code null}. */
     public static @Nullable String violation(ServiceDefinition definition) {
         String first = firstViolation(definition);
         if (first != null) {
@@ -76,7 +78,7 @@ public final class ServiceRules {
         return null;
     }
 
-    /** Several errors as one text, as Consul lists them. */
+    /** Formats several errors as Consul does. */
     static String combined(List<String> errors) {
         StringBuilder text = new StringBuilder();
         text.append(errors.size()).append(errors.size() == 1 ? " error occurred:" : " errors occurred:");

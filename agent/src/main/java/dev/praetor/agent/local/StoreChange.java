@@ -1,6 +1,6 @@
 package dev.praetor.agent.local;
 
-/** One thing to persist or to forget. */
+/** An update or deletion in the definition store. */
 public sealed interface StoreChange {
 
     record PutService(LocalService service) implements StoreChange {}
@@ -9,7 +9,7 @@ public sealed interface StoreChange {
 
     record PutCheck(LocalCheck check) implements StoreChange {}
 
-    /** Forgets a check with its state. */
+    /** Deletes a check and its state. */
     record DropCheck(String id) implements StoreChange {}
 
     record PutState(CheckState state) implements StoreChange {}

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a {@link DefinitionStore} kept.
+ * The contents of a {@link DefinitionStore}.
  *
- * @param registeredMillis when services were registered last, by ID and the wall clock; not known of all
+ * @param registeredMillis the wall clock time of each service's last registration, where known
  */
 public record StoredDefinitions(
         List<LocalService> services,

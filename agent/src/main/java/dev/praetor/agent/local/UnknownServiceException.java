@@ -1,6 +1,6 @@
 package dev.praetor.agent.local;
 
-/** A check names a service that this agent does not have. */
+/** A check refers to a service that is not registered on this agent. */
 public final class UnknownServiceException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -1,4 +1,4 @@
-/** The services and checks of this agent: their definitions, their state and what keeps them over a restart. */
+/** The agent's local services and checks: definitions, state and persistence. */
 @NullMarked
 package dev.praetor.agent.local;
 

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** {@code /debug/pprof/cmdline}: the command line of this process, NUL between its words. */
+/** {@code /debug/pprof/cmdline}: this process's command line, with NUL-separated arguments. */
 final class CommandLine implements Handler {
 
     private static final Path FILE = Path.of("/proc/self/cmdline");

@@ -10,7 +10,9 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 
-/** A recording of the JVM's flight recorder that runs from {@link #start} to {@link #finish} or {@link #close}. Used by one thread at a time. */
+/**
+ * A Java Flight Recorder recording that runs from {@link #start} to {@link #finish} or {@link #close}. Not thread-safe.
+ */
 final class FlightRecording implements AutoCloseable {
 
     private final Recording recording;
@@ -20,9 +22,9 @@ final class FlightRecording implements AutoCloseable {
     }
 
     /**
-     * Begins. Blocks for some 100 ms the first time in a process.
+     * Starts recording. The first call in a process blocks for a few hundred milliseconds.
      *
-     * @param events periods by the names of events; zero for events that have none
+     * @param events the period by event name; zero for non-periodic events
      */
     static FlightRecording start(Map<String, Duration> events) {
         Recording recording = new Recording();
@@ -38,7 +40,7 @@ final class FlightRecording implements AutoCloseable {
         return new FlightRecording(recording);
     }
 
-    /** Ends it and hands over its events. Blocks. */
+    /** Stops recording and passes each event to the consumer. Blocks. */
     void finish(Consumer<RecordedEvent> events) throws IOException {
         Path file = dump();
         try (RecordingFile in = new RecordingFile(file)) {
@@ -50,7 +52,7 @@ final class FlightRecording implements AutoCloseable {
         }
     }
 
-    /** Ends it and gives the recording as the JDK's tools read it. Blocks. */
+    /** Stops recording and returns the JFR file's content. Blocks. */
     byte[] finish() throws IOException {
         Path file = dump();
         try {
@@ -68,7 +70,7 @@ final class FlightRecording implements AutoCloseable {
         return file;
     }
 
-    /** Ends it without a result. */
+    /** Discards the recording. */
     @Override
     public void close() {
         recording.close();

@@ -1,11 +1,11 @@
 package dev.praetor.agent.profile;
 
 /**
- * A place in the program.
+ * A stack frame.
  *
- * @param function class and method, or whatever the values of a profile belong to
+ * @param function the class and method, or another label for the sample
  * @param file may be empty
- * @param line 0 for unknown
+ * @param line 0 if unknown
  */
 record Frame(String function, String file, int line) {
 

@@ -16,7 +16,10 @@ final class HeapProfile {
 
     private HeapProfile() {}
 
-    /** One sample for each class, the class standing where a function would. Collects garbage first; stops the program for that time. */
+    /**
+     * Returns one sample per class, with the class name as the function. Runs a stop-the-world garbage collection
+     * first.
+     */
     static Profile take(ProfileKind kind) {
         Profile profile = new Profile(kind);
         histogram().lines().forEach(line -> {
@@ -30,7 +33,7 @@ final class HeapProfile {
         return profile;
     }
 
-    /** The same in the legacy text form: totals, then objects and bytes of each class. */
+    /** Returns the profile in the legacy text format: totals, then objects and bytes per class. */
     static String text() {
         Profile profile = take(ProfileKind.HEAP);
         long objects = 0;

@@ -11,8 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /debug/pprof/} and the profiles below it that show a moment: {@code heap}, {@code allocs}, {@code goroutine}, {@code threadcreate}, {@code block},
- * {@code mutex}. With {@code debug} they are text; with {@code seconds} they show what happens meanwhile.
+ * Serves {@code /debug/pprof/} and the point-in-time profiles {@code heap}, {@code allocs}, {@code goroutine},
+ * {@code threadcreate}, {@code block} and {@code mutex}. {@code debug} selects text output, and {@code seconds} records
+ * over a period.
  */
 final class NamedProfiles implements Handler {
 
@@ -65,7 +66,7 @@ final class NamedProfiles implements Handler {
         return refusal == null ? work.now(() -> Pages.text(text.call())) : Reply.of(refusal);
     }
 
-    /** A profile of this moment or, with {@code seconds}, a recording of what happens from now on. */
+    /** Returns a current profile or, with {@code seconds}, a recording that starts now. */
     private Reply<Response> recorded(
             Request request, String name, Supplier<Profile> moment, Supplier<Recorded> recorded) {
         if (isOfAMoment(request)) {
@@ -84,7 +85,10 @@ final class NamedProfiles implements Handler {
                 () -> {});
     }
 
-    /** A profile of counts; with {@code seconds} the one of the end stands for the time, as threads come and go rarely. */
+    /**
+     * Returns a profile of counts. With {@code seconds} it is taken at the end of the period, because threads rarely
+     * change.
+     */
     private Reply<Response> counted(Request request, String name, Supplier<Profile> moment, long debug) {
         if (debug > 0) {
             return text(request, () -> ThreadProfile.text(name, moment.get()));
@@ -108,7 +112,7 @@ final class NamedProfiles implements Handler {
         return request.parameters().text("seconds").isEmpty();
     }
 
-    /** What is wrong about {@code seconds}; {@code null} for nothing. */
+    /** Validates {@code seconds} and returns the error response, or {@code null}. */
     private static @Nullable Response refusal(Request request) {
         if (isOfAMoment(request)) {
             return null;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The forms of answers below {@code /debug/pprof/}, and how their parameters are read. Pure. */
+/** Builds responses and parses parameters for {@code /debug/pprof/}. Pure. */
 final class Pages {
 
     /** Longer recordings would fill the disk. */
@@ -25,7 +25,7 @@ final class Pages {
         return new Response(200, "text/html; charset=utf-8", HEADERS, page.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A file to save under a name. */
+    /** Returns a file download. */
     static Response file(String name, byte[] content) {
         List<Response.Header> headers = new ArrayList<>(HEADERS);
         headers.add(new Response.Header("Content-Disposition", "attachment; filename=\"" + name + "\""));
@@ -36,7 +36,9 @@ final class Pages {
         return Response.text(status, text + "\n").with(HEADERS).with("X-Go-Pprof", "1");
     }
 
-    /** A whole number of a parameter, at most {@link #MAXIMUM_SECONDS}; 0 when it is absent, none or negative. */
+    /**
+     * Parses an integer parameter, capped at {@link #MAXIMUM_SECONDS}. Returns 0 if it is absent, invalid or negative.
+     */
     static long number(Request request, String name) {
         try {
             return Math.clamp(Long.parseLong(request.parameters().text(name)), 0, MAXIMUM_SECONDS);

@@ -8,7 +8,7 @@ import dev.praetor.base.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** {@code /debug/pprof/profile}: where processor time goes, over {@code seconds}, 30 by default. One at a time. */
+/** {@code /debug/pprof/profile}: a CPU profile over {@code seconds}, 30 by default. Only one can run at a time. */
 final class ProcessorProfile implements Handler {
 
     private static final long DEFAULT_SECONDS = 30;

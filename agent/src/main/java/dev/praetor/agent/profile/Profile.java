@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Collects stacks with their values and writes them as {@code go tool pprof} reads them: profile.proto of github.com/google/pprof, gzipped. Equal stacks
- * add up. Used by one thread.
+ * Aggregates samples by stack and writes them for {@code go tool pprof}, as gzipped profile.proto
+ * (github.com/google/pprof). Not thread-safe.
  */
 final class Profile {
 
@@ -56,10 +56,10 @@ final class Profile {
     }
 
     /**
-     * The gzipped profile.
+     * Returns the gzipped profile.
      *
-     * @param wallMillis when it was made
-     * @param time over what time; zero for a moment
+     * @param wallMillis the collection time
+     * @param time the duration; zero for a point-in-time profile
      */
     byte[] encode(long wallMillis, Duration time) {
         Protobuf out = new Protobuf();

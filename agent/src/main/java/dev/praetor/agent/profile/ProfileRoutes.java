@@ -15,8 +15,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The paths below {@code /debug/pprof/}: names, parameters, types and errors of Go's {@code net/http/pprof}, for every method, as long as {@code enable_debug}
- * is set or access control is on (http-api.md section 1.1). Nothing that makes profiles is loaded before somebody asks for one.
+ * The {@code /debug/pprof/} routes, with the names, parameters, content types and errors of Go's
+ * {@code net/http/pprof}. They accept any method and are available if {@code enable_debug} is set or ACLs are enabled
+ * (http-api.md section 1.1). Profiling code is loaded on first use.
  */
 public final class ProfileRoutes {
 
@@ -25,11 +26,11 @@ public final class ProfileRoutes {
     private ProfileRoutes() {}
 
     /**
-     * Registers them.
+     * Registers the routes.
      *
-     * @param enabled asked at each request
-     * @param guard lets those through who may see how the cluster is run, whether that is enabled or not; without access control only that counts
-     * @param blocking runs what blocks
+     * @param enabled called for each request; applies only when ACLs are disabled
+     * @param guard requires operator read permission when ACLs are enabled
+     * @param blocking runs blocking tasks
      */
     public static void register(
             Routes routes, BooleanSupplier enabled, Guard guard, Executor blocking, Timers timers, Clock clock) {

@@ -3,7 +3,7 @@ package dev.praetor.agent.profile;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Writes the few protobuf forms that a profile is made of. Used by one thread. */
+/** A minimal protobuf writer for profiles. Not thread-safe. */
 final class Protobuf {
 
     private static final int VARINT = 0;
@@ -11,7 +11,7 @@ final class Protobuf {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    /** A number; zero is what an absent field means, so it is left out. */
+    /** Writes a varint field, omitting zero as the default value. */
     Protobuf number(int field, long value) {
         if (value != 0) {
             varint((long) field << 3 | VARINT);
@@ -28,7 +28,7 @@ final class Protobuf {
         return bytes(field, value.toByteArray());
     }
 
-    /** Numbers in one piece, zeros too. */
+    /** Writes a packed repeated field, including zeros. */
     Protobuf packed(int field, long... values) {
         Protobuf inner = new Protobuf();
         for (long value : values) {

@@ -11,12 +11,12 @@ import jdk.jfr.consumer.RecordedFrame;
 import jdk.jfr.consumer.RecordedStackTrace;
 
 /**
- * What is recorded for a profile over some time, and how its events become values.
+ * A flight recorder event type and its mapping to profile values.
  *
- * @param kind of the profile that is made of it
- * @param event its name
- * @param period between events; zero for those that come by themselves
- * @param weight the second value of an event; the first counts it
+ * @param kind the kind of the resulting profile
+ * @param event the event name
+ * @param period the sampling period; zero for non-periodic events
+ * @param weight computes an event's second value; the first is the count
  */
 record Recorded(ProfileKind kind, String event, Duration period, ToLongFunction<RecordedEvent> weight) {
 
@@ -27,11 +27,11 @@ record Recorded(ProfileKind kind, String event, Duration period, ToLongFunction<
             Duration.ofNanos(ProfileKind.PROCESSOR.period()),
             each -> ProfileKind.PROCESSOR.period());
 
-    /** Samples of allocations with the bytes that each stands for. */
+    /** Allocation samples, weighted in bytes. */
     static final Recorded ALLOCATIONS = new Recorded(
             ProfileKind.ALLOCATIONS, "jdk.ObjectAllocationSample", Duration.ZERO, each -> each.getLong("weight"));
 
-    /** Waits for locks that others held. */
+    /** Contended monitor waits. */
     static final Recorded CONTENTION = new Recorded(
             ProfileKind.CONTENTION,
             "jdk.JavaMonitorEnter",
@@ -42,14 +42,14 @@ record Recorded(ProfileKind kind, String event, Duration period, ToLongFunction<
         return FlightRecording.start(Map.of(event, period));
     }
 
-    /** Ends a recording and counts its events by their stacks. */
+    /** Stops a recording and aggregates its events by stack. */
     Profile profile(FlightRecording recording) throws IOException {
         Profile profile = new Profile(kind);
         recording.finish(each -> profile.add(stack(each), values(weight.applyAsLong(each))));
         return profile;
     }
 
-    /** One event of a weight; what is not recorded is 0. */
+    /** Returns the values of one event. Values that are not recorded are 0. */
     private long[] values(long weighed) {
         long[] values = new long[kind.types().size()];
         values[0] = 1;
@@ -70,7 +70,7 @@ record Recorded(ProfileKind kind, String event, Duration period, ToLongFunction<
         return stack;
     }
 
-    /** The recorder names no files: by convention a class stands in the one that its outermost class names. */
+    /** The flight recorder has no file names, so derive one from the outermost class. */
     private static String file(String type) {
         int nested = type.indexOf('$');
         return (nested < 0 ? type : type.substring(0, nested)).replace('.', '/') + ".java";

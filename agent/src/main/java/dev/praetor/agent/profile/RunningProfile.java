@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A profile over some time: it starts a recording, waits on a timer and makes the result. It ends early when the client hangs up. The timer and the client may
- * come at the same moment; the first one to call {@link #claim} ends the recording. State is guarded by this object's lock, which is held while the recording
- * starts but never while its result is made.
+ * A timed profile. Starts a recording, waits on a timer and builds the result, or stops early if the client
+ * disconnects. If both happen at once, the first caller of {@link #claim} stops the recording. State is guarded by this
+ * object's lock, which is held while starting the recording but not while building the result.
  */
 final class RunningProfile {
 
-    /** Makes the answer of a recording, which it ends. */
+    /** Stops a recording and builds the response. */
     interface Result {
         Response of(FlightRecording recording) throws Exception;
     }
@@ -39,10 +39,10 @@ final class RunningProfile {
     }
 
     /**
-     * Begins one.
+     * Starts a profile.
      *
      * @param begin starts the recording; may block
-     * @param ended called once, when another one may begin
+     * @param ended called once, when another profile may start
      */
     static Reply<Response> begin(
             Work work, Duration time, Supplier<FlightRecording> begin, Result result, Runnable ended) {

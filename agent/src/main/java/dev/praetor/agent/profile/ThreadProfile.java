@@ -10,12 +10,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Where threads are: what goroutines are to Go. Stateless. */
+/** Thread profiles, the equivalent of Go's goroutine profiles. Stateless. */
 final class ThreadProfile {
 
     private ThreadProfile() {}
 
-    /** The stacks of all platform threads, equal ones together. */
+    /** Returns the stacks of all platform threads, with identical stacks merged. */
     static Profile stacks() {
         Profile profile = new Profile(ProfileKind.counting("goroutine"));
         for (StackTraceElement[] trace : Thread.getAllStackTraces().values()) {
@@ -30,7 +30,7 @@ final class ThreadProfile {
         return profile;
     }
 
-    /** One sample for each name that threads share, digits aside. */
+    /** Returns one sample per thread name, ignoring digits. */
     static Profile creations() {
         Profile profile = new Profile(ProfileKind.counting("threadcreate"));
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
@@ -39,7 +39,7 @@ final class ThreadProfile {
         return profile;
     }
 
-    /** A profile as text: the frequent stacks first. */
+    /** Formats a profile as text, most frequent stacks first. */
     static String text(String name, Profile profile) {
         long total = profile.samples().values().stream()
                 .mapToLong(values -> values[0])
@@ -62,7 +62,7 @@ final class ThreadProfile {
         return out.toString();
     }
 
-    /** All threads in the JVM's own form, virtual ones of executors included. */
+    /** Returns a thread dump in the JVM's format, including the virtual threads of executors. */
     static String dump() throws IOException {
         Path directory = Files.createTempDirectory("threads");
         Path file = directory.resolve("dump.txt");

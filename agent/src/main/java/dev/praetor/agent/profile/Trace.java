@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * {@code /debug/pprof/trace}: what the JVM's flight recorder sees over {@code seconds}, 1 by default, fractions too; a file for {@code jfr} and JDK Mission
- * Control. One at a time.
+ * {@code /debug/pprof/trace}: a flight recording for {@code jfr} and JDK Mission Control. {@code seconds} may be
+ * fractional and defaults to 1. Only one can run at a time.
  */
 final class Trace implements Handler {
 

@@ -11,18 +11,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs what makes profiles, on threads that may block.
+ * Runs profiling tasks on threads that may block.
  *
- * @param blocking one thread for each task
+ * @param blocking runs each task on its own thread
  */
 record Work(Executor blocking, Timers timers) {
 
-    /** Makes an answer. */
+    /** Builds a response immediately. */
     Reply<Response> now(Callable<Response> work) {
         return Reply.by(blocking, work);
     }
 
-    /** Makes an answer after a time, unless the client hangs up before. */
+    /** Builds a response after a delay, unless the client disconnects first. */
     Reply<Response> after(Duration time, Callable<Response> work) {
         AtomicReference<Timers.@Nullable Timeout> timeout = new AtomicReference<>();
         PendingReply<Response> reply = new PendingReply<>(() -> cancel(timeout.get()));

@@ -1,4 +1,4 @@
-/** Profiles of the running process under {@code /debug/pprof/}, made of what the JVM tells of itself, in the forms that Go's tools read. */
+/** Serves JVM profiles under {@code /debug/pprof/}, in the formats that Go's tools read. */
 @NullMarked
 package dev.praetor.agent.profile;
 

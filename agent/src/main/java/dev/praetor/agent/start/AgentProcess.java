@@ -28,14 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The process of an agent from its configuration to its exit code: banner, logs, pid file, signals (cli.md sections 1.4 to 1.7). Runs once, on the thread
- * that calls {@link #run}.
+ * Runs the agent process from loading its configuration to its exit code, including the banner, logs, PID file and
+ * signals (cli.md sections 1.4 to 1.7). Runs once, on the thread that calls {@link #run}.
  */
 public final class AgentProcess {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    /** How long a departure may take when a signal asks for it (cli.md section 1.7). */
+    /** The timeout for a graceful leave triggered by a signal (cli.md section 1.7). */
     private static final long LEAVE_SECONDS = 15;
 
     private final ConfigSources sources;
@@ -44,11 +44,11 @@ public final class AgentProcess {
     private final PrintStream errors;
 
     /**
-     * Makes it; nothing runs yet.
+     * Creates the process without starting it.
      *
-     * @param out where the banner goes; flushed before the first log line
-     * @param logStream where log lines go
-     * @param errors where SIGUSR1 prints metrics
+     * @param out receives the banner; flushed before the first log line
+     * @param logStream receives log lines
+     * @param errors receives the metrics dump on SIGUSR1
      */
     public AgentProcess(ConfigSources sources, PrintStream out, OutputStream logStream, PrintStream errors) {
         this.sources = sources;
@@ -58,10 +58,10 @@ public final class AgentProcess {
     }
 
     /**
-     * Runs until a signal or a client ends it.
+     * Runs until a signal or a leave request stops the agent.
      *
      * @return the exit code
-     * @throws StartException before the banner: the text belongs on the error stream
+     * @throws StartException for errors before the banner, which the caller prints to standard error
      */
     public int run() throws StartException {
         RuntimeConfig config = load();
@@ -160,7 +160,7 @@ public final class AgentProcess {
         Runtime.getRuntime().halt(FatalErrorHandler.EXIT_STATUS);
     }
 
-    /** Waits for the end; notes every hour that this server was here. */
+    /** Waits for shutdown, updating the server's last-seen time every hour. */
     private static Ending await(CompletableFuture<Ending> ending, RuntimeConfig config) {
         while (true) {
             try {
@@ -186,7 +186,7 @@ public final class AgentProcess {
         }
     }
 
-    /** Leaves as a signal asks for; whether it was done in time. */
+    /** Leaves gracefully and returns whether that finished in time. */
     private static boolean leave(Agent agent) {
         log.info("Gracefully shutting down agent...");
         CompletableFuture<Done> left = new CompletableFuture<>();

@@ -6,7 +6,7 @@ import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.base.Build;
 import dev.praetor.base.Version;
 
-/** What the agent prints before its log begins (cli.md section 1.5). */
+/** The banner that the agent prints before its log (cli.md section 1.5). */
 final class Banner {
 
     private static final int KEY_WIDTH = 22;

@@ -10,28 +10,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lowers the priority of the JVM's optimizing compiler, so that a fresh server answers requests first and optimizes in the time that is left. The quick
- * compiler keeps its priority: until it is done with a method, that method is interpreted. The JVM's own option would lower both. Linux only. Stateless.
+ * Lowers the priority of the C2 compiler threads, so that a newly started server handles requests first and optimizes
+ * in idle time. C1 keeps its priority, because methods are interpreted until it compiles them. The JVM's own option
+ * would lower both. Linux only. Stateless.
  */
 final class CompilerPriority {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    /** The system property that says how much is added to the compiler's nice value. The launcher sets it for servers. */
+    /** The system property with the increment for the compiler's nice value. The launcher sets it for servers. */
     private static final String PROPERTY = "praetor.compiler.nice";
 
     private static final int HIGHEST_NICE = 19;
     private static final Path PROCESS = Path.of("/proc/self");
 
-    /** The name of the compiler's threads in their {@code stat} files, where Linux cuts it to 15 characters. */
+    /** The compiler thread name in {@code stat} files, which Linux truncates to 15 characters. */
     private static final String NAME = "(C2 CompilerThre)";
 
-    /** The place of the nice value among the fields that follow the name in a {@code stat} file, from 0. */
+    /** The zero-based index of the nice value among the fields after the name in a {@code stat} file. */
     private static final int NICE_FIELD = 16;
 
     private CompilerPriority() {}
 
-    /** Lowers it in the background, if the property asks for that. A failure only leaves the priority as it is. */
+    /** Lowers the priority in the background if the property is set. On failure the priority is unchanged. */
     static void lower() {
         int steps = Math.min(Integer.getInteger(PROPERTY, 0), HIGHEST_NICE);
         if (steps > 0) {
@@ -52,7 +53,7 @@ final class CompilerPriority {
         }
     }
 
-    /** The IDs that Linux has for the compiler's threads. */
+    /** Returns the Linux thread IDs of the compiler threads. */
     private static List<String> compilerThreads() throws IOException {
         if (!Files.readSymbolicLink(PROCESS)
                 .endsWith(Long.toString(ProcessHandle.current().pid()))) {

@@ -23,13 +23,13 @@ public final class DataDirectory {
         this.directory = directory;
     }
 
-    /** Opens the directory; makes it, for its owner only, when there is none. */
+    /** Opens the directory, creating it with owner-only permissions if needed. */
     public static DataDirectory open(Path directory) throws StartException {
         make(directory.toAbsolutePath());
         return new DataDirectory(directory);
     }
 
-    /** The first directory that cannot be made is named. */
+    /** Creates the directory and its parents. An error names the first that could not be created. */
     private static void make(Path directory) throws StartException {
         if (Files.isDirectory(directory)) {
             return;
@@ -48,16 +48,16 @@ public final class DataDirectory {
         }
     }
 
-    /** The node's ID: the configured one, which is kept, else the kept one, else the new one, which is kept from now on. */
+    /** Returns the configured node ID, or else the persisted ID, or else the generated ID. Persists the result. */
     public String nodeId(String configured, String made) throws StartException {
         return new NodeIdFile(directory.resolve("node-id"), Files.isDirectory(directory.resolve("consensus")))
                 .resolve(configured, made);
     }
 
     /**
-     * Refuses to start a server that was away for too long, and notes that it is here now.
+     * Refuses to start a server that was offline for too long, and otherwise updates its last-seen time.
      *
-     * @param limit {@code server_rejoin_age_max} as it was given, for the text
+     * @param limit the formatted {@code server_rejoin_age_max}, for the error message
      */
     public void checkLastSeen(long nowSeconds, Duration maximum, String limit) throws StartException {
         Path file = directory.resolve("server_metadata.json");
@@ -75,7 +75,7 @@ public final class DataDirectory {
         }
     }
 
-    /** The time in the file. If the file is damaged its modification time is as good, since that is what it records. */
+    /** Reads the last-seen time. If the file is corrupt, uses its modification time, which is equivalent. */
     private static long lastSeen(Path file) throws IOException {
         try {
             if (JsonTree.parse(Files.readAllBytes(file)) instanceof Map<?, ?> fields
@@ -88,7 +88,7 @@ public final class DataDirectory {
         }
     }
 
-    /** Notes that this server is here. */
+    /** Updates the server's last-seen time. */
     public void noteLastSeen(long nowSeconds) throws IOException {
         write(directory.resolve("server_metadata.json"), "{\"last_seen_unix\":" + nowSeconds + "}");
     }

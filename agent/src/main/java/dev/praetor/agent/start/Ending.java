@@ -1,14 +1,14 @@
 package dev.praetor.agent.start;
 
 /**
- * How an agent ends.
+ * How an agent shuts down.
  *
  * @param graceful whether it leaves the cluster first
  * @param code the exit code
  */
 record Ending(boolean graceful, int code) {
 
-    /** A client had the agent leave already. */
+    /** The agent has already left in response to a request. */
     static Ending left() {
         return new Ending(false, 0);
     }

@@ -3,13 +3,13 @@ package dev.praetor.agent.check.http2;
 import java.util.List;
 
 /**
- * What a server answered.
+ * An HTTP/2 response.
  *
- * @param headers with what came behind the body
+ * @param headers the headers and trailers
  */
 public record Answer(List<Header> headers, byte[] body) {
 
-    /** The last value of a header; empty when there is none. */
+    /** Returns the last value of a header, or an empty string if it is absent. */
     public String header(String name) {
         return headers.stream()
                 .filter(header -> header.name().equals(name))

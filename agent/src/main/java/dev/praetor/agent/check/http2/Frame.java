@@ -1,6 +1,6 @@
 package dev.praetor.agent.check.http2;
 
-/** One frame of a connection (RFC 9113, section 4.1). */
+/** An HTTP/2 frame (RFC 9113, section 4.1). */
 record Frame(int type, int flags, int stream, byte[] payload) {
 
     static final int DATA = 0;

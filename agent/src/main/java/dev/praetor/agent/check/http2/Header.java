@@ -1,4 +1,4 @@
 package dev.praetor.agent.check.http2;
 
-/** A header of a request or an answer; its name is in lower case. */
+/** A request or response header with a lowercase name. */
 public record Header(String name, String value) {}

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes and reads headers as HPACK packs them (RFC 7541). Owned by one connection; one thread. */
+/** Encodes and decodes HPACK header blocks (RFC 7541). Owned by one connection; not thread-safe. */
 final class HeaderBlocks {
 
     private static final int HUFFMAN = 0x80;
@@ -15,7 +15,7 @@ final class HeaderBlocks {
     private byte[] block = new byte[0];
     private int at;
 
-    /** Headers in their plainest form, which needs no memory on either side. */
+    /** Encodes headers as literals without indexing, so that neither side needs a dynamic table. */
     static byte[] encode(List<Header> headers) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         for (Header header : headers) {
@@ -41,7 +41,9 @@ final class HeaderBlocks {
         block.writeBytes(bytes);
     }
 
-    /** @throws IOException when it is no block of headers */
+    /**
+     * @throws IOException if the block is malformed
+     */
     List<Header> decode(byte[] bytes) throws IOException {
         block = bytes;
         at = 0;
@@ -75,7 +77,7 @@ final class HeaderBlocks {
         return block[at++] & 0xff;
     }
 
-    /** A number that begins in the last bits of a byte (RFC 7541, section 5.1). */
+    /** Reads a prefixed integer (RFC 7541, section 5.1). */
     private int number(int prefix) throws IOException {
         int mask = (1 << prefix) - 1;
         int value = next() & mask;

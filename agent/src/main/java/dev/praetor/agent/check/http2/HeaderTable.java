@@ -6,15 +6,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** The headers that an answer may name by number: those of RFC 7541, appendix A, and those that the connection has had. One thread. */
+/** The HPACK static table (RFC 7541, appendix A) and a connection's dynamic table. Not thread-safe. */
 final class HeaderTable {
 
-    /** What an entry counts besides its texts (RFC 7541, section 4.1). */
+    /** The size of an entry in addition to its name and value (RFC 7541, section 4.1). */
     private static final int OVERHEAD = 32;
 
     private static final int MAXIMUM = 4096;
 
-    private static final List<Header> KNOWN = known("""
+    private static final List<Header> STATIC_TABLE = known("""
         :authority|:method=GET|:method=POST|:path=/|:path=/index.html|:scheme=http|:scheme=https|:status=200|:status=204|:status=206|:status=304|
         :status=400|:status=404|:status=500|accept-charset|accept-encoding=gzip, deflate|accept-language|accept-ranges|accept|
         access-control-allow-origin|age|allow|authorization|cache-control|content-disposition|content-encoding|content-language|content-length|
@@ -39,12 +39,14 @@ final class HeaderTable {
         return List.copyOf(headers);
     }
 
-    /** @throws IOException when there is no such number */
+    /**
+     * @throws IOException if the index is out of range
+     */
     Header get(int number) throws IOException {
-        if (number >= 1 && number <= KNOWN.size()) {
-            return KNOWN.get(number - 1);
+        if (number >= 1 && number <= STATIC_TABLE.size()) {
+            return STATIC_TABLE.get(number - 1);
         }
-        int left = number - KNOWN.size() - 1;
+        int left = number - STATIC_TABLE.size() - 1;
         for (Header header : recent) {
             if (left-- == 0) {
                 return header;
@@ -59,7 +61,9 @@ final class HeaderTable {
         shrink();
     }
 
-    /** @throws IOException when it is more than was offered */
+    /**
+     * @throws IOException if the size exceeds the advertised limit
+     */
     void resize(int wanted) throws IOException {
         if (wanted > MAXIMUM) {
             throw new IOException("hpack: dynamic table size update too large");

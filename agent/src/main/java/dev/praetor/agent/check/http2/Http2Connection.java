@@ -11,17 +11,17 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The client's side of a connection (RFC 9113) for one ping or one request. Calls block; whoever closes the socket ends them. What a server may send is bounded by
- * the sizes that every client begins with, which this one does not raise. One thread.
+ * An HTTP/2 client connection (RFC 9113) for a single ping or request. Methods block; close the socket to abort them.
+ * The protocol's initial frame and window sizes are never raised, which bounds the response. Not thread-safe.
  */
 public final class Http2Connection {
 
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
-    /** The longest payload of a frame, and as much as all headers or the body of an answer may have in four of them. */
+    /** The maximum frame payload. A header block or response body may be four times this size. */
     private static final int MAX_FRAME = 16_384;
 
-    private static final int MAX_ANSWER = 4 * MAX_FRAME;
+    private static final int MAX_RESPONSE = 4 * MAX_FRAME;
     private static final int HEADER = 9;
     private static final int STREAM = 1;
 
@@ -30,18 +30,17 @@ public final class Http2Connection {
     private final HeaderBlocks blocks = new HeaderBlocks();
     private boolean ready;
 
-    /** Says nothing yet. */
     public Http2Connection(InputStream in, OutputStream out) {
         this.in = in;
         this.out = out;
     }
 
-    /** Whether the server has shown that it speaks HTTP/2. */
+    /** Returns whether the server has confirmed that it supports HTTP/2. */
     public boolean isReady() {
         return ready;
     }
 
-    /** Sends a ping and waits for its answer. */
+    /** Sends a ping and waits for the acknowledgment. */
     public void ping() throws IOException {
         byte[] mark = "praetor!".getBytes(StandardCharsets.US_ASCII);
         ByteArrayOutputStream message = greeting();
@@ -53,25 +52,25 @@ public final class Http2Connection {
         }
     }
 
-    /** Sends a request and waits for the whole answer. */
+    /** Sends a request and waits for the complete response. */
     public Answer ask(List<Header> headers, byte[] body) throws IOException {
         ByteArrayOutputStream message = greeting();
         write(message, new Frame(Frame.HEADERS, Frame.END_OF_HEADERS, STREAM, HeaderBlocks.encode(headers)));
         write(message, new Frame(Frame.DATA, Frame.END_OF_STREAM, STREAM, body));
         send(message);
-        List<Header> answered = new ArrayList<>();
+        List<Header> responseHeaders = new ArrayList<>();
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         while (true) {
             Frame frame = next();
             if (frame.type() == Frame.HEADERS) {
-                answered.addAll(blocks.decode(headerBlock(frame)));
+                responseHeaders.addAll(blocks.decode(headerBlock(frame)));
             } else if (frame.type() == Frame.DATA) {
                 append(content, unpadded(frame, 0));
             } else if (frame.type() == Frame.RESET) {
                 throw new IOException("stream terminated by RST_STREAM with error code: " + number(frame.payload(), 0));
             }
             if (frame.type() <= Frame.HEADERS && frame.has(Frame.END_OF_STREAM)) {
-                return new Answer(answered, content.toByteArray());
+                return new Answer(responseHeaders, content.toByteArray());
             }
         }
     }
@@ -101,17 +100,17 @@ public final class Http2Connection {
         out.flush();
     }
 
-    /** The next frame that is not about the connection alone. */
+    /** Returns the next frame, after handling connection control frames. */
     private Frame next() throws IOException {
         while (true) {
             Frame frame = read();
             boolean asks = frame.type() == Frame.SETTINGS || frame.type() == Frame.PING;
             if (asks && !frame.has(Frame.ACKNOWLEDGED)) {
                 ready = true;
-                ByteArrayOutputStream answer = new ByteArrayOutputStream();
+                ByteArrayOutputStream ack = new ByteArrayOutputStream();
                 byte[] payload = frame.type() == Frame.PING ? frame.payload() : new byte[0];
-                write(answer, new Frame(frame.type(), Frame.ACKNOWLEDGED, 0, payload));
-                send(answer);
+                write(ack, new Frame(frame.type(), Frame.ACKNOWLEDGED, 0, payload));
+                send(ack);
             } else if (frame.type() == Frame.GO_AWAY && number(frame.payload(), 4) != 0) {
                 throw new IOException(
                         "http2: server sent GOAWAY and closed the connection; ErrCode=" + number(frame.payload(), 4));
@@ -149,7 +148,7 @@ public final class Http2Connection {
                 | bytes[from + 3] & 0xff;
     }
 
-    /** All of a block of headers, which may go on in further frames. */
+    /** Reads a complete header block, including CONTINUATION frames. */
     private byte[] headerBlock(Frame first) throws IOException {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         append(block, unpadded(first, first.has(Frame.PRIORITY) ? 5 : 0));
@@ -165,13 +164,13 @@ public final class Http2Connection {
     }
 
     private static void append(ByteArrayOutputStream all, byte[] part) throws IOException {
-        if (all.size() + part.length > MAX_ANSWER) {
-            throw new IOException("the answer has more than " + MAX_ANSWER + " bytes");
+        if (all.size() + part.length > MAX_RESPONSE) {
+            throw new IOException("the answer has more than " + MAX_RESPONSE + " bytes");
         }
         all.writeBytes(part);
     }
 
-    /** A payload without its padding, and without what stands before its content. */
+    /** Returns the payload without padding and leading fields. */
     private static byte[] unpadded(Frame frame, int skipped) throws IOException {
         byte[] payload = frame.payload();
         boolean padded = frame.has(Frame.PADDED);

@@ -4,10 +4,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** Reads texts in the Huffman code of HPACK (RFC 7541, appendix B). Pure. */
+/** Decodes HPACK Huffman strings (RFC 7541, appendix B). Pure. */
 final class Huffman {
 
-    /** How many bits each byte's code has, as digits to the base 36; the last is that of the end of a text. Codes of one length count up, the shorter ones first. */
+    /**
+     * The code length in bits of each byte value and finally of EOS, as base-36 digits. The code is canonical: codes
+     * are assigned consecutively, shortest first.
+     */
     private static final String LENGTHS = "dnsssssssoussussssssssusssssssss6aacd68baa8b8666555666666678f6ca"
             + "d67777777777777777777777878djde6f56565666577666567655677777fbeds"
             + "kmkkmmmnmnnnnnonoomnonnnnlmnmnnomlkmmnnlnmmolmnnllmlnmnnkmmmnmmn"
@@ -16,10 +19,10 @@ final class Huffman {
     private static final int LONGEST = 30;
     private static final int END = 256;
 
-    /** How many codes there are of each length. */
+    /** The number of codes of each length. */
     private static final int[] COUNTS = new int[LONGEST + 1];
 
-    /** The bytes in the order of their codes. */
+    /** The symbols in code order. */
     private static final int[] SYMBOLS = new int[END + 1];
 
     static {
@@ -36,7 +39,9 @@ final class Huffman {
 
     private Huffman() {}
 
-    /** @throws IOException when it is no such text */
+    /**
+     * @throws IOException if the encoding is invalid
+     */
     static String decode(byte[] bytes, int from, int length) throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream(2 * length);
         int code = 0;
@@ -64,7 +69,7 @@ final class Huffman {
             }
         }
         if (bits > 7 || code != (1 << bits) - 1) {
-            // a text is filled up with the first bits of the end's code, which are ones
+            // Padding must be a prefix of the EOS code, which is all ones.
             throw new IOException("hpack: invalid Huffman-encoded data");
         }
         return text.toString(StandardCharsets.UTF_8);

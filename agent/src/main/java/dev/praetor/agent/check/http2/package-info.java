@@ -1,4 +1,4 @@
-/** As much of HTTP/2 as a health check needs: one request or ping on a connection of its own. */
+/** A minimal HTTP/2 client for health checks, with one request or ping per connection. */
 @NullMarked
 package dev.praetor.agent.check.http2;
 

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The functions of go-sockaddr over the addresses and the default route of one machine. Immutable. */
+/** The go-sockaddr functions, over one machine's addresses and default route. Immutable. */
 final class AddressFunctions {
 
     private final Addresses all;
@@ -80,14 +80,14 @@ final class AddressFunctions {
         return all.where(each -> each.interfaceName().equals(host.defaultInterface()));
     }
 
-    /** Those that others may reach, the interface of the default route first, IPv4 before IPv6. */
+    /** Returns the routable addresses, with the default route's interface first and IPv4 before IPv6. */
     private Addresses reachable(boolean isPrivate) throws TemplateException {
         Addresses up =
                 all.where(each -> each.flags().contains(InterfaceFlag.UP) && special.isForwardable(each.subnet()));
         return order.sort("default,type,size", up).where(each -> special.isPrivate(each.subnet()) == isPrivate);
     }
 
-    /** Those of all interfaces, those that are down too. */
+    /** Returns the private or public addresses of all interfaces, including those that are down. */
     private Addresses everywhere(boolean isPrivate) throws TemplateException {
         return order.sort("type,size", all)
                 .where(each -> special.isPrivate(each.subnet()) == isPrivate
@@ -95,9 +95,9 @@ final class AddressFunctions {
     }
 
     /**
-     * Those of interfaces.
+     * Returns the addresses of the matching interfaces.
      *
-     * @param name a regular expression that a part of the name must match
+     * @param name an unanchored regular expression
      */
     private Addresses ofInterface(String name, boolean forwardable) throws TemplateException {
         Addresses found = filters.filter(true, "name", name, all);
@@ -179,7 +179,7 @@ final class AddressFunctions {
         return String.join(separator, texts);
     }
 
-    /** That of one address, or of the first of a list. */
+    /** Returns an attribute of an address, or of the first address in a list. */
     private static String attribute(String name, @Nullable Object of) throws TemplateException {
         return switch (of) {
             case InterfaceAddress address -> Attributes.of(address, name);

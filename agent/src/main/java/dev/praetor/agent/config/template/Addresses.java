@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** A list of addresses of interfaces, as the functions of templates hand it on. Immutable. */
+/** A list of interface addresses, passed between template functions. Immutable. */
 record Addresses(List<InterfaceAddress> all) {
 
     Addresses where(Predicate<InterfaceAddress> wanted) {
         return new Addresses(all.stream().filter(wanted).toList());
     }
 
-    /** Their addresses without prefixes, separated by blanks. */
+    /** Returns the addresses without prefix lengths, separated by spaces. */
     String texts() {
         return all.stream().map(each -> each.subnet().address()).collect(Collectors.joining(" "));
     }

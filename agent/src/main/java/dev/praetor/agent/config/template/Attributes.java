@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What {@code attr} and {@code join} tell of an address. Pure. */
+/** The address attributes available to {@code attr} and {@code join}. Pure. */
 final class Attributes {
 
     private Attributes() {}

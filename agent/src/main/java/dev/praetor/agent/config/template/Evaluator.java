@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Works a template out. One run. */
+/** Evaluates a template. Each instance is used once. */
 final class Evaluator {
 
     private record Binding(String name, @Nullable Object value) {}
@@ -24,10 +24,10 @@ final class Evaluator {
     }
 
     /**
-     * The text that a template gives.
+     * Returns a template's output.
      *
-     * @param template the text that the parts were read from, for the places in errors
-     * @param subject what the dot stands for outside of all blocks
+     * @param template the source, for error positions
+     * @param subject the initial value of dot
      */
     static String run(String template, List<Part> parts, Map<String, Function> functions, Addresses subject)
             throws TemplateException {
@@ -68,7 +68,7 @@ final class Evaluator {
     private void range(Part.Block block, @Nullable Object over, int scope) throws TemplateException {
         if (!(over instanceof Addresses addresses)) {
             Pipeline pipeline = block.pipeline();
-            throw fault(pipeline.position(), pipeline.toString(), "range can't iterate over " + Values.shown(over));
+            throw error(pipeline.position(), pipeline.toString(), "range can't iterate over " + Values.shown(over));
         }
         List<String> names = block.pipeline().variables();
         for (int at = 0; at < addresses.all().size(); at++) {
@@ -102,7 +102,7 @@ final class Evaluator {
         return value;
     }
 
-    /** Where the variable stands that a name means now: the newest one. */
+    /** Returns the index of the innermost variable with this name. */
     private int place(String name) {
         int at = variables.size() - 1;
         while (at > 0 && !variables.get(at).name().equals(name)) {
@@ -112,9 +112,9 @@ final class Evaluator {
     }
 
     /**
-     * The value of a command.
+     * Evaluates a command.
      *
-     * @param previous what the command before it gave; empty for the first one
+     * @param previous the result of the previous command; empty for the first
      */
     private @Nullable Object evaluate(Command command, @Nullable Object dot, List<@Nullable Object> previous)
             throws TemplateException {
@@ -123,7 +123,7 @@ final class Evaluator {
             return call(function, command, dot, previous);
         }
         if (command.words().size() > 1 || !previous.isEmpty()) {
-            throw fault(first.position(), first.toString(), "can't give argument to non-function " + first);
+            throw error(first.position(), first.toString(), "can't give argument to non-function " + first);
         }
         return value(first, dot);
     }
@@ -133,12 +133,12 @@ final class Evaluator {
             throws TemplateException {
         Function function = functions.get(name.name());
         if (function == null) {
-            throw fault(name.position(), name.name(), "function not defined");
+            throw error(name.position(), name.name(), "function not defined");
         }
         List<Operand> given = command.words().subList(1, command.words().size());
         int count = given.size() + previous.size();
         if (!function.variadic() && count != function.parameters().size()) {
-            throw fault(
+            throw error(
                     name.position(),
                     name.name(),
                     "wrong number of args for " + name + ": want "
@@ -157,7 +157,7 @@ final class Evaluator {
         try {
             return function.body().apply(arguments);
         } catch (TemplateException e) {
-            throw fault(name.position(), command.toString(), "error calling " + name + ": " + e.text());
+            throw error(name.position(), command.toString(), "error calling " + name + ": " + e.text());
         }
     }
 
@@ -172,7 +172,7 @@ final class Evaluator {
                 : wanted.constant().isEmpty()
                         ? "can't handle " + given + " for arg of type " + wanted.word()
                         : "expected " + wanted.constant() + "; found " + given;
-        throw fault(given.position(), given.toString(), message);
+        throw error(given.position(), given.toString(), message);
     }
 
     private @Nullable Object value(Operand operand, @Nullable Object dot) throws TemplateException {
@@ -203,17 +203,17 @@ final class Evaluator {
                     return address.subnet().toString();
                 }
                 default -> {
-                    // Below.
+                    // Reported below.
                 }
             }
         }
-        throw fault(
+        throw error(
                 field.position(),
                 field.toString(),
                 "can't evaluate field " + field.name() + " in type " + Values.type(owner));
     }
 
-    private TemplateException fault(int position, String part, String message) {
+    private TemplateException error(int position, String part, String message) {
         return Faults.execution(template, position, part, message);
     }
 }

@@ -1,18 +1,18 @@
 package dev.praetor.agent.config.template;
 
-/** What is wrong with a template, with its place, as Go tells it. Pure. */
+/** Creates template errors with positions, in Go's format. Pure. */
 final class Faults {
 
     private static final String NAME = "sockaddr.Parse";
 
     private Faults() {}
 
-    /** A fault that shows when the template is read. */
+    /** Creates a parse error. */
     static TemplateException syntax(String template, int position, String message) {
         return new TemplateException("template: " + NAME + ":" + line(template, position) + ": " + message);
     }
 
-    /** A fault that shows when a part of the template is worked out. */
+    /** Creates an evaluation error. */
     static TemplateException execution(String template, int position, String part, String message) {
         int column = position - (template.lastIndexOf('\n', position - 1) + 1);
         return new TemplateException("template: " + NAME + ":" + line(template, position) + ":" + column

@@ -10,8 +10,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * What {@code include} and {@code exclude} keep. Several values may be given at once, {@code "10.0.0.0/8|192.168.0.0/16"}: as in go-sockaddr each is then
- * asked for by itself and the answers are put together, so that {@code exclude} with several networks still gives those of the others. Immutable.
+ * Implements {@code include} and {@code exclude}. As in go-sockaddr, each value in {@code "10.0.0.0/8|192.168.0.0/16"}
+ * is applied separately and the results are concatenated, so {@code exclude} with several networks still returns their
+ * addresses. Immutable.
  */
 final class Filters {
 
@@ -22,9 +23,7 @@ final class Filters {
     }
 
     /**
-     * Filters.
-     *
-     * @param include whether those that match are kept, or the others
+     * @param include true to keep the matching addresses, false to keep the others
      */
     Addresses filter(boolean include, String selector, String argument, Addresses from) throws TemplateException {
         List<Predicate<InterfaceAddress>> wanted = switch (selector.toLowerCase(Locale.ROOT)) {
@@ -41,7 +40,7 @@ final class Filters {
                 throw new TemplateException(
                         "invalid " + (include ? "include" : "exclude") + " selector " + GoQuote.quote(selector));
         };
-        // Types are asked for address by address, all others value by value.
+        // Type filters iterate over addresses first; all other filters iterate over values first.
         boolean byAddress = selector.equalsIgnoreCase("type");
         List<InterfaceAddress> kept = new ArrayList<>();
         if (byAddress) {

@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Addresses by what they and their interfaces are: {@code "up|forwardable"}. As in go-sockaddr an interface must have all flags that are named, and an
- * address that has one of the properties named is taken whatever its interface; {@code down} only takes {@code up} back. Immutable.
+ * Matches addresses by flags such as {@code "up|forwardable"}. As in go-sockaddr, an address matches if its interface
+ * has all the named flags, or if it has any of the named address properties. {@code down} only cancels {@code up}.
+ * Immutable.
  */
 final class FlagFilter implements Predicate<InterfaceAddress> {
 

@@ -4,21 +4,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A function that templates may call.
+ * A template function.
  *
- * @param parameters the types that it takes; empty with {@code variadic} for anything
- * @param variadic whether it takes any number of any values
+ * @param parameters the parameter types; empty if {@code variadic}
+ * @param variadic whether it accepts any number of arguments of any type
  */
 record Function(List<Type> parameters, boolean variadic, Body body) {
 
-    /** What it does. */
     interface Body {
 
         @Nullable
         Object apply(List<@Nullable Object> arguments) throws TemplateException;
     }
 
-    /** What a parameter may be. */
+    /** A parameter type. */
     enum Type {
         TEXT("string", "string"),
         NUMBER("int", "integer"),
@@ -34,17 +33,17 @@ record Function(List<Type> parameters, boolean variadic, Body body) {
             this.constant = constant;
         }
 
-        /** Go's name. */
+        /** Returns the Go type name. */
         String word() {
             return word;
         }
 
-        /** What a constant must be; empty where none will do. */
+        /** Returns the expected kind of literal, or an empty string if none is accepted. */
         String constant() {
             return constant;
         }
 
-        /** Whether a value fits. A number may also be given as a text, as go-sockaddr's manual has it. */
+        /** Returns whether a value has this type. Numbers may be strings, as in go-sockaddr's documentation. */
         boolean takes(@Nullable Object value) {
             return switch (this) {
                 case TEXT -> value instanceof String;

@@ -1,6 +1,6 @@
 package dev.praetor.agent.config.template;
 
-/** What an interface is or can do, in the order in which Go lists it. */
+/** Interface flags, in Go's order. */
 public enum InterfaceFlag {
     UP("up"),
     BROADCAST("broadcast"),

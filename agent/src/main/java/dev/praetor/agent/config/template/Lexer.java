@@ -4,7 +4,7 @@ import dev.praetor.agent.config.template.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes a template apart: texts, and within double braces the words, signs and constants of {@code text/template}. One template. */
+/** Tokenizes a {@code text/template} template. Each instance is used once. */
 final class Lexer {
 
     private static final String OPEN = "{{";
@@ -46,7 +46,7 @@ final class Lexer {
         }
     }
 
-    /** Skips a comment; whether blanks behind it are cut. */
+    /** Skips a comment and returns whether to trim the whitespace after it. */
     private boolean comment() throws TemplateException {
         int end = template.indexOf("*/", at);
         if (end < 0) {
@@ -61,7 +61,7 @@ final class Lexer {
         return trims;
     }
 
-    /** Reads an action up to its closing braces; whether blanks behind it are cut. */
+    /** Reads an action and returns whether to trim the whitespace after it. */
     private boolean action(int open) throws TemplateException {
         add(Kind.OPEN, OPEN, open, false);
         while (true) {
@@ -143,7 +143,7 @@ final class Lexer {
         tokens.add(new Token(kind, text, position, apart));
     }
 
-    /** Whether blanks, a minus sign and closing braces follow: they cut the blanks behind them. */
+    /** Returns whether a trim marker and closing braces follow. */
     private boolean closesTrimmed() {
         return isBlank(at) && template.startsWith("-" + CLOSE, skipBlanks(at));
     }

@@ -14,19 +14,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The addresses of a machine and where its default route leads. Immutable.
+ * A machine's addresses and default route. Immutable.
  *
- * @param addresses of all interfaces, those that are down too, in the kernel's order
- * @param defaultInterface the interface of the IPv4 route for everything that has no other; empty for none
+ * @param addresses the addresses of all interfaces, up or down, in kernel order
+ * @param defaultInterface the interface of the default IPv4 route, or empty
  */
 public record LocalHost(List<InterfaceAddress> addresses, String defaultInterface) {
 
     private static final Path ROUTES = Path.of("/proc/self/net/route");
 
-    /** Flag of a route that leads over a gateway. */
+    /** The RTF_GATEWAY route flag. */
     private static final int GATEWAY = 2;
 
-    /** Asks the operating system; what it does not tell counts as none. */
+    /** Queries the operating system. Unavailable information is left empty. */
     public static LocalHost ofThisMachine() {
         List<InterfaceAddress> addresses = new ArrayList<>();
         try {
@@ -80,7 +80,7 @@ public record LocalHost(List<InterfaceAddress> addresses, String defaultInterfac
         }
     }
 
-    /** The interface of the first route to everything over a gateway, from the kernel's table. */
+    /** Returns the interface of the first default gateway route in the kernel's routing table. */
     static String interfaceOfDefaultRoute(List<String> routes) {
         for (String route : routes) {
             String[] words = route.strip().split("\\s+", -1);

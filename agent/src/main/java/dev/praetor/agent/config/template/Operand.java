@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A value in an action, or what gives one. {@code toString} gives it as Go shows it in errors. Immutable. */
+/** An operand in an action. {@code toString} formats it as in Go's errors. Immutable. */
 sealed interface Operand {
 
-    /** Of its first character in the template. */
+    /** Returns the offset of its first character in the template. */
     int position();
 
     /** A constant: {@code "text"}, {@code 12}, {@code true}, {@code nil}. */
@@ -26,7 +26,7 @@ sealed interface Operand {
         }
     }
 
-    /** {@code .}: what the template, or the innermost {@code with} or {@code range}, is about. */
+    /** {@code .}: the current value of the template or the innermost {@code with} or {@code range}. */
     record Dot(int position) implements Operand {
         @Override
         public String toString() {
@@ -72,10 +72,10 @@ sealed interface Operand {
     }
 
     /**
-     * Commands, each of which gets what the one before gives as its last argument.
+     * A chain of commands, each receiving the previous result as its last argument.
      *
-     * @param variables that get the result; empty for none
-     * @param declares whether the variables are new ones
+     * @param variables the variables that receive the result, if any
+     * @param declares whether the pipeline declares the variables
      */
     record Pipeline(int position, List<String> variables, boolean declares, List<Command> commands) {
         @Override

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What {@code sort} does. Some of its orders leave pairs undecided that others decide, so that they are no orders in the strict sense (an IPv4 and an IPv6
- * address have no order by "address"). Sorting by insertion takes that and gives what Go gives for up to twelve addresses. Immutable.
+ * Implements {@code sort}. Some criteria are not total orders: "address" does not order IPv4 against IPv6. Insertion
+ * sort tolerates that and matches Go for up to twelve addresses. Immutable.
  */
 final class Order {
 
@@ -21,9 +21,7 @@ final class Order {
     }
 
     /**
-     * Sorts.
-     *
-     * @param criteria as {@code "default,-type,size"}, the first ones first, a minus for the reverse
+     * @param criteria sort keys in priority order, such as {@code "default,-type,size"}; a minus reverses a key
      */
     Addresses sort(String criteria, Addresses from) throws TemplateException {
         Comparator<InterfaceAddress> order = (_, _) -> 0;

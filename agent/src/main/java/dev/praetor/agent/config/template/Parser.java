@@ -12,11 +12,11 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the parts of a template of its tokens, by the grammar of Go's {@code text/template} without its named templates. One template. */
+/** Parses Go's {@code text/template} grammar, except named templates. Each instance is used once. */
 final class Parser {
 
-    /** How deep blocks and parentheses may stand in each other. */
-    private static final int DEEPEST = 50;
+    /** The maximum nesting depth of blocks and parentheses. */
+    private static final int MAX_DEPTH = 50;
 
     private final String template;
     private final List<Token> tokens;
@@ -32,15 +32,15 @@ final class Parser {
     }
 
     /**
-     * Reads a template.
+     * Parses a template.
      *
-     * @param functions the names that actions may call
+     * @param functions the names of the available functions
      */
     static List<Part> parse(String template, Set<String> functions) throws TemplateException {
         Parser parser = new Parser(template, functions);
         List<Part> parts = parser.parts();
         if (parser.peek().kind() != Kind.END) {
-            throw parser.fault(
+            throw parser.syntaxError(
                     "unexpected {{" + parser.tokens.get(parser.at + 1).text() + "}}");
         }
         return parts;
@@ -85,7 +85,7 @@ final class Parser {
         if (opens("else")) {
             at += 2;
             if (peek().is("if") || peek().is("with")) {
-                // "else if" is a block of its own that shares the one "end".
+                // "else if" starts a nested block that shares the outer "end".
                 Token word = next();
                 otherwise = List.of(block(Part.Block.Kind.valueOf(word.text().toUpperCase(Locale.ROOT))));
                 return leave(scope, new Part.Block(kind, pipeline, body, otherwise));
@@ -94,7 +94,7 @@ final class Parser {
             otherwise = parts();
         }
         if (!opens("end")) {
-            throw fault("unexpected EOF");
+            throw syntaxError("unexpected EOF");
         }
         at += 2;
         expectClose();
@@ -109,8 +109,8 @@ final class Parser {
 
     private void enter() throws TemplateException {
         depth++;
-        if (depth > DEEPEST) {
-            throw fault("more than " + DEEPEST + " blocks and parentheses in each other");
+        if (depth > MAX_DEPTH) {
+            throw syntaxError("more than " + MAX_DEPTH + " blocks and parentheses in each other");
         }
     }
 
@@ -122,7 +122,7 @@ final class Parser {
         do {
             Command command = command(context);
             if (!commands.isEmpty() && command.words().getFirst() instanceof Operand.Constant) {
-                throw fault("non executable command in pipeline stage " + (commands.size() + 1));
+                throw syntaxError("non executable command in pipeline stage " + (commands.size() + 1));
             }
             commands.add(command);
         } while (skip("|"));
@@ -132,7 +132,7 @@ final class Parser {
         return new Pipeline(position, targets, declares, List.copyOf(commands));
     }
 
-    /** The variables before {@code :=} or {@code =}, which comes next then. */
+    /** Consumes the variables before {@code :=} or {@code =}, but not the operator. */
     private List<String> targets() {
         if (peek().kind() != Kind.VARIABLE) {
             return List.of();
@@ -157,11 +157,11 @@ final class Parser {
         if (words.isEmpty()) {
             Token token = peek();
             boolean ends = token.kind() == Kind.CLOSE || token.is("|") || token.is(")");
-            throw fault(ends ? "missing value for " + context : unexpected(token));
+            throw syntaxError(ends ? "missing value for " + context : unexpected(token));
         }
         Token token = peek();
         if (token.kind() != Kind.CLOSE && !token.is("|") && !token.is(")")) {
-            throw fault(unexpected(token));
+            throw syntaxError(unexpected(token));
         }
         return new Command(List.copyOf(words));
     }
@@ -193,7 +193,7 @@ final class Parser {
             }
             case VARIABLE -> {
                 if (!variables.contains(token.text())) {
-                    throw fault("undefined variable " + GoQuote.quote(token.text()));
+                    throw syntaxError("undefined variable " + GoQuote.quote(token.text()));
                 }
                 next();
                 yield new Operand.Variable(position, token.text());
@@ -213,7 +213,7 @@ final class Parser {
         enter();
         Pipeline nested = pipeline("parenthesized pipeline");
         if (!skip(")")) {
-            throw fault("unclosed left paren");
+            throw syntaxError("unclosed left paren");
         }
         depth--;
         return new Operand.Nested(token.position(), nested);
@@ -226,7 +226,7 @@ final class Parser {
             case "nil" -> new Operand.Constant(word.position(), null, "nil");
             default -> {
                 if (!functions.contains(word.text())) {
-                    throw fault("function " + GoQuote.quote(word.text()) + " not defined");
+                    throw syntaxError("function " + GoQuote.quote(word.text()) + " not defined");
                 }
                 yield new Operand.FunctionName(word.position(), word.text());
             }
@@ -237,7 +237,7 @@ final class Parser {
         try {
             return GoUnquote.unquote(token.text());
         } catch (GoParseException e) {
-            throw fault(String.valueOf(e.getMessage()));
+            throw syntaxError(String.valueOf(e.getMessage()));
         }
     }
 
@@ -245,13 +245,13 @@ final class Parser {
         try {
             return Long.decode(token.text());
         } catch (NumberFormatException e) {
-            throw fault("bad number syntax: " + GoQuote.quote(token.text()));
+            throw syntaxError("bad number syntax: " + GoQuote.quote(token.text()));
         }
     }
 
     private void expectClose() throws TemplateException {
         if (peek().kind() != Kind.CLOSE) {
-            throw fault(unexpected(peek()));
+            throw syntaxError(unexpected(peek()));
         }
         next();
     }
@@ -270,7 +270,7 @@ final class Parser {
         return tokens.get(at++);
     }
 
-    private TemplateException fault(String message) {
+    private TemplateException syntaxError(String message) {
         return Faults.syntax(template, Math.min(peek().position(), template.length()), message);
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 /** A part of a template. Immutable. */
 sealed interface Part {
 
-    /** A text outside of actions. */
+    /** Literal text outside actions. */
     record Text(String text) implements Part {}
 
     /** An action whose result is printed, unless it sets a variable. */

@@ -8,7 +8,10 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The functions that every template of Go has, as far as addresses can need them: comparisons, {@code and}, {@code or}, {@code print}. Pure. */
+/**
+ * The built-in Go template functions that are useful for addresses, such as comparisons, {@code and}, {@code or} and
+ * {@code print}. Pure.
+ */
 final class PlainFunctions {
 
     private PlainFunctions() {}
@@ -33,7 +36,7 @@ final class PlainFunctions {
         return functions;
     }
 
-    /** The first value that is true or false as wanted, else the last. */
+    /** Returns the first value with the wanted truth value, or else the last value. */
     private static @Nullable Object first(List<@Nullable Object> values, boolean wanted) throws TemplateException {
         if (values.isEmpty()) {
             throw new TemplateException("wrong number of args: want at least 1 got 0");
@@ -86,7 +89,7 @@ final class PlainFunctions {
         return values.stream().map(Values::shown).collect(Collectors.joining(separator));
     }
 
-    /** {@code %s}, {@code %v} and {@code %d} stand for the values in turn, {@code %%} for itself. */
+    /** Supports {@code %s}, {@code %v}, {@code %d} and {@code %%}. */
     private static String format(List<@Nullable Object> in) throws TemplateException {
         if (in.isEmpty() || !(in.getFirst() instanceof String form)) {
             throw new TemplateException("wrong type for value; expected string");

@@ -11,10 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Networks with a special purpose by the RFC that names them, from the resource {@code special-networks.txt}. Immutable after loading. */
+/** Special-purpose networks by RFC number, loaded from {@code special-networks.txt}. Immutable after loading. */
 final class SpecialNetworks {
 
-    /** The RFC whose networks are called private. */
+    /** The RFC whose networks are considered private. */
     static final String PRIVATE = "6890";
 
     private static final String UNFORWARDED = "unforwarded";
@@ -54,7 +54,7 @@ final class SpecialNetworks {
         return !rfc.equals(UNFORWARDED) && byRfc.containsKey(rfc);
     }
 
-    /** Whether a network of an RFC holds an address with its whole subnet. */
+    /** Returns whether one of an RFC's networks contains the entire subnet. */
     boolean contains(String rfc, Subnet subnet) {
         return byRfc.getOrDefault(rfc, List.of()).stream().anyMatch(network -> network.contains(subnet));
     }
@@ -63,7 +63,7 @@ final class SpecialNetworks {
         return contains(PRIVATE, subnet);
     }
 
-    /** Whether routers pass packets for this address on. */
+    /** Returns whether routers forward packets to this address. */
     boolean isForwardable(Subnet subnet) {
         return !contains(UNFORWARDED, subnet);
     }

@@ -7,21 +7,20 @@ import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An IP address with the size of its network: {@code 10.0.0.5/24}. Immutable.
+ * An IP address with a prefix length, such as {@code 10.0.0.5/24}. Immutable.
  *
  * @param value the address as a number
- * @param width how many bits an address has: 32 or 128
- * @param prefix how many of them name the network
+ * @param width the address size in bits: 32 or 128
+ * @param prefix the prefix length in bits
  */
 public record Subnet(BigInteger value, int width, int prefix) {
 
-    /** The address of an interface. */
     public static Subnet of(InetAddress address, int prefix) {
         byte[] bytes = address.getAddress();
         return new Subnet(new BigInteger(1, bytes), bytes.length * 8, prefix);
     }
 
-    /** What {@code 10.0.0.0/8} or {@code 10.0.0.5} says; {@code null} when it is neither. */
+    /** Parses {@code 10.0.0.0/8} or {@code 10.0.0.5}. Returns {@code null} if the string is invalid. */
     static @Nullable Subnet parse(String text) {
         int slash = text.indexOf('/');
         InetAddress address = GoAddress.parse(slash < 0 ? text : text.substring(0, slash));
@@ -38,7 +37,7 @@ public record Subnet(BigInteger value, int width, int prefix) {
         return width == 32;
     }
 
-    /** The part of an address that tells machines of this network apart: its highest value. */
+    /** Returns the mask of the host bits. */
     private BigInteger hostMask() {
         return BigInteger.ONE.shiftLeft(width - prefix).subtract(BigInteger.ONE);
     }
@@ -48,22 +47,22 @@ public record Subnet(BigInteger value, int width, int prefix) {
         return with(value.andNot(hostMask()));
     }
 
-    /** The last address of the network: in IPv4 that of all its machines. */
+    /** The last address of the network, which is the broadcast address in IPv4. */
     Subnet last() {
         return with(value.or(hostMask()));
     }
 
-    /** The first address that a machine may have. */
+    /** The first host address. */
     Subnet firstUsable() {
         return version4() && prefix < 31 ? with(first().value.add(BigInteger.ONE)) : first();
     }
 
-    /** The last address that a machine may have. */
+    /** The last host address. */
     Subnet lastUsable() {
         return version4() && prefix < 31 ? with(last().value.subtract(BigInteger.ONE)) : last();
     }
 
-    /** The bits of the prefix as an address: {@code 255.255.255.0}. */
+    /** The netmask, such as {@code 255.255.255.0}. */
     Subnet mask() {
         return with(BigInteger.ONE.shiftLeft(width).subtract(BigInteger.ONE).andNot(hostMask()));
     }
@@ -73,24 +72,24 @@ public record Subnet(BigInteger value, int width, int prefix) {
         return BigInteger.ONE.shiftLeft(width - prefix);
     }
 
-    /** Whether the whole network of another address lies in this one's. */
+    /** Returns whether this network contains all of another network. */
     boolean contains(Subnet other) {
         return width == other.width
                 && first().value.compareTo(other.first().value) <= 0
                 && last().value.compareTo(other.last().value) >= 0;
     }
 
-    /** The address that lies some addresses on; behind the last of all comes the first. */
+    /** Adds an offset to the address, wrapping around the address space. */
     Subnet plus(long offset) {
         return with(value.add(BigInteger.valueOf(offset)).mod(BigInteger.ONE.shiftLeft(width)));
     }
 
-    /** The address at a place of the network, counted from its end when negative. */
+    /** Returns the address at an offset in the network, counted from the end if negative. */
     Subnet at(long place) {
         return with(first().value.add(BigInteger.valueOf(place).and(hostMask())));
     }
 
-    /** The first address of the network with so many bits; the larger network of the two stays. */
+    /** Masks the address to the given length and keeps the shorter of the two prefixes. */
     Subnet masked(int bits) {
         return new Subnet(new Subnet(value, width, bits).first().value, width, Math.min(prefix, bits));
     }
@@ -99,7 +98,7 @@ public record Subnet(BigInteger value, int width, int prefix) {
         return new Subnet(changed, width, prefix);
     }
 
-    /** The bytes of the address, the highest first. */
+    /** Returns the address in network byte order. */
     byte[] bytes() {
         byte[] bytes = new byte[width / 8];
         for (int at = 0; at < bytes.length; at++) {
@@ -108,7 +107,6 @@ public record Subnet(BigInteger value, int width, int prefix) {
         return bytes;
     }
 
-    /** The address for the JDK. */
     public InetAddress inetAddress() {
         try {
             return InetAddress.getByAddress(bytes());
@@ -122,7 +120,7 @@ public record Subnet(BigInteger value, int width, int prefix) {
         return GoAddress.text(inetAddress());
     }
 
-    /** The address with its prefix, unless that covers all of it: {@code 10.0.0.5/24}, {@code 10.0.0.5}. */
+    /** Returns CIDR notation, or just the address for a single host. */
     @Override
     public String toString() {
         return prefix == width ? address() : address() + "/" + prefix;

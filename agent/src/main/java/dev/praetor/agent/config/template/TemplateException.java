@@ -1,6 +1,6 @@
 package dev.praetor.agent.config.template;
 
-/** A template that cannot be read or gives no result; the message says why, in Go's words. */
+/** A template failed to parse or evaluate. The message matches Go's. */
 public final class TemplateException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -9,7 +9,7 @@ public final class TemplateException extends Exception {
         super(message);
     }
 
-    /** What is wrong. */
+    /** Returns the message, never {@code null}. */
     public String text() {
         return String.valueOf(getMessage());
     }

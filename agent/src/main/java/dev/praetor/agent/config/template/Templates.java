@@ -16,15 +16,15 @@ public final class Templates {
         this.functions.putAll(addresses.byName());
     }
 
-    /** Whether a text has a template in it: all others stand for themselves. */
+    /** Returns whether a string contains a template action. */
     public static boolean isIn(String text) {
         return text.contains("{{");
     }
 
     /**
-     * The text with what its templates give in their place.
+     * Expands a template.
      *
-     * @throws TemplateException with the reason, in Go's words
+     * @throws TemplateException with Go's message, if it fails to parse or evaluate
      */
     public String expand(String text) throws TemplateException {
         if (!isIn(text)) {

@@ -1,25 +1,25 @@
 package dev.praetor.agent.config.template;
 
 /**
- * A piece of a template.
+ * A template token.
  *
- * @param text as written; of {@link Kind#TEXT} with the blanks cut that an action next to it asks to be cut
- * @param position of its first character in the template
- * @param apart whether blanks stand before it
+ * @param text the source text; for {@link Kind#TEXT}, after applying adjacent trim markers
+ * @param position the offset of its first character
+ * @param apart whether whitespace precedes it
  */
 record Token(Kind kind, String text, int position, boolean apart) {
 
     enum Kind {
-        /** What stands outside of actions. */
+        /** Literal text outside actions. */
         TEXT,
         /** Two opening braces. */
         OPEN,
         /** Two closing braces. */
         CLOSE,
-        /** A text in quotes or backquotes. */
+        /** A quoted or raw string. */
         QUOTED,
         NUMBER,
-        /** A name: of a function, {@code if}, {@code true}. */
+        /** A function name or keyword. */
         WORD,
         /** {@code .Name}. */
         FIELD,

@@ -2,12 +2,12 @@ package dev.praetor.agent.config.template;
 
 import org.jspecify.annotations.Nullable;
 
-/** Values of templates: texts, whole numbers, truth values, addresses, lists of addresses, and {@code nil}. Pure. */
+/** Operations on template values: strings, integers, booleans, addresses, address lists and {@code nil}. Pure. */
 final class Values {
 
     private Values() {}
 
-    /** Whether {@code if} takes the value for true. */
+    /** Returns whether {@code if} treats the value as true. */
     static boolean isTrue(@Nullable Object value) {
         return switch (value) {
             case null -> false;

@@ -8,7 +8,10 @@ import dev.praetor.model.catalog.ServiceAddress;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which address of an instance or a node answers a question (semantics.md 10.6): A prefers the IPv4 tag, AAAA the IPv6 tag, all else either. */
+/**
+ * Selects the address of an instance or node for a query type (semantics.md 10.6). A prefers the IPv4 tagged address,
+ * AAAA the IPv6 address, and other types accept either.
+ */
 final class Addresses {
 
     private static final String VERSION_4 = "lan_ipv4";
@@ -16,7 +19,7 @@ final class Addresses {
 
     private Addresses() {}
 
-    /** Of a node: an IP or a host name. */
+    /** Returns a node's IP address or host name. */
     static String of(Node node, int type) {
         Map<String, String> tagged = node.taggedAddresses();
         String preferred = tagged == null
@@ -33,9 +36,9 @@ final class Addresses {
     }
 
     /**
-     * Of an instance that does not use its node's: an IP or a host name.
+     * Returns an instance's own IP address or host name, or {@code null} to use the node's.
      *
-     * @param asked the name of the question without its last dot: an instance that calls itself so is found at its node
+     * @param asked the query name without its trailing dot; an instance with this address uses the node's instead
      */
     static @Nullable String own(CheckServiceNode instance, int type, String asked) {
         NodeService service = instance.service();

@@ -12,7 +12,7 @@ import dev.praetor.model.catalog.Node;
 import java.util.List;
 import java.util.Locale;
 
-/** Answers questions for SOA and NS, which any name in a domain has (semantics.md 10.4). Immutable and pure. */
+/** Answers SOA and NS queries for any name in a domain (semantics.md 10.4). Immutable and pure. */
 public final class ApexAnswers {
 
     private static final int MAXIMUM_SERVERS = 3;
@@ -26,10 +26,10 @@ public final class ApexAnswers {
     }
 
     /**
-     * The answer.
+     * Answers an SOA or NS query.
      *
-     * @param domain that of the question, in its spelling
-     * @param servers in the order of preference
+     * @param domain the domain as spelled in the query
+     * @param servers in order of preference
      */
     public Draft answer(Question question, DnsName domain, List<CheckServiceNode> servers) throws UnwritableException {
         Draft draft = Draft.of(ResponseCodes.NO_ERROR);
@@ -52,7 +52,7 @@ public final class ApexAnswers {
         return draft;
     }
 
-    /** Whether a name can be that of a name server: letters, digits and hyphens. */
+    /** Returns whether a name is valid for a name server: only letters, digits and hyphens. */
     private static boolean isHostName(String name) {
         return !name.isEmpty()
                 && name.chars()

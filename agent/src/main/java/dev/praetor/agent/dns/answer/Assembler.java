@@ -13,12 +13,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the answer to one query of a template: its records in a random order, cut to size, with the query's own header, question and OPT record. Owned by one
- * thread, as is the array it writes into.
+ * Builds the response to one query from a template. Shuffles and truncates the records, and adds the query's header,
+ * question and OPT record. Not thread-safe; the output buffer is reused.
  */
 public final class Assembler {
 
-    /** The most bytes of any message. */
+    /** The maximum DNS message size. */
     public static final int MAX_BYTES = 65535;
 
     private static final int SPARE_BYTES = 8;
@@ -29,25 +29,26 @@ public final class Assembler {
     private int[] order = new int[64];
     private int[] starts = new int[64];
 
-    /** The addresses of targets that went into the answer already. */
+    /** The glue records already added to the response. */
     private final BitSet glued = new BitSet();
 
     public Assembler(RandomGenerator random) {
         this.random = random;
     }
 
-    /** The message that was assembled last, from its first byte on. */
+    /** Returns the buffer, which starts with the last assembled message. */
     public byte[] bytes() {
         return out;
     }
 
-    /** What goes with every answer of a query. */
+    /** The response options for a query. */
     public record Manner(Limits limits, boolean truncationFlag, boolean recursionAvailable, int serial) {}
 
     /**
-     * Writes an answer.
+     * Writes a response.
      *
-     * @return its length; 0 when it fits into no message, -1 when its records cannot be moved this far apart: then it is to be encoded in the order wanted
+     * @return its length; 0 if it exceeds the maximum size; -1 if a compression pointer is out of range, in which case
+     *     the caller must encode the records in their final order
      */
     public int assemble(Template template, Query query, Manner manner) {
         Limits limits = manner.limits();
@@ -55,7 +56,7 @@ public final class Assembler {
         boolean chosen = template.shuffled() && limits.chosen() > 0 && limits.chosen() < total;
         int wanted = chosen ? limits.chosen() : total;
         arrange(template, total, Math.min(wanted, limits.answers()));
-        // Refusals are all that Consul answers without an OPT record.
+        // Consul omits the OPT record only from REFUSED responses.
         Query.Edns edns = template.responseCode() == ResponseCodes.REFUSED ? null : query.edns();
         int opt = Template.optLength(edns);
         int length = template.length() + opt;
@@ -66,10 +67,10 @@ public final class Assembler {
         if (wanted <= limits.answers() && fits) {
             return length > MAX_BYTES ? 0 : whole(template, query, edns, manner, wanted, length);
         }
-        return cut(template, query, manner, wanted, opt);
+        return truncate(template, query, manner, wanted, opt);
     }
 
-    /** Chooses which answers come first. */
+    /** Chooses the order of the answer records. */
     private void arrange(Template template, int total, int wanted) {
         if (order.length < total) {
             order = new int[total];
@@ -91,7 +92,7 @@ public final class Assembler {
 
     private int whole(
             Template template, Query query, Query.@Nullable Edns edns, Manner manner, int wanted, int length) {
-        room(length);
+        ensureCapacity(length);
         int end = answers(template, query, wanted);
         int shift = end - template.answersEnd();
         template.copy(template.answersEnd(), template.length(), out, end);
@@ -117,7 +118,7 @@ public final class Assembler {
         return end;
     }
 
-    private int cut(Template template, Query query, Manner manner, int wanted, int opt) {
+    private int truncate(Template template, Query query, Manner manner, int wanted, int opt) {
         Limits limits = manner.limits();
         int kept = Math.min(wanted, limits.answers());
         boolean plain = limits.uncompressed() && kept < wanted;
@@ -140,7 +141,7 @@ public final class Assembler {
             start += template.answerLength(answer);
             fitting++;
         }
-        room(length + opt + 64);
+        ensureCapacity(length + opt + 64);
         int end = answers(template, query, fitting);
         template.copy(template.answersEnd(), template.authorityEnd(), out, end);
         end += template.authorityEnd() - template.answersEnd();
@@ -159,7 +160,7 @@ public final class Assembler {
         return end;
     }
 
-    /** Whether the target of an answer has an address, and this is the first of the answers with that target. */
+    /** Returns whether an answer's target has a glue record that has not been added yet, and marks it as added. */
     private boolean addsGlue(Template template, int answer) {
         int glue = template.glue(answer);
         if (glue < 0 || glued.get(glue)) {
@@ -169,7 +170,7 @@ public final class Assembler {
         return true;
     }
 
-    /** The length of the address of an answer's target, as {@link #glue} writes it when the answer starts at a place. */
+    /** Returns the size of the record that {@link #glue} writes for an answer starting at the given offset. */
     private int glueLength(Template template, int answer, int start) {
         int data = addressLength(template, answer);
         if (template.isLiteral()) {
@@ -181,12 +182,12 @@ public final class Assembler {
         return data + (sharesTail(template, answer) ? template.firstLabel(answer) + 2 : template.targetLength(answer));
     }
 
-    /** Whether what follows the first label of an answer's target stands in the first answer too. */
+    /** Returns whether an answer's target differs from the first answer's target only in its first label. */
     private boolean sharesTail(Template template, int answer) {
         return template.glue(order[0]) >= 0 && template.sameTail(answer, order[0]);
     }
 
-    /** Writes the question and the first answers of the order; notes where each begins. */
+    /** Writes the question and the first {@code count} answers, and records their offsets. */
     private int answers(Template template, Query query, int count) {
         template.copy(QueryParser.HEADER, template.questionEnd(), out, QueryParser.HEADER);
         Question question = query.question();
@@ -203,14 +204,17 @@ public final class Assembler {
         return end;
     }
 
-    /** Writes the address of an answer's target, with a pointer at it, or at its tail in the first answer, where it can be had. */
+    /**
+     * Writes an answer's glue record. Where possible, its name points to the target or to the same suffix in the first
+     * answer.
+     */
     private int glue(Template template, int answer, int at) {
         int next = template.additionalStart(template.glue(answer) + 1);
         int head = next - addressLength(template, answer);
         int target = starts[answer] + template.targetOffset(answer);
         boolean literal = template.isLiteral();
         int end = at;
-        room(at + template.targetLength(answer) + 64);
+        ensureCapacity(at + template.targetLength(answer) + 64);
         if (!literal && target < MessageWriter.POINTABLE) {
             word(end, 0xC000 | target);
             end += 2;
@@ -228,7 +232,7 @@ public final class Assembler {
         return end + next - head;
     }
 
-    /** The length of the address record of an answer's target, without its name. */
+    /** Returns the size of an answer's glue record, excluding its name. */
     private static int addressLength(Template template, int answer) {
         boolean version4 = template.additionalPlainLength(template.glue(answer))
                 == template.targetLength(answer) + ADDRESS_HEAD + 4;
@@ -266,7 +270,7 @@ public final class Assembler {
         word(4, 1);
     }
 
-    /** Writes an answer that holds no record: the header, and the question where it is known. */
+    /** Writes an error response: the header, and the question if it was parsed. */
     public int error(QueryParser.Refused refused) {
         word(0, refused.id());
         int echoed = refused.flags() & (0xFFFF ^ (Flags.AUTHORITATIVE | Flags.RESERVED | Flags.RESPONSE_CODE));
@@ -284,7 +288,7 @@ public final class Assembler {
         return QueryParser.HEADER + bytes.length;
     }
 
-    private void room(int length) {
+    private void ensureCapacity(int length) {
         if (length > out.length) {
             out = Arrays.copyOf(out, Math.max(length, 2 * out.length));
         }

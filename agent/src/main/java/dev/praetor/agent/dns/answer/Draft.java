@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An answer in the making: the records of its sections, and names that are to be looked up for it. Owned by one caller.
+ * A response under construction: its records, and the names that still need resolving. Owned by one caller.
  *
- * @param shuffled whether the answers may stand in any order; all of them have the question's name then
- * @param aliases names outside what was read, whose records belong into the answer
+ * @param shuffled whether the answers may be reordered; if so, they all have the query name
+ * @param aliases further names whose records belong in the response
  */
 public record Draft(
         int responseCode,
@@ -22,30 +22,31 @@ public record Draft(
         List<Alias> aliases) {
 
     /**
-     * A name whose records belong into an answer.
+     * A name whose records belong in a response.
      *
-     * @param place the section they are appended to
-     * @param ttl {@link #AS_FOUND} to take all records as they are; else only addresses and further aliases are wanted, and to be kept for so many seconds
+     * @param place the section to append them to
+     * @param ttl {@link #AS_FOUND} to copy all records unchanged; otherwise only address and CNAME records are copied,
+     *     with this TTL in seconds
      */
     public record Alias(DnsName name, List<ResourceRecord> place, int ttl) {
 
-        /** All records of the name, each with its own time to live. */
+        /** Copies all records with their original TTLs. */
         public static final int AS_FOUND = -1;
     }
 
-    /** An answer without records yet. */
+    /** Creates an empty authoritative response. */
     public static Draft of(int responseCode) {
         return new Draft(
                 responseCode, true, false, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
-    /** An answer about a name of others. */
+    /** Creates an empty non-authoritative response. */
     public static Draft foreign(int responseCode) {
         return new Draft(
                 responseCode, false, false, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
-    /** An answer with records, in whose order nobody is preferred. */
+    /** Creates a response whose answers will be shuffled. */
     static Draft inAnyOrder() {
         return new Draft(
                 ResponseCodes.NO_ERROR,
@@ -57,7 +58,7 @@ public record Draft(
                 new ArrayList<>());
     }
 
-    /** The same answer in the order that it is in. */
+    /** Returns this response with a fixed answer order. */
     public Draft ordered() {
         return new Draft(responseCode, authoritative, false, answers, authority, additional, aliases);
     }

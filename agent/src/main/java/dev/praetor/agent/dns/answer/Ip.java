@@ -7,14 +7,17 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** IP addresses as the catalog writes them. */
+/** Parses and formats catalog IP addresses. */
 public final class Ip {
 
     private static final byte[] MAPPED = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
 
     private Ip() {}
 
-    /** The 4 or 16 bytes of an address, {@code null} of anything else; IPv4 within IPv6 is IPv4. As strict as Go: no zones, no leading zeros. */
+    /**
+     * Parses an address to 4 or 16 bytes, or returns {@code null}. IPv4-mapped addresses become IPv4. Like Go, rejects
+     * zones and leading zeros.
+     */
     static byte @Nullable [] parse(String text) {
         if (text.indexOf('%') >= 0 || text.indexOf('[') >= 0 || hasLeadingZero(text)) {
             return null;
@@ -40,7 +43,7 @@ public final class Ip {
         return false;
     }
 
-    /** An address as text in its usual form (RFC 5952). */
+    /** Formats an address in canonical form (RFC 5952). */
     public static String text(byte[] address) {
         try {
             return NetUtil.toAddressString(InetAddress.getByAddress(address));
@@ -49,7 +52,7 @@ public final class Ip {
         }
     }
 
-    /** The label that names an address below {@code addr}. */
+    /** Returns the label for an address in the {@code addr} subdomain. */
     static String label(byte[] address) {
         return HexFormat.of().formatHex(address);
     }

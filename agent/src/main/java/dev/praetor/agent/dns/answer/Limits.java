@@ -5,12 +5,12 @@ import dev.praetor.agent.dns.message.Query;
 import dev.praetor.agent.dns.message.RecordTypes;
 
 /**
- * How much an answer may hold (semantics.md 10.8).
+ * The size limits of a response (semantics.md 10.8).
  *
- * @param bytes of the message with eight to spare, unless it holds one answer only
- * @param answers the most records in the answer section; more are cut
- * @param chosen the most addresses, which are chosen without that being a cut; 0 for all
- * @param uncompressed whether an answer that had too many records is measured as if nothing were compressed
+ * @param bytes the message size limit, of which eight bytes stay unused; does not apply to a single answer
+ * @param answers the maximum number of answer records; the rest are truncated
+ * @param chosen the maximum number of addresses to select, which does not count as truncation; 0 for all
+ * @param uncompressed whether a response with too many records is measured without compression
  */
 public record Limits(int bytes, int answers, int chosen, boolean uncompressed) {
 
@@ -20,7 +20,7 @@ public record Limits(int bytes, int answers, int chosen, boolean uncompressed) {
     private static final int MOST_OVER_TCP = 4096;
     private static final int MOST_TARGETS_OVER_TCP = 1024;
 
-    /** Those of a query. */
+    /** Returns the limits for a query. */
     public static Limits of(Query query, boolean tcp, DnsSettings settings) {
         int type = query.question().type();
         int chosen = type == RecordTypes.SRV ? 0 : settings.addressLimit();

@@ -1,18 +1,18 @@
 package dev.praetor.agent.dns.answer;
 
-/** What a name of ours means (semantics.md 10.1 and 10.2). */
+/** The meaning of a name in the agent's domain (semantics.md 10.1 and 10.2). */
 public sealed interface Lookup {
 
     /**
-     * Instances of a service.
+     * The instances of a service.
      *
-     * @param tag which they must have, empty for any
-     * @param connect the mesh endpoints that lead to it instead
-     * @param plain whether the name is one of few that mean this, so that its answers are worth keeping
+     * @param tag the required tag, or empty for any
+     * @param connect whether to return the service's mesh endpoints instead
+     * @param plain whether the name has a canonical form, which makes its responses worth caching
      */
     record Service(String name, String tag, String datacenter, boolean connect, boolean plain) implements Lookup {}
 
-    /** The instances that a prepared query finds, by its ID or a name that leads to it. */
+    /** The results of a prepared query, by ID or name. */
     record Prepared(String idOrName, String datacenter) implements Lookup {}
 
     /** A node by its name or ID. */
@@ -21,12 +21,12 @@ public sealed interface Lookup {
     /** An IP address written as hexadecimal digits: 4 or 16 bytes. */
     record Address(byte[] bytes) implements Lookup {}
 
-    /** A virtual address of the mesh. There are none yet: an answer without records. */
+    /** A mesh virtual IP. Not implemented, so the response is empty. */
     record Virtual() implements Lookup {}
 
-    /** A name that has no records of its own, only names below it: {@code service.consul}, {@code dc1.consul}. */
+    /** An empty non-terminal, such as {@code service.consul} or {@code dc1.consul}. */
     record Branch(String datacenter) implements Lookup {}
 
-    /** No name of ours. */
+    /** A name that does not exist. */
     record Nothing() implements Lookup {}
 }

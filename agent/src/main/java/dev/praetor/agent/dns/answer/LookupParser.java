@@ -7,13 +7,13 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Takes names below our domains apart (semantics.md 10.1 and 10.2). Immutable. */
+/** Parses names in the agent's domains (semantics.md 10.1 and 10.2). Immutable. */
 public final class LookupParser {
 
     private static final Set<String> KINDS =
             Set.of("service", "connect", "virtual", "ingress", "node", "query", "addr");
 
-    /** Where nodes of peers are: in no datacenter of ours. */
+    /** The datacenter of a peer's nodes, which matches no real datacenter. */
     public static final String OF_A_PEER = "";
 
     private static final Lookup NOTHING = new Lookup.Nothing();
@@ -25,7 +25,7 @@ public final class LookupParser {
     }
 
     /**
-     * What a name means.
+     * Parses a name.
      *
      * @param spelled the labels before the domain
      */
@@ -46,8 +46,8 @@ public final class LookupParser {
     }
 
     /**
-     * A name of labels that only say where something is. Resolvers that ask label by label (RFC 9156) must learn that it exists (RFC 8020), or they never ask for
-     * the services below it.
+     * Parses a name that has only locality labels. Resolvers that minimize query names (RFC 9156) must see that it
+     * exists (RFC 8020), or they never query the services below it.
      */
     private Lookup branch(List<String> locality) {
         String datacenter = locality.equals(List.of("dc")) ? ownDatacenter : datacenter(locality);
@@ -97,7 +97,7 @@ public final class LookupParser {
         return new Lookup.Service(subject.getLast(), tag, datacenter, false, plain);
     }
 
-    /** The name of a query may hold dots. In the form of RFC 2782 the protocol does not matter. */
+    /** A prepared query's name may contain dots. In the RFC 2782 form, the protocol is ignored. */
     private static String query(List<String> subject) {
         boolean service = subject.size() >= 2
                 && subject.getFirst().startsWith("_")
@@ -107,7 +107,10 @@ public final class LookupParser {
                 : String.join(".", subject);
     }
 
-    /** The datacenter that labels name: none for our own, one, or pairs; {@code null} when they say something else. */
+    /**
+     * Returns the datacenter from a single label or from {@code <name>.dc} pairs, the local datacenter if there are no
+     * labels, or {@code null} if they are invalid.
+     */
     private @Nullable String datacenter(List<String> locality) {
         if (locality.isEmpty()) {
             return ownDatacenter;
@@ -127,7 +130,7 @@ public final class LookupParser {
         return locality.get(locality.size() - 2);
     }
 
-    /** Whether labels name a peer. There are none yet. */
+    /** Returns whether the labels name a peer. Peering is not implemented. */
     private static boolean isPeer(List<String> locality) {
         return locality.size() == 2 && locality.get(1).equals("peer");
     }

@@ -3,7 +3,7 @@ package dev.praetor.agent.dns.answer;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** A pair of a node's metadata as the string of a TXT record (semantics.md 10.7, RFC 1464). Pure. */
+/** Encodes a node metadata pair as a TXT string (semantics.md 10.7, RFC 1464). Pure. */
 final class MetaText {
 
     private static final String PLAIN = "rfc1035-";
@@ -14,7 +14,7 @@ final class MetaText {
         return literal(key.startsWith(PLAIN) ? value : quoted(key) + "=" + value);
     }
 
-    /** The key with a grave accent before what would end it, or would be lost at its ends. */
+    /** Escapes equals signs, backquotes and leading or trailing whitespace with a backquote. */
     private static String quoted(String key) {
         StringBuilder out = new StringBuilder(key.length() + 4);
         int firstText = 0;
@@ -39,7 +39,9 @@ final class MetaText {
         return each == ' ' || each == '\t';
     }
 
-    /** As Consul's writer takes strings: a backslash stands for the next character, or for the byte that three digits name. */
+    /**
+     * Unescapes as Consul's DNS library does: a backslash quotes the next character or starts a three-digit byte value.
+     */
     private static byte[] literal(String text) {
         byte[] in = text.getBytes(StandardCharsets.UTF_8);
         if (text.indexOf('\\') < 0) {

@@ -3,7 +3,7 @@ package dev.praetor.agent.dns.answer;
 import dev.praetor.agent.dns.message.DnsName;
 import dev.praetor.agent.dns.message.UnwritableException;
 
-/** Names below a domain that answers speak of. Pure. */
+/** Builds the domain names used in responses. Pure. */
 final class Names {
 
     private Names() {}

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Answers questions about nodes (semantics.md 10.3 and 10.7). Immutable and pure. */
+/** Answers node queries (semantics.md 10.3 and 10.7). Immutable and pure. */
 public final class NodeAnswers {
 
     private final DnsSettings settings;
@@ -24,7 +24,10 @@ public final class NodeAnswers {
         this.zone = zone;
     }
 
-    /** Whether nodes have records of a type at all: any other question has an empty answer, whether the node is there or not. */
+    /**
+     * Returns whether nodes can have records of this type. Other types get an empty response, whether or not the node
+     * exists.
+     */
     public static boolean isKnown(int type) {
         return switch (type) {
             case RecordTypes.A, RecordTypes.AAAA, RecordTypes.TXT, RecordTypes.ANY -> true;
@@ -33,9 +36,9 @@ public final class NodeAnswers {
     }
 
     /**
-     * The answer about a node.
+     * Answers a node query.
      *
-     * @param node {@code null} when it is not there
+     * @param node {@code null} if the node does not exist
      */
     public Draft answer(Question question, @Nullable Node node) throws UnwritableException {
         if (node == null) {
@@ -71,9 +74,9 @@ public final class NodeAnswers {
     }
 
     /**
-     * The answer about an address written as a name: a record of another type than the one asked for goes to the side.
+     * Answers an {@code addr} query. A record of another type than requested goes in the additional section.
      *
-     * @param domain that of the question, in its spelling; what stands before it is answered in lower case
+     * @param domain the domain as spelled in the query; the labels before it are lowercased
      */
     public Draft answer(Question question, DnsName domain, byte[] address) {
         Draft draft = Draft.of(ResponseCodes.NO_ERROR);

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Answers questions for the name of an address (semantics.md 10.10). Immutable and pure. */
+/** Answers reverse lookups (semantics.md 10.10). Immutable and pure. */
 public final class ReverseAnswers {
 
     private static final DnsName ARPA = Objects.requireNonNull(DnsName.parse("arpa."));
@@ -30,12 +30,12 @@ public final class ReverseAnswers {
         this.zone = zone;
     }
 
-    /** Whether a name is one of those that stand for addresses, well-formed or not. */
+    /** Returns whether a name is in the {@code arpa} domain, even if it is malformed. */
     public static boolean isReverse(DnsName name) {
         return name.isAtOrBelow(ARPA);
     }
 
-    /** The address that a name stands for, as text in its usual form (RFC 5952); {@code null} when it stands for none. */
+    /** Returns the address of a reverse name in canonical form (RFC 5952), or {@code null} if the name is malformed. */
     public static @Nullable String address(DnsName name) {
         if (name.isAtOrBelow(VERSION_4)) {
             String text = String.join(".", name.labelsAbove(VERSION_4).reversed());
@@ -58,11 +58,11 @@ public final class ReverseAnswers {
             text.append(digit).append(at > 0 && at % 4 == 0 ? ":" : "");
         }
         byte[] bytes = Ip.parse(text.toString());
-        // An IPv4 address has its name below in-addr.arpa only.
+        // IPv4 addresses are valid only under in-addr.arpa.
         return bytes == null || bytes.length == 4 ? null : Ip.text(bytes);
     }
 
-    /** The node with an address, however that is written there; {@code null} without one. */
+    /** Returns the node with the given address in any notation, or {@code null}. */
     public static @Nullable Node nodeAt(String address, List<Node> nodes) {
         byte[] wanted = Ip.parse(address);
         for (Node node : nodes) {
@@ -75,14 +75,14 @@ public final class ReverseAnswers {
         return null;
     }
 
-    /** The name is that of a node. */
+    /** Answers with a node's name. */
     public Draft node(Question question, Node node) throws UnwritableException {
         return named(
                 question,
                 Names.node(node.node(), node.datacenter(), settings.domain().toLowerCase()));
     }
 
-    /** The name is that of a service. */
+    /** Answers with a service's name. */
     public Draft service(Question question, ServiceNode instance) throws UnwritableException {
         return named(
                 question,
@@ -99,7 +99,7 @@ public final class ReverseAnswers {
         return draft;
     }
 
-    /** Nobody has the address. */
+    /** Answers that no node or service has the address. */
     public Draft absent(Question question) {
         Draft draft = Draft.of(ResponseCodes.NAME_ERROR);
         draft.authority().add(zone.soa());

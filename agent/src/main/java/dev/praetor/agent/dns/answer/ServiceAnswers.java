@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Answers questions about services from their instances (semantics.md 10.3 and 10.6). Immutable; pure but for the random numbers it is given. */
+/** Answers service queries (semantics.md 10.3 and 10.6). Immutable, and pure apart from the given random generator. */
 public final class ServiceAnswers {
 
     private static final int PRIORITY = 1;
@@ -40,12 +40,12 @@ public final class ServiceAnswers {
     }
 
     /**
-     * The answer about a service.
+     * Answers a service query.
      *
-     * @param domain that of the question, in its spelling
-     * @param instances those that may be shown
-     * @param random picks among host names, of which an answer holds one
-     * @throws UnwritableException when a record is none that DNS can say: there is no answer then
+     * @param domain the domain as spelled in the query
+     * @param instances the instances visible to the caller
+     * @param random picks one host name if several instances have one
+     * @throws UnwritableException if a record cannot be encoded, in which case no response is sent
      */
     public Draft answer(
             Question question,
@@ -58,9 +58,9 @@ public final class ServiceAnswers {
     }
 
     /**
-     * The answer about what a prepared query found, in an order that is left to chance.
+     * Answers with a prepared query's results in random order.
      *
-     * @throws UnwritableException as for a service
+     * @throws UnwritableException if a record cannot be encoded
      */
     public Draft answer(Question question, DnsName domain, PreparedQueryExecuteResponse found, RandomGenerator random)
             throws UnwritableException {
@@ -69,9 +69,9 @@ public final class ServiceAnswers {
     }
 
     /**
-     * The same in the order in which the query found it.
+     * Answers with a prepared query's results in their original order.
      *
-     * @throws UnwritableException as for a service
+     * @throws UnwritableException if a record cannot be encoded
      */
     public Draft ordered(Question question, DnsName domain, PreparedQueryExecuteResponse found, RandomGenerator random)
             throws UnwritableException {
@@ -83,7 +83,7 @@ public final class ServiceAnswers {
         return draft;
     }
 
-    /** The time that the query itself sets, else that of the service. */
+    /** Returns the prepared query's TTL if set, otherwise the service's. */
     private int ttl(PreparedQueryExecuteResponse found) {
         try {
             return found.dns().ttl().isEmpty()
@@ -197,7 +197,7 @@ public final class ServiceAnswers {
         return own == null ? Addresses.of(Objects.requireNonNull(instance.node()), type) : own;
     }
 
-    /** That of a passing instance, or of one with a warning; what is no weight counts as 1. */
+    /** Returns the passing or warning weight. An out-of-range weight becomes 1. */
     private static int weight(CheckServiceNode instance) {
         NodeService service = instance.service();
         Weights weights = service == null ? null : service.weights();

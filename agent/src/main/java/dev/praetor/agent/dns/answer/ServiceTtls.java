@@ -6,8 +6,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * How long answers about services may be kept (semantics.md 10.9): the entry of the service's name, else the longest prefix that is followed by {@code *},
- * else 0. Immutable.
+ * Service TTLs (semantics.md 10.9). An exact name wins over the longest {@code prefix*} match, and the default is 0.
+ * Immutable.
  */
 public final class ServiceTtls {
 
@@ -27,7 +27,7 @@ public final class ServiceTtls {
         });
     }
 
-    /** Seconds for a service. */
+    /** Returns a service's TTL in seconds. */
     public int of(String service) {
         String name = service.toLowerCase(Locale.ROOT);
         Integer own = exact.get(name);

@@ -17,22 +17,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An encoded answer with what is needed to put its records in another order and to leave some out: made once for a question and an unchanged catalog, kept
- * as an array of bytes, assembled anew for each query. Immutable.
- *
+ * An encoded response with the tables needed to reorder and drop its records. It is built once per question and catalog
+ * state, cached as a byte array, and assembled for each query. Immutable.
  * <h2>Why records can be moved</h2>
  *
- * Only the answers change places, and only in answers about services. All of those have the name of the question, so what they hold is a pointer to the
- * question, which never moves, and data without pointers: an address, or the target of an SRV record, which is never compressed (RFC 2782). Records of the
- * additional section may point at a target in an answer. The template lists those pointers by answer and distance, and the assembler sets them for the new
- * places. When records are left out, the additional section becomes one address for each SRV record kept (semantics.md 10.8), which is written with a pointer
- * at its own target: so no pointer leads to what is not there.
- *
+ * <p>Only the answer records of service responses move. Each consists of a pointer to the question, which never moves,
+ * and data without pointers: an address, or an SRV target, which is never compressed (RFC 2782). Additional records may
+ * point to a target inside an answer. The template lists those pointers by answer and offset, and the assembler patches
+ * them. When records are dropped, the additional section is rewritten as one address per remaining SRV record
+ * (semantics.md 10.8), pointing to that record's target, so no pointer dangles.
  * <h2>Layout</h2>
  *
- * A head of {@value #HEAD} bytes; for each answer its start in the message, its length without compression, where its address stands among the additional
- * records and where its target stands within it; for each additional record its start and length without compression; pointers to set; places of serial
- * numbers; the message from its header on. Numbers are big-endian.
+ * <p>A header of {@value #HEAD} bytes; for each answer its offset, uncompressed length, glue record index, and target
+ * offset and length; for each additional record its offset and uncompressed length; the pointers to patch; the offsets
+ * of SOA serial numbers; and the DNS message. Numbers are big-endian.
  */
 public final class Template {
 
@@ -48,12 +46,12 @@ public final class Template {
 
     private final byte[] bytes;
 
-    /** A template that was kept. */
+    /** Wraps a cached template. */
     public Template(byte[] bytes) {
         this.bytes = bytes;
     }
 
-    /** The bytes to keep. */
+    /** Returns the bytes to cache. */
     public byte[] bytes() {
         return bytes;
     }
@@ -113,12 +111,12 @@ public final class Template {
         return length() == plainLength();
     }
 
-    /** Where the question ends in the message. */
+    /** The end offset of the question section. */
     int questionEnd() {
         return number(20);
     }
 
-    /** Where the answers end in the message. */
+    /** The end offset of the answer section. */
     int answersEnd() {
         return number(24);
     }
@@ -144,23 +142,22 @@ public final class Template {
         return word(answerAt(answer) + 4);
     }
 
-    /** The additional record that is the address of an answer's target, -1 without one. */
+    /** Returns the index of an answer's glue record in the additional section, or -1. */
     int glue(int answer) {
         int glue = word(answerAt(answer) + 6);
         return glue == NONE ? -1 : glue;
     }
 
-    /** Where the target stands within an answer. */
+    /** The offset of the target within an answer. */
     int targetOffset(int answer) {
         return word(answerAt(answer) + 8);
     }
 
-    /** How long the target is. */
     int targetLength(int answer) {
         return word(answerAt(answer) + 10);
     }
 
-    /** How long the first label of the target is, with its length. */
+    /** The length of the target's first label, including its length byte. */
     int firstLabel(int answer) {
         return 1 + bytes[targetAt(answer)];
     }
@@ -198,7 +195,7 @@ public final class Template {
         return additionalAt(additionals()) + index * MOVED;
     }
 
-    /** Where in the message a pointer stands that leads into an answer. */
+    /** The offset of a pointer that refers to an answer. */
     int movedPosition(int index) {
         return number(movedAt(index));
     }
@@ -225,9 +222,9 @@ public final class Template {
     }
 
     /**
-     * Encodes an answer.
+     * Encodes a response.
      *
-     * @throws UnwritableException when a record cannot be written: there is no answer then
+     * @throws UnwritableException if a record cannot be encoded, in which case no response is sent
      */
     public static Template of(Question question, Draft draft, boolean compress) throws UnwritableException {
         MessageWriter writer = new MessageWriter(compress);
@@ -324,7 +321,10 @@ public final class Template {
         return starts;
     }
 
-    /** The pointers that lead into answers: where they stand, which answer, how far into it. */
+    /**
+     * Finds the pointers into answers. Each is returned as its position, the answer index and the offset in that
+     * answer.
+     */
     private static List<int[]> moved(
             byte[] message, int[] pointers, int questionEnd, int[] answerStarts, int answersEnd) {
         List<int[]> moved = new ArrayList<>();
@@ -365,7 +365,7 @@ public final class Template {
                 };
     }
 
-    /** How large a message with the OPT record of a query's answer is beyond the rest. */
+    /** Returns the size of a response's OPT record. */
     static int optLength(Query.@Nullable Edns edns) {
         if (edns == null) {
             return 0;

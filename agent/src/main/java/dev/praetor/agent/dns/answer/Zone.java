@@ -10,7 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Our domains: which one a question is about, and what is not there (semantics.md 10.4 and 10.5). Immutable.
+ * The agent's DNS domains: matches names to them and builds SOA records and negative responses (semantics.md 10.4 and
+ * 10.5). Immutable.
  */
 public final class Zone {
 
@@ -25,7 +26,7 @@ public final class Zone {
         canonicalAlternative = alternative == null ? null : alternative.toLowerCase();
     }
 
-    /** Our domain that a name is at or below, as configured; {@code null} for a name of others. The longer one wins. */
+    /** Returns the longest configured domain that contains a name, or {@code null} if there is none. */
     public @Nullable DnsName domainOf(DnsName name) {
         DnsName alternative = canonicalAlternative;
         boolean inDomain = name.isAtOrBelow(canonicalDomain);
@@ -37,7 +38,10 @@ public final class Zone {
         return inDomain ? canonicalDomain : null;
     }
 
-    /** The SOA record for a question; that of the other domain's apex, and of names that spell it in capitals, names the main domain. */
+    /**
+     * Returns the SOA record for a name. The alternate domain's apex, and names that spell that domain with uppercase
+     * letters, get the main domain's record.
+     */
     public ResourceRecord soa(DnsName name) {
         DnsName alternative = canonicalAlternative;
         boolean below = alternative != null
@@ -72,14 +76,14 @@ public final class Zone {
         return name == null ? domain : name;
     }
 
-    /** There is no such name. */
+    /** Returns an NXDOMAIN response. */
     public Draft absent(DnsName name) {
         Draft draft = Draft.of(ResponseCodes.NAME_ERROR);
         draft.authority().add(soa(name));
         return draft;
     }
 
-    /** The name is there and has no record of the type. */
+    /** Returns a NODATA response: the name exists but has no record of the type. */
     public Draft empty(DnsName name) {
         Draft draft = Draft.of(ResponseCodes.NO_ERROR);
         draft.authority().add(soa(name));

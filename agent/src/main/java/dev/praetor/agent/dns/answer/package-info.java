@@ -1,4 +1,4 @@
-/** What a DNS question is answered with. Pure: catalog data, settings, time and random numbers are arguments. */
+/** Builds DNS responses. Pure: catalog data, settings, time and randomness are arguments. */
 @NullMarked
 package dev.praetor.agent.dns.answer;
 

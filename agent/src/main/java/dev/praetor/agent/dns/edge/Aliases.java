@@ -13,17 +13,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds to an answer the records of the host names in it: our own names are looked up here, three names deep at most, others by the recursors (semantics.md
- * 10.10). Any thread.
+ * Adds the records of the host names in a response. Names in the agent's domains are resolved locally, up to three
+ * levels deep, and others by the recursors (semantics.md 10.10). Thread-safe.
  */
 final class Aliases {
 
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
 
-    private static final int DEEPEST = 3;
+    private static final int MAX_DEPTH = 3;
 
-    /** So many host names of an answer are looked up: each may cost a query of others. */
-    private static final int MOST = 16;
+    /** The maximum number of host names resolved per response, since each may need an upstream query. */
+    private static final int MAX_ALIASES = 16;
 
     private final Resolver resolver;
     private final Recursors recursors;
@@ -33,9 +33,9 @@ final class Aliases {
         this.recursors = recursors;
     }
 
-    /** Whether an answer depends on more than what was read for it. */
+    /** Returns whether a response depends on more than the catalog data it was built from. */
     boolean concerns(Draft draft) {
-        // Which of several host names is given is drawn anew for each answer.
+        // The host name is chosen at random for each response.
         boolean drawn = draft.answers().size() == 1
                 && draft.answers().getFirst().type() == RecordTypes.CNAME
                 && !draft.aliases().isEmpty();
@@ -44,7 +44,7 @@ final class Aliases {
                         .anyMatch(alias -> recursors.any() || resolver.domainOf(alias.name()) != null);
     }
 
-    /** Makes an answer and completes it; fails when a record of it cannot be said. */
+    /** Builds a response and resolves its aliases. Fails if a record cannot be encoded. */
     Reply<Draft> resolve(Question question, Resolved.Again again, int depth) {
         Draft draft;
         try {
@@ -56,10 +56,10 @@ final class Aliases {
     }
 
     private Reply<Draft> complete(Draft draft, Question question, int next, int depth) {
-        if (next >= Math.min(draft.aliases().size(), MOST)) {
+        if (next >= Math.min(draft.aliases().size(), MAX_ALIASES)) {
             return Reply.of(draft);
         }
-        if (depth >= DEEPEST) {
+        if (depth >= MAX_DEPTH) {
             log.atError()
                     .addKeyValue("name", question.name().toString())
                     .log("Infinite recursion detected for name, won't perform any CNAME resolution.");
@@ -75,7 +75,7 @@ final class Aliases {
     private Reply<List<ResourceRecord>> records(Draft.Alias alias, Question question, int depth) {
         DnsName domain = resolver.domainOf(alias.name());
         if (domain == null) {
-            // Whatever is asked: the host name stands for an address. Consul asks for A even then.
+            // Query AAAA records for AAAA queries and A records otherwise. Consul always queries A records.
             return recursors.records(
                     alias.name(), question.type() == RecordTypes.AAAA ? RecordTypes.AAAA : RecordTypes.A);
         }
@@ -95,7 +95,7 @@ final class Aliases {
         }
     }
 
-    /** Names are looked up with all their addresses; who asked for those of one kind gets no others. */
+    /** Local lookups return both address families, but an A or AAAA query must get only its own. */
     private static boolean isOtherAddress(ResourceRecord record, int asked) {
         boolean addresses = asked == RecordTypes.A || asked == RecordTypes.AAAA;
         return addresses && record.isAddress() && record.type() != asked;

@@ -3,10 +3,10 @@ package dev.praetor.agent.dns.edge;
 import dev.praetor.agent.dns.message.DnsName;
 
 /**
- * Names an encoded answer among the forms of what was read: the settings it was made by, the name in lower case, and the type.
+ * The cache key of an encoded response: the settings generation, lowercase name and type.
  *
- * @param generation a number for each reload of the settings
- * @param type one of those that are told apart, else 0: all others have the same answer
- * @param ttl how long the answer holds, as the prepared query says by which it was found; empty for all else
+ * @param generation incremented on each reload
+ * @param type the query type, or 0 for the types that all share one response
+ * @param ttl the prepared query's TTL; empty for other lookups
  */
 record AnswerForm(int generation, DnsName name, int type, String ttl) {}

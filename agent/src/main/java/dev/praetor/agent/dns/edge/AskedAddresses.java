@@ -10,14 +10,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The sockets that answer for single addresses of a machine beside one that listens on all of them. An answer must come from the address that was asked, or its
- * client drops it; a socket bound to all addresses sends from the one that the route takes. So the first query to an address opens a socket of its own there,
- * which also gets all later queries to that address. At most {@link #MOST} addresses; beyond that, answers leave as the route takes them. Owned by one event
- * loop.
+ * Per-address UDP sockets next to a wildcard socket. Clients drop responses that do not come from the address they
+ * queried, but a wildcard socket's source address is chosen by routing. So the first query to an address opens a socket
+ * bound to it, which also receives later queries. Beyond {@link #MOST} addresses, responses use the wildcard socket.
+ * Owned by one event loop.
  */
 final class AskedAddresses {
 
-    /** More than a machine has, apart from 127.0.0.0/8. */
+    /** More addresses than a machine normally has, apart from 127.0.0.0/8. */
     static final int MOST = 256;
 
     private final EventLoop loop;
@@ -33,10 +33,10 @@ final class AskedAddresses {
     }
 
     /**
-     * Hands over the socket that answers for an address, on the loop, at once or when it is open.
+     * Passes the socket for an address to the callback, on the event loop, as soon as it is open.
      *
-     * @param asked the address that a query went to
-     * @param otherwise what is taken when the address has no socket of its own
+     * @param asked the destination address of the query
+     * @param otherwise the fallback if the address has no socket of its own
      */
     void answering(InetSocketAddress asked, Channel otherwise, Consumer<Channel> then) {
         ChannelFuture socket = sockets.get(asked);

@@ -40,22 +40,22 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sockets of the DNS interface on event loops of its own, so that no other work delays an answer. With epoll each loop has a UDP socket on the same port,
- * among which the kernel spreads clients; packets are received and sent many at a time. The kernel's buffer bounds how long a packet waits to be read. Made
- * and closed by one owner.
+ * The DNS sockets, on dedicated event loops so that other work cannot delay responses. With epoll, each loop has a UDP
+ * socket on the same port, the kernel spreads clients across them, and packets are read and written in batches. The
+ * receive buffer bounds how long a packet waits. Created and closed by a single owner.
  */
 final class DnsListener implements AutoCloseable {
 
-    /** Queries that are longer are cut by the kernel, and refused. */
+    /** The kernel truncates longer queries, which are then rejected. */
     static final int LONGEST_DATAGRAM = 2048;
 
-    private static final int MOST_LOOPS = 4;
+    private static final int MAX_LOOPS = 4;
     private static final int DATAGRAMS_AT_ONCE = 32;
 
-    /** What a socket holds that nobody read yet: some hundred queries, a few milliseconds' worth. What is beyond would be answered late. */
+    /** Holds a few hundred queries, or a few milliseconds of load. Any further queries would be answered too late. */
     private static final int RECEIVE_BUFFER = 256 * 1024;
 
-    private static final int MOST_CONNECTIONS = 4096;
+    private static final int MAX_CONNECTIONS = 4096;
     private static final int IDLE_SECONDS = 8;
     private static final int LONGEST_MESSAGE = 65535;
 
@@ -68,19 +68,19 @@ final class DnsListener implements AutoCloseable {
 
     DnsListener() {
         transport = Transport.best();
-        int loops = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, MOST_LOOPS);
+        int loops = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, MAX_LOOPS);
         group = new MultiThreadIoEventLoopGroup(loops, new DefaultThreadFactory("dns", true), transport.handlers());
     }
 
-    /** Sends messages to others over these loops. */
+    /** Returns a client for upstream servers that uses these event loops. */
     Upstream upstream() {
         return new Upstream(group, transport);
     }
 
     /**
-     * Names who answers, before the first address is bound.
+     * Sets the resolvers. Call before binding the first address.
      *
-     * @param randoms makes a generator for each loop
+     * @param randoms creates a generator for each event loop
      */
     void answerWith(
             Supplier<Resolver> resolvers, Clock clock, DnsTelemetry telemetry, Supplier<RandomGenerator> randoms) {
@@ -92,7 +92,10 @@ final class DnsListener implements AutoCloseable {
         }
     }
 
-    /** Answers a message that came another way than through the sockets, on one of these loops; what the parameters mean says {@link Responder#respond}. */
+    /**
+     * Handles a message from another transport on one of these event loops. See {@link Responder#respond} for the
+     * parameters.
+     */
     void respond(
             byte[] message,
             boolean tcp,
@@ -113,15 +116,15 @@ final class DnsListener implements AutoCloseable {
     /**
      * Listens on a UDP address.
      *
-     * @return the address with its port
-     * @throws IOException when it cannot be had
+     * @return the bound address
+     * @throws IOException if the address cannot be bound
      */
     InetSocketAddress bindUdp(InetSocketAddress address) throws IOException {
         if (!transport.epoll()) {
             return bindUdp(address, false, null);
         }
         InetSocketAddress bound = address;
-        // Sockets that share a port would also share it with another program's.
+        // Check that the port is free, because SO_REUSEPORT would also share it with another process.
         try (DatagramSocket probe = new DatagramSocket(address)) {
             bound = new InetSocketAddress(address.getAddress(), probe.getLocalPort());
         }
@@ -145,7 +148,7 @@ final class DnsListener implements AutoCloseable {
 
     private InetSocketAddress bindUdp(InetSocketAddress address, boolean shared, @Nullable Ipv6Sockets ipv6)
             throws IOException {
-        // Only epoll tells which address a datagram went to.
+        // Only epoll reports a datagram's destination address.
         boolean everywhere = shared && address.getAddress().isAnyLocalAddress();
         Bootstrap bootstrap = datagrams(shared).group(group).handler(new ChannelInitializer<>() {
             @Override
@@ -171,7 +174,7 @@ final class DnsListener implements AutoCloseable {
         }
     }
 
-    /** A socket for one of the addresses of a socket that listens on all. */
+    /** Opens a socket for a specific address next to the wildcard socket. */
     private ChannelFuture open(EventLoop loop, InetSocketAddress address) {
         ChannelFuture bound = datagrams(true)
                 .group(loop)
@@ -214,8 +217,8 @@ final class DnsListener implements AutoCloseable {
     /**
      * Listens on a TCP address.
      *
-     * @return the address with its port
-     * @throws IOException when it cannot be had
+     * @return the bound address
+     * @throws IOException if the address cannot be bound
      */
     InetSocketAddress bindTcp(InetSocketAddress address) throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap()
@@ -238,14 +241,14 @@ final class DnsListener implements AutoCloseable {
         }
     }
 
-    /** Makes a connection of an accepted channel, or closes it when there are too many. */
+    /** Sets up an accepted connection, or closes it if the limit is reached. */
     private final class Acceptor extends ChannelInitializer<Channel> {
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // closing a channel that serves nobody has no outcome
+        @SuppressWarnings("FutureReturnValueIgnored") // no need to wait for the close
         protected void initChannel(Channel channel) {
             channels.add(channel);
             Responder responder = responders.get(channel.eventLoop());
-            if (responder == null || connections.incrementAndGet() > MOST_CONNECTIONS) {
+            if (responder == null || connections.incrementAndGet() > MAX_CONNECTIONS) {
                 connections.decrementAndGet();
                 channel.close();
                 return;
@@ -258,13 +261,13 @@ final class DnsListener implements AutoCloseable {
         }
     }
 
-    /** Closes all sockets; what waits is given up. */
+    /** Closes all sockets and abandons pending queries. */
     @Override
     public void close() {
         ipv6Sockets.forEach(Ipv6Sockets::stop);
         channels.close().awaitUninterruptibly();
-        // Without a quiet period a loop that has just run tasks ends before it has closed its connections. In a quiet
-        // period the loop sleeps for 100 ms; one of a nanosecond is over before that.
+        // Without a quiet period, a loop that just ran tasks exits before closing its connections. A quiet period makes
+        // the loop sleep for 100 ms, unless it is so short that it has already elapsed.
         group.shutdownGracefully(1, 2_000_000_000, TimeUnit.NANOSECONDS).awaitUninterruptibly();
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The DNS interface of an agent: wires its parts. Made and closed by one owner; {@link #configure} on any thread. */
+/** Wires together the agent's DNS server. Created and closed by a single owner; {@link #configure} is thread-safe. */
 public final class DnsServer implements AutoCloseable {
 
     private final String nodeName;
@@ -33,9 +33,9 @@ public final class DnsServer implements AutoCloseable {
     private volatile @Nullable Function<Supplier<String>, Resolver> resolvers;
 
     /**
-     * Answers nobody yet.
+     * Creates a server that is not listening yet.
      *
-     * @param token sent with every read; may change at run time
+     * @param token sent with every catalog read; may change at runtime
      */
     public DnsServer(
             DnsSettings settings,
@@ -58,7 +58,7 @@ public final class DnsServer implements AutoCloseable {
                 () -> new SplittableRandom(random.nextLong()));
     }
 
-    /** Answers by other settings from the next query on. */
+    /** Applies new settings to subsequent queries. */
     public synchronized void configure(DnsSettings settings) {
         generation++;
         int current = generation;
@@ -74,11 +74,11 @@ public final class DnsServer implements AutoCloseable {
     }
 
     /**
-     * Answers a message that came another way than through the sockets.
+     * Handles a message from another transport.
      *
-     * @param tcp whether the answer may be as long as over TCP
-     * @param with the token to read with; empty for that of the DNS interface
-     * @param answer gets the message, on any thread; {@code null} when there is none
+     * @param tcp whether the TCP size limit applies
+     * @param with the token for catalog reads; empty for the DNS token
+     * @param answer receives the response, or {@code null} if there is none, on any thread
      */
     public void answer(
             byte[] message, boolean tcp, InetAddress client, String with, Consumer<byte @Nullable []> answer) {
@@ -99,8 +99,8 @@ public final class DnsServer implements AutoCloseable {
     /**
      * Listens on a UDP address.
      *
-     * @return the address, with the port that was chosen when 0 was asked for
-     * @throws IOException when it cannot be had
+     * @return the bound address, with the assigned port if 0 was requested
+     * @throws IOException if the address cannot be bound
      */
     public InetSocketAddress bindUdp(InetSocketAddress address) throws IOException {
         return listener.bindUdp(address);

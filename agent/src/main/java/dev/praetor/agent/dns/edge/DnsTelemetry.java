@@ -10,8 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Times the questions (metrics.md section 2): {@code dns.query} by type, {@code dns.domain_query} and {@code dns.ptr_query}; counts answers from old data, and
- * as an addition of ours the queries that were {@code dns.dropped} rather than answered late. Any thread.
+ * DNS metrics (metrics.md section 2). Times {@code dns.query} by type, {@code dns.domain_query} and
+ * {@code dns.ptr_query}, and counts stale responses. The Praetor-only counter {@code dns.dropped} counts queries that
+ * were dropped instead of answered late. Thread-safe.
  */
 final class DnsTelemetry {
 
@@ -46,7 +47,7 @@ final class DnsTelemetry {
         (ReverseAnswers.isReverse(question.name()) ? reverses : domains).add(milliseconds);
     }
 
-    /** Types that nobody knows share one sample: a client could make up thousands. */
+    /** Unknown types share one sample, because a client could send thousands of them. */
     private Sample sampleOf(int type) {
         return switch (type) {
             case RecordTypes.A -> addresses;

@@ -10,19 +10,25 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Whether there are names below one that has no records. Tags and names of nodes may hold dots, and {@code _web._tcp.service.consul} stands below
- * {@code _tcp.service.consul}: a resolver that asks label by label gives up when it hears that such a name does not exist (RFC 8020). Pure.
+ * Detects empty non-terminals. Tags and node names may contain dots, and {@code _web._tcp.service.consul} is below
+ * {@code _tcp.service.consul}. A resolver that minimizes query names gives up on NXDOMAIN for such a parent (RFC 8020).
+ * Pure.
  */
 final class NamesBelow {
 
     private NamesBelow() {}
 
-    /** Whether the list of services must be read to know it. Names of plain services, which are asked for most, need no second read. */
+    /**
+     * Returns whether the service list must be checked. Plain service names, the most common case, need no second read.
+     */
     static boolean mayExist(Lookup.Service lookup) {
         return !lookup.connect() && (!lookup.tag().isEmpty() || lookup.name().startsWith("_"));
     }
 
-    /** For a service that has no instance with the tag: whether one has a tag that ends in it, or, for {@code _tag}, whether any service has that tag. */
+    /**
+     * For a tag without instances, returns whether an instance has a tag that ends with it. For {@code _tag}, returns
+     * whether any service has that tag.
+     */
     static boolean exist(Lookup.Service lookup, IndexedServices all) {
         Map<String, List<String>> services = Objects.requireNonNullElse(all.services(), Map.of());
         if (lookup.tag().isEmpty()) {
@@ -36,7 +42,7 @@ final class NamesBelow {
                 .anyMatch(service -> anyEnds(service.getValue(), ending));
     }
 
-    /** For a node that does not exist: whether the name of one ends in its name. */
+    /** For an unknown node, returns whether another node's name ends with its name. */
     static boolean exist(Lookup.Node lookup, IndexedNodes all) {
         List<Node> nodes = all.nodes();
         String ending = "." + lookup.nameOrId();

@@ -26,23 +26,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks other servers about names that are not ours, one after the other until one knows (semantics.md 10.10). A server that does not answer in time, or with
- * anything but an answer or a missing name, is passed over. Any thread.
+ * Forwards queries for other domains to the recursors, one at a time (semantics.md 10.10). A recursor is skipped if it
+ * times out or returns anything but NOERROR or NXDOMAIN. Thread-safe.
  */
 final class Recursors {
 
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
 
-    /** So many queries of others may be under way; more are answered as failed at once. */
-    private static final int MOST_UNDER_WAY = 2048;
+    /** The limit on concurrent upstream queries. Further queries fail immediately. */
+    private static final int MAX_IN_FLIGHT = 2048;
 
     private final DnsSettings settings;
     private final Upstream upstream;
     private final RandomGenerator random;
-    private final AtomicInteger underWay = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
 
     /**
-     * @param random safe for any thread, and not to be guessed from its numbers: it draws the IDs
+     * @param random generates query IDs; must be thread-safe and unpredictable
      */
     Recursors(DnsSettings settings, Upstream upstream, RandomGenerator random) {
         this.settings = settings;
@@ -50,12 +50,12 @@ final class Recursors {
         this.random = random;
     }
 
-    /** Whether there is anybody to ask. */
+    /** Returns whether any recursor is configured. */
     boolean any() {
         return settings.recurses();
     }
 
-    /** The answer of the first server that knows; refused when there is nobody to ask, failed when nobody knows. */
+    /** Returns the first usable response, REFUSED if there are no recursors, or SERVFAIL if all fail. */
     Reply<Resolved> resolve(Query query, boolean tcp) {
         if (!any()) {
             return own(query.question(), ResponseCodes.REFUSED);
@@ -80,7 +80,7 @@ final class Recursors {
         }
     }
 
-    /** What the servers say about a host name; nothing when nobody knows or there is nobody to ask. */
+    /** Resolves a host name. Returns no records if there are no recursors or all fail. */
     Reply<List<ResourceRecord>> records(DnsName name, int type) {
         if (!any()) {
             return Reply.of(List.of());
@@ -98,8 +98,8 @@ final class Recursors {
     }
 
     private Reply<byte[]> ask(Query query, boolean tcp) {
-        if (underWay.incrementAndGet() > MOST_UNDER_WAY) {
-            underWay.decrementAndGet();
+        if (inFlight.incrementAndGet() > MAX_IN_FLIGHT) {
+            inFlight.decrementAndGet();
             return Reply.failed(new java.io.IOException("too many queries under way"));
         }
         List<InetSocketAddress> servers = new ArrayList<>(settings.recursion().servers());
@@ -108,7 +108,7 @@ final class Recursors {
         }
         PendingReply<byte[]> reply = new PendingReply<>();
         ask(query, tcp, servers, 0).whenDone(outcome -> {
-            underWay.decrementAndGet();
+            inFlight.decrementAndGet();
             reply.complete(outcome);
         });
         return reply;
@@ -128,7 +128,7 @@ final class Recursors {
         upstream.ask(server, message, tcp, settings.recursion().timeout(), query.question(), id)
                 .whenDone(outcome -> {
                     if (outcome instanceof Outcome.Success<byte[]>(byte[] answer)
-                            && knows(answer, id, query.question())) {
+                            && isUsable(answer, id, query.question())) {
                         reply.succeed(answer);
                         return;
                     }
@@ -141,7 +141,7 @@ final class Recursors {
         return reply;
     }
 
-    private static boolean knows(byte[] answer, int id, Question question) {
+    private static boolean isUsable(byte[] answer, int id, Question question) {
         int code = ResponseReader.responseCode(answer, id, question);
         return code == ResponseCodes.NO_ERROR || code == ResponseCodes.NAME_ERROR;
     }

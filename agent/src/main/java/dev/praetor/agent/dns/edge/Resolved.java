@@ -4,27 +4,27 @@ import dev.praetor.agent.dns.answer.Draft;
 import dev.praetor.agent.dns.answer.Template;
 import dev.praetor.agent.dns.message.UnwritableException;
 
-/** What a question came to. */
+/** The result of resolving a query. */
 sealed interface Resolved {
 
     /**
-     * An answer of ours.
+     * A locally built response.
      *
-     * @param again makes it again in an order that is already random, for messages so long that records cannot be moved
-     * @param forSubnet whether it may be another one for clients elsewhere
+     * @param again rebuilds the response, for messages too long to reorder in place
+     * @param forSubnet whether the response depends on the client's subnet
      */
     record Ours(Template template, Again again, boolean forSubnet) implements Resolved {
 
-        /** An answer for everybody. */
+        /** Creates a response that is valid for all clients. */
         Ours(Template template, Again again) {
             this(template, again, false);
         }
     }
 
-    /** The message of another server, to be passed on with the client's ID. */
+    /** An upstream response, to be relayed with the client's ID. */
     record Theirs(byte[] message) implements Resolved {}
 
-    /** Makes an answer once more. */
+    /** Rebuilds a response. */
     @FunctionalInterface
     interface Again {
         Draft draft() throws UnwritableException;

@@ -36,16 +36,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the answer to a question: reads what it needs of the catalog, has it made into records, and keeps the encoded answer with what was read, so that it
- * goes when that changes. One for each reload of the settings. Any thread.
+ * Resolves queries. Reads the catalog, builds the records, and caches the encoded response with the catalog result so
+ * that both are invalidated together. A new instance is created on each reload. Thread-safe.
  */
 final class Resolver {
 
-    /** Marks an answer that cannot be written. */
+    /** Marks a response that cannot be encoded. */
     private static final byte[] UNWRITABLE = {};
 
-    /** Marks an answer that names others, which change on their own. */
-    private static final byte[] NOT_KEPT = {1};
+    /** Marks a response that cannot be cached, because it depends on other names. */
+    private static final byte[] UNCACHEABLE = {1};
 
     private final int generation;
     private final DnsSettings settings;
@@ -61,8 +61,8 @@ final class Resolver {
     private final ReverseAnswers reverses;
 
     /**
-     * @param generation tells the answers of these settings from those of others
-     * @param random safe for any thread
+     * @param generation distinguishes responses cached under different settings
+     * @param random must be thread-safe
      */
     Resolver(int generation, DnsSettings settings, CatalogReads reads, Recursors recursors, RandomGenerator random) {
         this.generation = generation;
@@ -83,7 +83,10 @@ final class Resolver {
         return settings;
     }
 
-    /** The answer to a query. Fails with {@link UnwritableException} when there is none that could be written, else when the catalog cannot be read. */
+    /**
+     * Resolves a query. Fails with {@link UnwritableException} if the response cannot be encoded, and with another
+     * error if the catalog cannot be read.
+     */
     Reply<Resolved> resolve(Query query, boolean tcp, InetAddress client) {
         Question question = query.question();
         if (ReverseAnswers.isReverse(question.name())) {
@@ -96,7 +99,7 @@ final class Resolver {
     private Reply<Resolved> ours(Query query, DnsName domain, InetAddress client) {
         Question question = query.question();
         if (question.type() == RecordTypes.AXFR) {
-            return made(question, () -> Draft.of(ResponseCodes.NOT_IMPLEMENTED));
+            return uncached(question, () -> Draft.of(ResponseCodes.NOT_IMPLEMENTED));
         }
         DnsName spelled = question.name().suffix(domain);
         if (question.type() == RecordTypes.SOA || question.type() == RecordTypes.NS) {
@@ -107,27 +110,31 @@ final class Resolver {
             case Lookup.Prepared lookup ->
                 orAbsent(question, prepared(question, spelled, lookup, addressOf(query, client)));
             case Lookup.Node lookup -> orAbsent(question, node(question, lookup));
-            case Lookup.Address lookup -> made(question, () -> nodes.answer(question, spelled, lookup.bytes()));
-            case Lookup.Virtual virtual -> made(question, () -> Draft.of(ResponseCodes.NO_ERROR));
+            case Lookup.Address lookup -> uncached(question, () -> nodes.answer(question, spelled, lookup.bytes()));
+            case Lookup.Virtual virtual -> uncached(question, () -> Draft.of(ResponseCodes.NO_ERROR));
             case Lookup.Branch branch
-            when branch.datacenter().equals(settings.datacenter()) -> made(question, () -> zone.empty(question.name()));
+            when branch.datacenter().equals(settings.datacenter()) ->
+                uncached(question, () -> zone.empty(question.name()));
             case Lookup.Branch branch ->
                 reads.datacenters()
-                        .then(known -> made(
+                        .then(known -> uncached(
                                 question,
                                 () -> known.contains(branch.datacenter())
                                         ? zone.empty(question.name())
                                         : zone.absent(question.name())));
-            case Lookup.Nothing nothing -> made(question, () -> zone.absent(question.name()));
+            case Lookup.Nothing nothing -> uncached(question, () -> zone.absent(question.name()));
         };
     }
 
-    /** A name in a datacenter that nobody knows does not exist; one in a datacenter that cannot be reached may. */
+    /** Returns NXDOMAIN for an unknown datacenter, but not for an unreachable one. */
     private Reply<Resolved> orAbsent(Question question, Reply<Resolved> answer) {
-        return orAbsent(answer, () -> made(question, () -> zone.absent(question.name())));
+        return orAbsent(answer, () -> uncached(question, () -> zone.absent(question.name())));
     }
 
-    /** Takes a datacenter or a prepared query that nobody knows for an empty one. Each agent on the way may have put something before the refusal. */
+    /**
+     * Treats an unknown datacenter or prepared query as absent. Each forwarding agent may have added a prefix to the
+     * error.
+     */
     private static <T> Reply<T> orAbsent(Reply<T> answer, Supplier<Reply<T>> absent) {
         return answer.otherwise(
                 cause -> isAbsence(String.valueOf(cause.getMessage())) ? absent.get() : Reply.failed(cause));
@@ -146,7 +153,7 @@ final class Resolver {
                         .then(all ->
                                 absentOrEmpty(question, all.encodings(), () -> NamesBelow.exist(lookup, all.value())));
             }
-            return kept(
+            return cached(
                     question,
                     lookup.plain() ? answer.encodings() : Encodings.NONE,
                     () -> services.answer(question, domain, lookup, instances, random));
@@ -157,7 +164,7 @@ final class Resolver {
         return reads.query(lookup, client).then(answer -> found(question, domain, answer));
     }
 
-    /** The answer about what a prepared query found. Where its order is left to chance, one answer is kept for all who ask. */
+    /** Answers with a prepared query's results. If their order is random, one cached response serves all clients. */
     private Reply<Resolved> found(Question question, DnsName domain, Answer<PreparedQueryExecuteResponse> answer) {
         PreparedQueryExecuteResponse found = answer.value();
         boolean isOrdered = answer.encodings().equals(Encodings.NONE);
@@ -165,20 +172,20 @@ final class Resolver {
         Resolved.Again again = () -> isOrdered
                 ? services.ordered(question, domain, found, random)
                 : services.answer(question, domain, found, random);
-        return kept(question, answer.encodings(), found.dns().ttl(), again)
+        return cached(question, answer.encodings(), found.dns().ttl(), again)
                 .map(resolved -> resolved instanceof Resolved.Ours ours
                         ? new Resolved.Ours(ours.template(), ours.again(), isFound)
                         : resolved);
     }
 
-    /** The records of what a prepared query finds, in its order. */
+    /** Returns the records for a prepared query's results, in their original order. */
     private Reply<Draft> execute(Question question, DnsName domain, Lookup.Prepared lookup, String client, int depth) {
         return reads.query(lookup, client)
                 .then(answer -> aliases.resolve(
                         question, () -> services.ordered(question, domain, answer.value(), random), depth));
     }
 
-    /** Whom an answer is for: the subnet that a resolver names, else whoever asks. */
+    /** Returns the EDNS client subnet address if present, otherwise the client's address. */
     private static String addressOf(Query query, InetAddress client) {
         byte[] subnet = query.edns() == null ? null : query.edns().subnetAddress();
         return Ip.text(subnet == null ? client.getAddress() : subnet);
@@ -186,10 +193,10 @@ final class Resolver {
 
     private Reply<Resolved> node(Question question, Lookup.Node lookup) {
         if (!NodeAnswers.isKnown(question.type())) {
-            return made(question, () -> Draft.of(ResponseCodes.NO_ERROR));
+            return uncached(question, () -> Draft.of(ResponseCodes.NO_ERROR));
         }
         if (lookup.datacenter().equals(LookupParser.OF_A_PEER)) {
-            return made(question, () -> zone.absent(question.name()));
+            return uncached(question, () -> zone.absent(question.name()));
         }
         return reads.node(lookup).then(answer -> {
             NodeServices found = answer.value().nodeServices();
@@ -199,13 +206,13 @@ final class Resolver {
                         .then(all ->
                                 absentOrEmpty(question, all.encodings(), () -> NamesBelow.exist(lookup, all.value())));
             }
-            return kept(question, answer.encodings(), () -> nodes.answer(question, node));
+            return cached(question, answer.encodings(), () -> nodes.answer(question, node));
         });
     }
 
-    /** The answer about a name that has no records: it exists all the same when there are names below it. */
+    /** Answers for a name without records: NODATA if there are names below it, otherwise NXDOMAIN. */
     private Reply<Resolved> absentOrEmpty(Question question, Encodings encodings, BooleanSupplier namesBelow) {
-        return kept(
+        return cached(
                 question,
                 encodings,
                 () -> namesBelow.getAsBoolean() ? zone.empty(question.name()) : zone.absent(question.name()));
@@ -219,14 +226,14 @@ final class Resolver {
                     return found == null ? List.<CheckServiceNode>of() : found;
                 })
                 .otherwise(cause -> AclRefusal.of(cause) == null ? Reply.failed(cause) : Reply.of(List.of()))
-                .then(found -> kept(question, Encodings.NONE, () -> apexes.answer(question, domain, found)));
+                .then(found -> cached(question, Encodings.NONE, () -> apexes.answer(question, domain, found)));
     }
 
     private Reply<Resolved> reverse(Query query, boolean tcp) {
         Question question = query.question();
         String address = ReverseAnswers.address(question.name());
         if (address == null) {
-            return nobody(query, tcp);
+            return noReverseMatch(query, tcp);
         }
         return reads.nodes(settings.datacenter())
                 .then(answer -> {
@@ -234,28 +241,28 @@ final class Resolver {
                     Node node = all == null ? null : ReverseAnswers.nodeAt(address, all);
                     return node == null
                             ? reverseService(query, tcp, address)
-                            : made(question, () -> reverses.node(question, node));
+                            : uncached(question, () -> reverses.node(question, node));
                 })
-                .otherwise(cause -> AclRefusal.of(cause) == null ? Reply.failed(cause) : nobody(query, tcp));
+                .otherwise(cause -> AclRefusal.of(cause) == null ? Reply.failed(cause) : noReverseMatch(query, tcp));
     }
 
     private Reply<Resolved> reverseService(Query query, boolean tcp, String address) {
         return reads.servicesAt(address).then(answer -> {
             List<ServiceNode> found = answer.value().serviceNodes();
             return found == null || found.isEmpty()
-                    ? nobody(query, tcp)
-                    : made(query.question(), () -> reverses.service(query.question(), found.getFirst()));
+                    ? noReverseMatch(query, tcp)
+                    : uncached(query.question(), () -> reverses.service(query.question(), found.getFirst()));
         });
     }
 
-    private Reply<Resolved> nobody(Query query, boolean tcp) {
+    private Reply<Resolved> noReverseMatch(Query query, boolean tcp) {
         return settings.recurses()
                 ? recursors.resolve(query, tcp)
-                : made(query.question(), () -> reverses.absent(query.question()));
+                : uncached(query.question(), () -> reverses.absent(query.question()));
     }
 
-    /** An answer that is made for this query only, and names no others. */
-    private Reply<Resolved> made(Question question, Resolved.Again again) {
+    /** Builds an uncached response that has no aliases to resolve. */
+    private Reply<Resolved> uncached(Question question, Resolved.Again again) {
         try {
             return Reply.of(new Resolved.Ours(Template.of(question, again.draft(), settings.compress()), again));
         } catch (UnwritableException e) {
@@ -263,15 +270,18 @@ final class Resolver {
         }
     }
 
-    /** An answer that is kept with what was read, unless the question is spelled in capitals: then records differ in theirs. */
-    private Reply<Resolved> kept(Question question, Encodings encodings, Resolved.Again again) {
-        return kept(question, encodings, "", again);
+    /**
+     * Caches the response with the catalog result, unless the query name has uppercase letters, which the records must
+     * echo.
+     */
+    private Reply<Resolved> cached(Question question, Encodings encodings, Resolved.Again again) {
+        return cached(question, encodings, "", again);
     }
 
     /** @param ttl see {@link AnswerForm} */
-    private Reply<Resolved> kept(Question question, Encodings encodings, String ttl, Resolved.Again again) {
+    private Reply<Resolved> cached(Question question, Encodings encodings, String ttl, Resolved.Again again) {
         if (question.name().isLowerCase()) {
-            AnswerForm form = new AnswerForm(generation, question.name(), told(question.type()), ttl);
+            AnswerForm form = new AnswerForm(generation, question.name(), cacheKeyType(question.type()), ttl);
             byte[] bytes = encodings.get(form, () -> encode(question, again));
             if (bytes.length == 0) {
                 return Reply.failed(new UnwritableException(String.valueOf(question.name())));
@@ -280,34 +290,34 @@ final class Resolver {
                 return Reply.of(new Resolved.Ours(new Template(bytes), again));
             }
         }
-        return aliases.resolve(question, again, 0).then(draft -> made(question, () -> draft));
+        return aliases.resolve(question, again, 0).then(draft -> uncached(question, () -> draft));
     }
 
     private byte[] encode(Question question, Resolved.Again again) {
         try {
             Draft draft = again.draft();
             return aliases.concerns(draft)
-                    ? NOT_KEPT
+                    ? UNCACHEABLE
                     : Template.of(question, draft, settings.compress()).bytes();
         } catch (UnwritableException e) {
             return UNWRITABLE;
         }
     }
 
-    private static int told(int type) {
+    private static int cacheKeyType(int type) {
         return switch (type) {
             case RecordTypes.A, RecordTypes.AAAA, RecordTypes.SRV, RecordTypes.TXT, RecordTypes.ANY -> type;
             default -> 0;
         };
     }
 
-    /** Our domain that a name is in; {@code null} for names of others. */
+    /** Returns the agent's domain that contains a name, or {@code null}. */
     @Nullable
     DnsName domainOf(DnsName name) {
         return zone.domainOf(name);
     }
 
-    /** The records of a name of ours, as for a question of any type; fails when they cannot be said. */
+    /** Returns the records of a local name, as for an ANY query. Fails if they cannot be encoded. */
     Reply<Draft> draft(DnsName name, DnsName domain, int depth) {
         return orAbsent(known(name, domain, depth), () -> Reply.of(zone.absent(name)));
     }

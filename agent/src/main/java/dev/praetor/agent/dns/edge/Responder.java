@@ -25,18 +25,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the packets of one event loop to their answers. A query whose answer is at hand is answered before the next packet is looked at; others wait, a bounded
- * number of them, and are dropped when their time is over: whoever asked has given up or asked again by then. Owned by its event loop.
+ * Handles the packets of one event loop. A query with a ready response is answered before the next packet is read. A
+ * bounded number of other queries may wait; they are dropped once the client would have retried or given up. Owned by
+ * its event loop.
  */
 final class Responder {
 
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
 
-    /** After so long, resolvers ask again: an answer to the first query is thrown away by then. */
+    /** Resolvers retry after this time and discard the response to the first query. */
     static final long LATEST_NANOS = 5_000_000_000L;
 
-    /** So many queries of a loop may wait for data. */
-    private static final int MOST_WAITING = 4096;
+    /** The maximum number of pending queries per event loop. */
+    private static final int MAX_WAITING = 4096;
 
     private final EventLoop loop;
     private final ByteBufAllocator buffers;
@@ -64,17 +65,18 @@ final class Responder {
     }
 
     /**
-     * Answers the first bytes of an array, which may be changed when this returns.
+     * Handles the first {@code length} bytes of the array, which may be reused after this returns.
      *
-     * @param tcp whether the message came over TCP; its answer may be longer then
-     * @param client where it came from
-     * @param answer gets the message, without a length before it, on the loop: at once or later; {@code null} when there is none. Called exactly once
+     * @param tcp whether the message arrived over TCP, which allows a longer response
+     * @param client the source address
+     * @param answer called exactly once on the event loop, with the response without a length prefix, or {@code null}
+     *     if there is none
      */
     void respond(byte[] packet, int length, boolean tcp, InetAddress client, Consumer<@Nullable ByteBuf> answer) {
         respond(packet, length, tcp, client, resolvers, answer);
     }
 
-    /** The same with a resolver of the caller's, such as one that reads with another token. */
+    /** Handles a packet with the given resolver, for example one that uses another token. */
     void respond(
             byte[] packet,
             int length,
@@ -91,7 +93,7 @@ final class Responder {
 
     private void resolve(
             Query query, boolean tcp, InetAddress client, Resolver resolver, Consumer<@Nullable ByteBuf> answer) {
-        if (waiting >= MOST_WAITING) {
+        if (waiting >= MAX_WAITING) {
             telemetry.dropped();
             answer.accept(null);
             return;
@@ -118,7 +120,7 @@ final class Responder {
         long took = clock.nanoTime() - began;
         telemetry.answered(query.question(), took);
         switch (outcome) {
-            // Who asks others gave each of them its time: that is not ours to cut short.
+            // Each recursor has its own timeout, so late upstream responses are not dropped.
             case Outcome.Success<Resolved>(Resolved.Theirs(byte[] message)) ->
                 answer.accept(passedOn(settings, query, tcp, message));
             case Outcome.Success<Resolved>(Resolved.Ours ours) -> {

@@ -9,18 +9,19 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queries of a TCP connection, each after its length (RFC 7766). Several may be under way; answers leave as they are ready. Closed when it is idle, when
- * its client sends what is no query, or does not read. Owned by the connection's event loop.
+ * Handles the length-prefixed queries of a TCP connection (RFC 7766). Queries may be pipelined, and responses are sent
+ * as they become ready. The connection is closed if it is idle, sends invalid data or stops reading. Owned by its event
+ * loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a connection that fails is closed by Netty, and nobody else waits
+@SuppressWarnings("FutureReturnValueIgnored") // Netty closes a failed connection, and nothing waits for the result
 final class TcpQueries extends SimpleChannelInboundHandler<ByteBuf> {
 
-    /** So many queries of a connection may be under way; then it is not read until one is answered. */
-    private static final int MOST_UNDER_WAY = 64;
+    /** The limit on in-flight queries per connection. Reading pauses when it is reached. */
+    private static final int MAX_IN_FLIGHT = 64;
 
     private final Responder responder;
     private final Runnable gone;
-    private int underWay;
+    private int inFlight;
     private boolean reading;
 
     /**
@@ -35,8 +36,8 @@ final class TcpQueries extends SimpleChannelInboundHandler<ByteBuf> {
     protected void channelRead0(ChannelHandlerContext context, ByteBuf message) {
         byte[] packet = new byte[message.readableBytes()];
         message.readBytes(packet);
-        underWay++;
-        if (underWay >= MOST_UNDER_WAY) {
+        inFlight++;
+        if (inFlight >= MAX_IN_FLIGHT) {
             context.channel().config().setAutoRead(false);
         }
         reading = true;
@@ -45,8 +46,8 @@ final class TcpQueries extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private void send(ChannelHandlerContext context, @Nullable ByteBuf answer) {
-        underWay--;
-        if (underWay == MOST_UNDER_WAY / 2 || underWay == 0) {
+        inFlight--;
+        if (inFlight == MAX_IN_FLIGHT / 2 || inFlight == 0) {
             context.channel().config().setAutoRead(context.channel().isWritable());
         }
         if (answer == null) {
@@ -67,7 +68,7 @@ final class TcpQueries extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        context.channel().config().setAutoRead(context.channel().isWritable() && underWay < MOST_UNDER_WAY);
+        context.channel().config().setAutoRead(context.channel().isWritable() && inFlight < MAX_IN_FLIGHT);
     }
 
     @Override

@@ -13,7 +13,7 @@ import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 
-/** The kinds of socket in use: epoll's where there is one. */
+/** The channel types: epoll where available, otherwise NIO. */
 record Transport(
         boolean epoll,
         Class<? extends Channel> datagram,

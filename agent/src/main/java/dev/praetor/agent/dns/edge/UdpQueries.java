@@ -10,8 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The queries of a UDP socket. Answers that are at hand leave together once all packets that are there were read. Owned by the socket's event loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // nobody waits for a datagram to be sent
+/**
+ * Handles the queries of a UDP socket. Ready responses are flushed together after each read batch. Owned by the
+ * socket's event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // no need to wait for a datagram to be sent
 final class UdpQueries extends ChannelInboundHandlerAdapter {
 
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
@@ -23,8 +26,8 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
     private boolean reading;
 
     /**
-     * @param asked the sockets that answer for single addresses, when this socket listens on all of them
-     * @param ipv6 the same for IPv6 addresses
+     * @param asked the per-address sockets, if this is a wildcard socket
+     * @param ipv6 the per-address sockets for IPv6
      */
     UdpQueries(Responder responder, @Nullable AskedAddresses asked, @Nullable Ipv6Sockets ipv6) {
         this.ipv6 = ipv6;
@@ -84,7 +87,7 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // Such as a client's port that is closed: the next packet has nothing to do with it.
+        // Errors such as an unreachable client port do not affect later packets.
         log.debug("UDP socket", cause);
     }
 }

@@ -25,8 +25,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends one message to another server and waits for its answer, over a socket of its own: so each has a port that cannot be guessed, and takes messages from
- * that server only. Any thread.
+ * Sends a query to an upstream server. Each query uses a new connected socket, so its source port is unpredictable and
+ * only that server can respond. Thread-safe.
  */
 final class Upstream {
 
@@ -40,9 +40,7 @@ final class Upstream {
         this.transport = transport;
     }
 
-    /**
-     * The bytes of an answer to the question with this ID; what is none is ignored. Fails when there is none in time.
-     */
+    /** Returns the response that matches the question and ID, ignoring other messages. Fails on timeout. */
     Reply<byte[]> ask(
             InetSocketAddress server, byte[] message, boolean tcp, Duration timeout, Question question, int id) {
         PendingReply<byte[]> reply = new PendingReply<>();
@@ -51,7 +49,7 @@ final class Upstream {
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .handler(new Conversation(reply, question, id, tcp));
         if (tcp) {
-            // The deadline below is the one that counts.
+            // Rely on the deadline below instead.
             bootstrap.channel(transport.stream()).option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0);
         } else {
             bootstrap
@@ -79,7 +77,7 @@ final class Upstream {
         return reply;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // what cannot be sent has no answer, which the deadline notices
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed write surfaces as a timeout
     private static void send(Channel channel, byte[] message, boolean tcp) {
         ByteBuf bytes = Unpooled.wrappedBuffer(message);
         if (!tcp) {
@@ -90,13 +88,13 @@ final class Upstream {
         channel.writeAndFlush(Unpooled.wrappedBuffer(length, bytes));
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a socket that is given up has no outcome worth waiting for
+    @SuppressWarnings("FutureReturnValueIgnored") // no need to wait for the close
     private static void end(Channel channel, PendingReply<byte[]> reply, IOException cause) {
         reply.fail(cause);
         channel.close();
     }
 
-    /** What happens on the socket of one query. */
+    /** Handles the socket of one query. */
     private static final class Conversation extends ChannelInitializer<Channel> {
 
         private final PendingReply<byte[]> reply;
@@ -129,7 +127,7 @@ final class Upstream {
             }
         }
 
-        @SuppressWarnings("FutureReturnValueIgnored") // a socket that has served has no outcome worth waiting for
+        @SuppressWarnings("FutureReturnValueIgnored") // no need to wait for the close
         private static void close(Channel channel) {
             channel.close();
         }
@@ -138,7 +136,7 @@ final class Upstream {
             @Override
             protected void channelRead0(ChannelHandlerContext context, ByteBuf message) {
                 received(context.channel(), message);
-                // Nobody else can write into a connection: what is no answer will not be followed by one.
+                // Only the server can write to this connection, so no valid response will follow an invalid one.
                 close(context.channel());
             }
 

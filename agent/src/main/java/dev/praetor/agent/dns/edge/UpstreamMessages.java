@@ -8,14 +8,14 @@ import dev.praetor.agent.dns.message.Question;
 import dev.praetor.agent.dns.message.RecordTypes;
 import java.util.Arrays;
 
-/** Queries that are passed on and the answers to them. Pure. */
+/** Encodes forwarded queries and relayed responses. Pure. */
 final class UpstreamMessages {
 
     private static final int DNSSEC = 0x8000;
 
     private UpstreamMessages() {}
 
-    /** The query of a client with another ID. */
+    /** Encodes a client's query with a new ID. */
     static byte[] query(Query query, int id) {
         MessageWriter writer = new MessageWriter(false);
         Query.Edns edns = query.edns();
@@ -45,7 +45,10 @@ final class UpstreamMessages {
         return writer.toByteArray();
     }
 
-    /** An answer with the ID of the client; only its question, marked as cut, where it is longer than the client takes. */
+    /**
+     * Returns a response with the client's ID. If it exceeds the limit, only the question remains and the TC flag is
+     * set.
+     */
     static byte[] answer(byte[] message, Query query, int limit) {
         byte[] answer = message.clone();
         if (message.length > limit) {

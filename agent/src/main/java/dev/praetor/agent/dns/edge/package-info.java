@@ -1,4 +1,4 @@
-/** The sockets of the DNS interface and the way of a question from its packet to its answer. */
+/** DNS sockets and query resolution. */
 @NullMarked
 package dev.praetor.agent.dns.edge;
 

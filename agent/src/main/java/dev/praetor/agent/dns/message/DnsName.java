@@ -7,15 +7,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A domain name in its uncompressed wire form: labels of 1 to 63 bytes, each after its length, then a zero; 255 bytes at most (RFC 1035 section 3.1).
- * Immutable. Equality is exact: names that differ in case are different objects of this class and the same name to DNS.
+ * A domain name in uncompressed wire format: length-prefixed labels of 1 to 63 bytes and a terminating zero, 255 bytes
+ * at most (RFC 1035 section 3.1). Immutable. Unlike in DNS, {@code equals} is case-sensitive.
  */
 public final class DnsName {
 
-    /** The most bytes a name has on the wire. */
+    /** The maximum length of a name on the wire. */
     public static final int MAX_BYTES = 255;
 
-    /** The most bytes a label has. */
+    /** The maximum length of a label. */
     public static final int MAX_LABEL_BYTES = 63;
 
     public static final DnsName ROOT = new DnsName(new byte[1]);
@@ -26,15 +26,16 @@ public final class DnsName {
         this.wire = wire;
     }
 
-    /** Takes over an array that holds a well-formed name and nothing else. */
+    /** Takes ownership of an array that contains exactly one well-formed name. */
     static DnsName ofWire(byte[] wire) {
         return new DnsName(wire);
     }
 
     /**
-     * A name of its text, with or without the last dot. A backslash takes the next character, or the byte of three digits, literally.
+     * Parses a name, with or without a trailing dot. A backslash quotes the next character or starts a three-digit byte
+     * value.
      *
-     * @return {@code null} when no name can be that: a label empty or too long, or all of it too long
+     * @return {@code null} if a label is empty or too long, or the name is too long
      */
     public static @Nullable DnsName parse(String text) {
         if (text.equals(".") || text.isEmpty()) {
@@ -74,7 +75,7 @@ public final class DnsName {
         return new DnsName(Arrays.copyOf(out, end + 1));
     }
 
-    /** How many bytes it has on the wire, uncompressed. */
+    /** Returns the uncompressed length on the wire. */
     public int length() {
         return wire.length;
     }
@@ -88,7 +89,7 @@ public final class DnsName {
         System.arraycopy(wire, 0, target, offset, wire.length);
     }
 
-    /** Whether this is that name or below it, in any case. */
+    /** Returns whether this name equals the other or is a subdomain of it, ignoring case. */
     public boolean isAtOrBelow(DnsName other) {
         int start = wire.length - other.wire.length;
         if (start < 0) {
@@ -101,19 +102,21 @@ public final class DnsName {
         return at == start && equalsIgnoreCase(wire, start, other.wire);
     }
 
-    /** The last part of this name, which has the length of a name that it {@linkplain #isAtOrBelow is below}; in this name's spelling. */
+    /**
+     * Returns the suffix that corresponds to a {@linkplain #isAtOrBelow parent domain}, preserving this name's case.
+     */
     public DnsName suffix(DnsName like) {
         return new DnsName(Arrays.copyOfRange(wire, wire.length - like.wire.length, wire.length));
     }
 
-    /** This name with its last part replaced by an equally long name. */
+    /** Returns this name with its end replaced by the given suffix. The length does not change. */
     public DnsName withSuffix(DnsName suffix) {
         byte[] joined = wire.clone();
         System.arraycopy(suffix.wire, 0, joined, wire.length - suffix.wire.length, suffix.wire.length);
         return new DnsName(joined);
     }
 
-    /** The labels before the suffix that another name has the length of, as text; a dot or a space within a label stands after a backslash. */
+    /** Returns the labels before the given suffix, with special characters escaped. */
     public List<String> labelsAbove(DnsName suffix) {
         List<String> labels = new ArrayList<>(6);
         for (int at = 0; at < wire.length - suffix.wire.length; at += 1 + wire[at]) {
@@ -149,7 +152,7 @@ public final class DnsName {
         return wire.length == other.wire.length && equalsIgnoreCase(wire, 0, other.wire);
     }
 
-    /** Whether no letter is a capital; lengths of labels are never taken for one, being below them. */
+    /** Returns whether the name has no uppercase letters. Length bytes are too small to be mistaken for letters. */
     public boolean isLowerCase() {
         for (byte each : wire) {
             if (lower(each) != each) {
@@ -171,7 +174,7 @@ public final class DnsName {
         return character >= 'A' && character <= 'Z' ? (byte) (character + 32) : character;
     }
 
-    /** This name with labels before it; {@code null} when that is too long or a label is none. */
+    /** Prepends labels to this name. Returns {@code null} if a label is invalid or the result is too long. */
     public @Nullable DnsName under(String labels) {
         DnsName before = parse(labels);
         if (before == null || before.wire.length + wire.length - 1 > MAX_BYTES) {
@@ -192,7 +195,7 @@ public final class DnsName {
         return Arrays.hashCode(wire);
     }
 
-    /** As text with its last dot; what is not printable as {@code \ddd}. */
+    /** Returns the name with a trailing dot, and unprintable bytes as {@code \ddd}. */
     @Override
     public String toString() {
         if (wire.length == 1) {

@@ -1,11 +1,11 @@
 package dev.praetor.agent.dns.message;
 
-/** Backslashes in the text form of names and strings (RFC 1035 section 5.1). */
+/** Backslash escapes in the presentation format of names and strings (RFC 1035 section 5.1). */
 final class Escapes {
 
     private Escapes() {}
 
-    /** Whether three digits that name a byte stand at a place. */
+    /** Returns whether a three-digit byte value starts at the offset. */
     static boolean isDecimal(byte[] text, int at) {
         if (at + 2 >= text.length) {
             return false;
@@ -22,7 +22,7 @@ final class Escapes {
         return (text[at] - '0') * 100 + (text[at + 1] - '0') * 10 + (text[at + 2] - '0');
     }
 
-    /** Whether a byte of a label is not shown as it is. */
+    /** Returns whether a label byte must be escaped. */
     static boolean needsOne(int each) {
         return each <= ' ' || each >= 127 || isSpecial(each);
     }

@@ -3,12 +3,13 @@ package dev.praetor.agent.dns.message;
 import java.util.Arrays;
 
 /**
- * Writes messages into an array that grows. Names are compressed against all that stands before them (RFC 1035 section 4.1.4), in exactly equal spelling;
- * targets of SRV records are written in full but may be pointed at. Owned by one caller; {@link #reset} makes it ready for another message.
+ * Writes DNS messages to a growing buffer. Names are compressed against earlier names with the same case (RFC 1035
+ * section 4.1.4). SRV targets are written in full, but later names may point to them. Not thread-safe; call
+ * {@link #reset} to reuse it.
  */
 public final class MessageWriter {
 
-    /** Offsets from here on cannot be pointed at. */
+    /** Compression pointers can only refer to offsets below this value. */
     public static final int POINTABLE = 0x4000;
 
     private static final int POINTER = 0xC000;
@@ -28,7 +29,7 @@ public final class MessageWriter {
         this.compress = compress;
     }
 
-    /** Forgets the message. */
+    /** Discards the current message. */
     public void reset() {
         end = 0;
         suffixCount = 0;
@@ -36,7 +37,7 @@ public final class MessageWriter {
         Arrays.fill(suffixes, 0);
     }
 
-    /** How many bytes there are. */
+    /** Returns the number of bytes written. */
     public int length() {
         return end;
     }
@@ -46,13 +47,13 @@ public final class MessageWriter {
         return Arrays.copyOf(bytes, end);
     }
 
-    /** Where pointers stand, in order. */
+    /** Returns the offsets of the compression pointers, in order. */
     public int[] pointers() {
         return Arrays.copyOf(pointers, pointerCount);
     }
 
     public void word(int value) {
-        room(2);
+        ensureCapacity(2);
         bytes[end++] = (byte) (value >> 8);
         bytes[end++] = (byte) value;
     }
@@ -64,12 +65,12 @@ public final class MessageWriter {
 
     /** Writes bytes as they are. */
     public void opaque(byte[] data) {
-        room(data.length);
+        ensureCapacity(data.length);
         System.arraycopy(data, 0, bytes, end, data.length);
         end += data.length;
     }
 
-    private void room(int count) {
+    private void ensureCapacity(int count) {
         if (end + count > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, end + count));
         }
@@ -82,9 +83,9 @@ public final class MessageWriter {
     }
 
     /**
-     * Writes a record. A serial number is left zero.
+     * Writes a record, leaving an SOA serial number zero.
      *
-     * @throws UnwritableException when its data is too long; the message is not to be used then
+     * @throws UnwritableException if its data is too long, which leaves the message invalid
      */
     public void record(ResourceRecord record) throws UnwritableException {
         name(record.owner(), true);
@@ -112,7 +113,7 @@ public final class MessageWriter {
                 if (text.string().length > 255) {
                     throw new UnwritableException("string exceeded 255 bytes in txt");
                 }
-                room(1);
+                ensureCapacity(1);
                 bytes[end++] = (byte) text.string().length;
                 opaque(text.string());
             }
@@ -132,7 +133,7 @@ public final class MessageWriter {
 
     private void name(DnsName name, boolean pointing) {
         int start = end;
-        room(name.length());
+        ensureCapacity(name.length());
         name.copyTo(bytes, start);
         int at = 0;
         while (name.at(at) != 0) {
@@ -155,14 +156,17 @@ public final class MessageWriter {
         pointers[pointerCount++] = end;
     }
 
-    /** Where the rest of a name stands already, 0 when nowhere; then it is noted that it stands here. */
+    /**
+     * Returns the offset of an earlier copy of the name's suffix. If there is none, records this position and returns
+     * 0.
+     */
     private int remembered(DnsName name, int from, int position) {
         if (suffixCount * 2 >= suffixes.length) {
             grow();
         }
         int slot = hash(bytes, position) & (suffixes.length - 1);
         while (suffixes[slot] != 0) {
-            if (standsAt(suffixes[slot], name, from)) {
+            if (matchesAt(suffixes[slot], name, from)) {
                 return suffixes[slot];
             }
             slot = slot + 1 & suffixes.length - 1;
@@ -174,7 +178,7 @@ public final class MessageWriter {
         return 0;
     }
 
-    private boolean standsAt(int position, DnsName name, int from) {
+    private boolean matchesAt(int position, DnsName name, int from) {
         int at = position;
         for (int i = from; i < name.length(); i++) {
             while ((bytes[at] & 0xC0) == 0xC0 && isLabelStart(name, from, i)) {
@@ -195,7 +199,7 @@ public final class MessageWriter {
         return at == index;
     }
 
-    /** Of the name that stands at a position, through its pointers. */
+    /** Hashes the name at a position, following pointers. */
     private static int hash(byte[] bytes, int position) {
         int hash = 17;
         int at = position;

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads names of a message, compressed or not (RFC 1035 section 4.1.4). A pointer must lead back before where it stands, so that every name ends. Owned by
- * one caller.
+ * Reads possibly compressed names from a message (RFC 1035 section 4.1.4). Pointers must point backward, which prevents
+ * loops. Not thread-safe.
  */
 final class NameReader {
 
@@ -21,12 +21,12 @@ final class NameReader {
         this.end = end;
     }
 
-    /** Where the message goes on after the name that was read last. */
+    /** Returns the offset after the last name read. */
     int next() {
         return next;
     }
 
-    /** The name at a place; {@code null} when there is none. */
+    /** Reads the name at an offset. Returns {@code null} if it is malformed. */
     @Nullable
     DnsName read(int start) {
         int at = start;

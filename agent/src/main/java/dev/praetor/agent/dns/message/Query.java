@@ -3,15 +3,15 @@ package dev.praetor.agent.dns.message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query that a client sent.
+ * A client's query.
  *
- * @param flags the second word of its header
- * @param edns what it says of itself by EDNS, {@code null} when it does not
+ * @param flags the second word of the header
+ * @param edns the EDNS data, or {@code null}
  */
 public record Query(
         int id, int flags, Question question, @Nullable Edns edns) {
 
-    /** Where the option of a subnet says how many bits of the address it has, and for how many an answer counts. */
+    /** The offsets of the source and scope prefix lengths in the client subnet option. */
     private static final int SOURCE = 2;
 
     private static final int SCOPE = 3;
@@ -23,7 +23,7 @@ public record Query(
         return Flags.opcode(flags);
     }
 
-    /** The same query, whose answer counts for no more than its client's subnet. */
+    /** Returns a copy whose response is scoped to the client's subnet. */
     public Query withSubnetAsScope() {
         if (edns == null || edns.subnet() == null) {
             return this;
@@ -36,8 +36,8 @@ public record Query(
     /**
      * The OPT record of a query (RFC 6891).
      *
-     * @param udpSize the largest UDP message the client takes, as it says
-     * @param subnet the option of the client's subnet as it came (RFC 7871), {@code null} without one
+     * @param udpSize the client's advertised UDP payload size
+     * @param subnet the raw client subnet option (RFC 7871), or {@code null}
      */
     public record Edns(int udpSize, int version, boolean dnssec, byte @Nullable [] subnet) {
 

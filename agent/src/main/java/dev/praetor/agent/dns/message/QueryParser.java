@@ -2,10 +2,10 @@ package dev.praetor.agent.dns.message;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads what clients send. Total: any bytes give a {@link Result}, in time linear in their number. Pure. */
+/** Parses client queries. Any input yields a {@link Result} in linear time. Pure. */
 public final class QueryParser {
 
-    /** The bytes of a header. */
+    /** The header size in bytes. */
     public static final int HEADER = 12;
 
     private static final int OPTION_SUBNET = 8;
@@ -14,25 +14,25 @@ public final class QueryParser {
 
     private QueryParser() {}
 
-    /** What came of a packet. */
+    /** The result of parsing a packet. */
     public sealed interface Result {}
 
     /** A query to answer. */
     public record Understood(Query query) implements Result {}
 
     /**
-     * A packet that gets an error for an answer.
+     * A packet that gets an error response.
      *
-     * @param flags the second word of its header
-     * @param question echoed where it could be read
+     * @param flags the second word of the header
+     * @param question echoed if it could be parsed
      */
     public record Refused(
             int id, int flags, int responseCode, @Nullable Question question) implements Result {}
 
-    /** A packet that gets no answer: too short to have an ID, or a response. */
+    /** A packet that gets no response, because it is too short or is itself a response. */
     public record Ignored() implements Result {}
 
-    /** Reads the first {@code length} bytes. What follows the message is ignored, as in Consul. */
+    /** Parses the first {@code length} bytes. Trailing data is ignored, as in Consul. */
     public static Result parse(byte[] packet, int length) {
         if (length < HEADER) {
             return new Ignored();
@@ -57,7 +57,7 @@ public final class QueryParser {
         if (name == null || names.next() + 1 == length || names.next() + 3 == length) {
             return new Refused(id, flags, ResponseCodes.FORMAT_ERROR, null);
         }
-        // A question that is cut after its name, or after its type, counts as zero there.
+        // A missing type or class is read as zero.
         int at = names.next();
         int type = at + 2 <= length ? word(packet, at) : 0;
         int recordClass = at + 4 <= length ? word(packet, at + 2) : 0;
@@ -73,7 +73,7 @@ public final class QueryParser {
         Refused refused = new Refused(query.id(), query.flags(), ResponseCodes.FORMAT_ERROR, query.question());
         Query.Edns edns = null;
         int at = start;
-        // Records that are announced and missing are as good as not announced.
+        // Tolerate records that the header counts but the packet lacks.
         for (int i = 0; i < records && at < length; i++) {
             if (names.read(at) == null || names.next() + 10 > length) {
                 return refused;
@@ -120,7 +120,10 @@ public final class QueryParser {
         return new Query.Edns(size, extended >>> EDNS_VERSION_SHIFT & 0xFF, (extended & EDNS_DNSSEC) != 0, subnet);
     }
 
-    /** The option's data with a scope of zero, as answers echo it; {@code null} when it is malformed (RFC 7871 section 6). */
+    /**
+     * Returns the option data with the scope set to zero for echoing, or {@code null} if it is malformed (RFC 7871
+     * section 6).
+     */
     private static byte @Nullable [] subnet(byte[] packet, int at, int length) {
         if (length < 4) {
             return null;

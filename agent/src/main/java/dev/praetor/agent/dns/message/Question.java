@@ -1,14 +1,14 @@
 package dev.praetor.agent.dns.message;
 
 /**
- * What is asked.
+ * The question section of a DNS message.
  *
- * @param name in the spelling of the client
- * @param recordClass echoed and otherwise ignored, as in Consul
+ * @param name with the client's case preserved
+ * @param recordClass echoed but otherwise ignored, as in Consul
  */
 public record Question(DnsName name, int type, int recordClass) {
 
-    /** How many bytes it has in a message. */
+    /** Returns the encoded length. */
     public int length() {
         return name.length() + 4;
     }

@@ -20,7 +20,7 @@ public final class RecordTypes {
 
     private RecordTypes() {}
 
-    /** The name of a type, {@code TYPE<n>} of one that is not known here (RFC 3597). */
+    /** Returns a type's mnemonic, or {@code TYPE<n>} for an unknown type (RFC 3597). */
     public static String name(int type) {
         return switch (type) {
             case A -> "A";

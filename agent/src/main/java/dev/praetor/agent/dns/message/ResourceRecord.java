@@ -1,10 +1,10 @@
 package dev.praetor.agent.dns.message;
 
 /**
- * A resource record of the Internet class.
+ * A resource record of class IN.
  *
- * @param type one that fits the data
- * @param ttl seconds
+ * @param type must match the data
+ * @param ttl in seconds
  */
 public record ResourceRecord(DnsName owner, int type, int ttl, Data data) {
 
@@ -21,7 +21,7 @@ public record ResourceRecord(DnsName owner, int type, int ttl, Data data) {
         return new ResourceRecord(owner, type, ttl, new Data.Pointer(name));
     }
 
-    /** Whether it says an IP address. */
+    /** Returns whether this is an A or AAAA record. */
     public boolean isAddress() {
         return data instanceof Data.Address;
     }

@@ -1,6 +1,6 @@
 package dev.praetor.agent.dns.message;
 
-/** What became of a query (RFC 1035 section 4.1.1). */
+/** DNS response codes (RFC 1035 section 4.1.1). */
 public final class ResponseCodes {
 
     public static final int NO_ERROR = 0;

@@ -5,15 +5,15 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the answers of other servers. Total: any bytes give a result. Pure. */
+/** Parses upstream responses. Never throws on malformed input. Pure. */
 public final class ResponseReader {
 
-    /** An answer holds no more records than this, however many it announces. */
-    private static final int MOST_RECORDS = 1024;
+    /** The maximum number of records read, regardless of the count in the header. */
+    private static final int MAX_RECORDS = 1024;
 
     private ResponseReader() {}
 
-    /** The response code of a message, -1 when it is none that answers a question with an ID. */
+    /** Returns the response code, or -1 if the message is not a response to this question and ID. */
     public static int responseCode(byte[] message, int id, Question question) {
         if (message.length < QueryParser.HEADER || word(message, 0) != id) {
             return -1;
@@ -31,13 +31,13 @@ public final class ResponseReader {
         return same ? Flags.responseCode(flags) : -1;
     }
 
-    /** The records of the answer section of a message whose question was checked; those before the first that cannot be read. */
+    /** Returns the answer records of a validated response, up to the first malformed record. */
     public static List<ResourceRecord> answers(byte[] message) {
         List<ResourceRecord> records = new ArrayList<>();
         NameReader names = new NameReader(message, message.length);
         names.read(QueryParser.HEADER);
         int at = names.next() + 4;
-        int count = Math.min(word(message, 6), MOST_RECORDS);
+        int count = Math.min(word(message, 6), MAX_RECORDS);
         for (int i = 0; i < count; i++) {
             DnsName owner = names.read(at);
             int head = names.next();
@@ -72,7 +72,7 @@ public final class ResponseReader {
                 yield new Data.Pointer(name);
             }
             case RecordTypes.TXT -> new Data.Opaque(Arrays.copyOfRange(message, start, end));
-            // Others may hold compressed names, which mean nothing elsewhere.
+            // Other types may contain compression pointers, which are invalid in another message.
             default -> null;
         };
     }

@@ -1,6 +1,6 @@
 package dev.praetor.agent.dns.message;
 
-/** A record that no message can hold, such as a TXT string above 255 bytes. The query it would answer gets no answer. */
+/** A record cannot be encoded, such as a TXT string over 255 bytes. The query gets no response. */
 public final class UnwritableException extends Exception {
 
     private static final long serialVersionUID = 1L;

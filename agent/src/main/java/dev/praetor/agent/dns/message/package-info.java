@@ -1,4 +1,4 @@
-/** DNS messages as records and bytes (RFC 1035, RFC 6891). Pure. */
+/** The DNS message model and wire format (RFC 1035, RFC 6891). Pure. */
 @NullMarked
 package dev.praetor.agent.dns.message;
 
