@@ -3,12 +3,12 @@ package dev.praetor.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What applying one command gave.
+ * The outcome of applying one command.
  *
- * @param result what the command answers: {@code null} for nothing, an {@link dev.praetor.state.command.ApplyError}
- *     when it was refused, else a value whose type its {@link dev.praetor.state.command.MessageType} names
- * @param changes the rows touched, each before and after; empty when nothing changed
- * @param replaced whether the whole state was replaced: then there is no telling what changed
+ * @param result {@code null} for none, an {@link dev.praetor.state.command.ApplyError} if the command was rejected, or
+ *     the value that its {@link dev.praetor.state.command.MessageType} documents
+ * @param changes the old and new version of each touched row
+ * @param replaced whether the whole state was replaced, in which case any row may have changed
  */
 public record Applied(@Nullable Object result, ChangeSet changes, boolean replaced) {
 

@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The rows that one or more commands touched, each before and after, in the order in which they were written; a row
- * written more than once occurs more than once. Immutable.
+ * The old and new versions of the rows that one or more commands touched, in write order. A row appears once per write.
+ * Immutable.
  */
 public final class ChangeSet {
 
-    /** Nothing was touched. */
     public static final ChangeSet EMPTY = new ChangeSet(List.of());
 
     private final List<Change<?>> changes;
@@ -21,12 +20,12 @@ public final class ChangeSet {
         this.changes = changes;
     }
 
-    /** The changes of a list that nobody changes any more. */
+    /** Wraps a list, which the caller must not modify afterwards. */
     public static ChangeSet of(List<Change<?>> changes) {
         return changes.isEmpty() ? EMPTY : new ChangeSet(changes);
     }
 
-    /** The changes of several commands, in their order. */
+    /** Concatenates the changes of several commands. */
     public static ChangeSet merged(List<ChangeSet> parts) {
         if (parts.size() == 1) {
             return parts.getFirst();
@@ -42,13 +41,13 @@ public final class ChangeSet {
         return changes.isEmpty();
     }
 
-    /** All changes, for reading only. */
+    /** Returns all changes. The caller must not modify the list. */
     public List<Change<?>> changes() {
         return changes;
     }
 
     /** Visits the changes of one table, in order. */
-    @SuppressWarnings("unchecked") // the change says which table, and so which type, it is of
+    @SuppressWarnings("unchecked") // the table determines the row type
     public <R> void forEach(Table<R> table, Consumer<Change<R>> visitor) {
         for (Change<?> change : changes) {
             if (change.table() == table) {

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mutable side of the replicated state: commands go in, snapshots come out. Deterministic: the same commands at
- * the same indexes give equal states. Owned by the apply thread.
+ * Applies commands to the replicated state and publishes snapshots. Deterministic: the same commands at the same
+ * indexes produce equal states. Owned by the apply thread.
  */
 public final class StateMachine {
 
@@ -33,10 +33,10 @@ public final class StateMachine {
     private @Unsigned long offset;
     private @Unsigned long floor;
 
-    /** A restore that is under way. */
+    /** The restore in progress, if any. */
     private @Nullable Restoration restoration;
 
-    /** The present state when it is published already. */
+    /** The current state, if it has been published. */
     private @Nullable StateSnapshot published;
 
     /** The last published state, which a failed command falls back to. */
@@ -47,15 +47,15 @@ public final class StateMachine {
 
     private record Entry(long raftIndex, Command command) {}
 
-    /** An empty state whose indexes are those of its log. */
+    /** Creates an empty state with no index offset. */
     public StateMachine() {
         this(0);
     }
 
     /**
-     * An empty state.
+     * Creates an empty state.
      *
-     * @param firstOffset by how much its indexes are above those of its log, until a snapshot says otherwise; the same on every member of a cluster
+     * @param firstOffset the index offset until a snapshot replaces it; must be the same on every server
      */
     public StateMachine(@Unsigned long firstOffset) {
         this(firstOffset, failure -> {
@@ -78,12 +78,11 @@ public final class StateMachine {
     }
 
     /**
-     * Applies the command of one log entry; Raft indexes rise. Never throws on what a client may send: refusals are
-     * results.
+     * Applies one log entry. Raft indexes must increase. Never throws for client input; a rejection is a result.
      *
-     * <p>A handler that throws unexpectedly is undone and yields an error with a fixed text, so every server reaches the same state. Failures that depend
-     * on the machine must not become results: a stack overflow is retried on a large stack of fixed size, and other errors, such as running out of memory,
-     * propagate and stop the server.
+     * <p>A handler that throws unexpectedly is undone and yields a fixed error message, so every server reaches the
+     * same state. Failures that depend on the machine must not become results: a stack overflow is retried on a large
+     * stack of fixed size, and other errors, such as running out of memory, propagate and stop the server.
      */
     public Applied apply(long raftIndex, Command command) {
         if (command.request() instanceof RestoreRequest request) {
@@ -167,10 +166,10 @@ public final class StateMachine {
         }
     }
 
-    /** Takes one step of a restore; answers whether it was the last one, which replaces the state. */
+    /** Applies one restore step. Returns whether it was the last one, which replaces the state. */
     private boolean step(long raftIndex, RestoreRequest request) {
         if (request.op().equals(RestoreRequest.BEGIN)) {
-            // One that was under way ends here: only one leader restores, and its newest restore counts.
+            // This abandons any restore in progress. Only the leader restores, and its latest restore wins.
             restoration = Restoration.begin(request);
             return false;
         }
@@ -181,7 +180,7 @@ public final class StateMachine {
             return false;
         }
         if (!known || present == null) {
-            throw new Refusal("restore failed: it was given up, for another one or by a new leader");
+            throw new Refusal("restore failed: aborted by another restore or a leader change");
         }
         if (request.op().equals(RestoreRequest.COMMIT)) {
             StateSnapshot restored = present.finish(request);
@@ -193,12 +192,14 @@ public final class StateMachine {
         return false;
     }
 
-    /** The index that clients see for a Raft index: the offset that restoring raises is added. */
+    /** Converts a Raft index to a client-visible index by adding the offset. */
     public @Unsigned long clientIndex(long raftIndex) {
         return raftIndex + offset;
     }
 
-    /** All that was applied so far, immutable. Taking one per batch of commands rather than per command is cheaper. */
+    /**
+     * Returns an immutable snapshot of everything applied so far. Taking one per batch is cheaper than one per command.
+     */
     public StateSnapshot snapshot() {
         StateSnapshot present = published;
         if (present == null) {
@@ -210,7 +211,7 @@ public final class StateMachine {
         return present;
     }
 
-    /** Takes over a whole state, as another member of the same log had it, with its offset. */
+    /** Installs a Raft snapshot of the same log, including its offset. */
     public void restore(StateSnapshot snapshot) {
         index = snapshot.index();
         offset = snapshot.offset();
@@ -228,9 +229,8 @@ public final class StateMachine {
     }
 
     /**
-     * Replaces the whole state by what a user restores, as one command of the log. The offset is raised so that this
-     * command's index is above every index that was ever shown, before the restore or in the restored state; and no
-     * answer has a lower one from here on.
+     * Replaces the state with a user snapshot, as one log command. Raises the offset so that this command's index
+     * exceeds every index in the old and the restored state. No later result has a lower index.
      */
     public void replace(long raftIndex, StateSnapshot restored) {
         @Unsigned long lowest = Math.max(restored.index() + 1, clientIndex(raftIndex));

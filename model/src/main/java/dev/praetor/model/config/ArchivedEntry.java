@@ -28,7 +28,7 @@ public final class ArchivedEntry {
     public static ConfigEntry read(MsgpackReader in) {
         ConfigEntry entry = ConfigEntryRequestCodec.INSTANCE.readMsgpack(in).entry();
         if (entry == null) {
-            throw new MsgpackException("a record without a configuration entry");
+            throw new MsgpackException("snapshot record contains no config entry");
         }
         return entry.hash() == 0 ? EntryHash.hashed(entry) : entry;
     }

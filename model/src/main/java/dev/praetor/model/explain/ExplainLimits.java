@@ -19,7 +19,8 @@ public final class ExplainLimits {
      */
     public static void check(List<ACLAuthorizationRequest> questions) {
         if (questions.size() > MAX_QUESTIONS) {
-            throw new IllegalArgumentException("Refusing to explain more than " + MAX_QUESTIONS + " things at once");
+            throw new IllegalArgumentException(
+                    "Refusing to explain more than " + MAX_QUESTIONS + " permissions at once");
         }
         for (int index = 0; index < questions.size(); index++) {
             String segment = questions.get(index).segment();

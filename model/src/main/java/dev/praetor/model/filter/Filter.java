@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A filter expression held against a record: compiled once, evaluated for many values, on any thread. Equal to another
- * of the same text over the same selectors. Evaluating takes time linear in the expression and the value.
+ * A compiled filter expression for a record type. Evaluation is linear in the size of the expression and the value.
+ * Filters with the same source and selectors are equal. Thread-safe.
  *
  * @param <T> the record
  */
@@ -24,9 +24,9 @@ public final class Filter<T> implements Predicate<T> {
     }
 
     /**
-     * The filter that an expression means; an empty expression lets everything through.
+     * Compiles an expression. An empty expression matches everything.
      *
-     * @throws FilterException when the expression is malformed or does not fit the record
+     * @throws FilterException if it is malformed or invalid for the record type
      */
     public static <T> Filter<T> compile(String text, Selectors<T> selectors) {
         if (text.isEmpty()) {
@@ -60,7 +60,7 @@ public final class Filter<T> implements Predicate<T> {
         return conditions;
     }
 
-    /** Whether all conditions have the outcome. */
+    /** Returns whether every condition evaluates to {@code outcome}. */
     private static <T> boolean holds(List<Predicate<@Nullable T>> conditions, @Nullable T value, boolean outcome) {
         for (Predicate<@Nullable T> condition : conditions) {
             if (condition.test(value) != outcome) {
@@ -70,7 +70,7 @@ public final class Filter<T> implements Predicate<T> {
         return true;
     }
 
-    /** Whether it lets everything through. */
+    /** Returns whether the expression is empty, and so matches everything. */
     public boolean isEmpty() {
         return condition == null;
     }

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A regular expression of Go, searched for in texts: in time linear in the text, whatever the expression. It runs on
- * RE2/J, bounded as Go bounds it: 1,000 repetitions, also of repetitions, and 1,000 parentheses deep. Immutable.
+ * A Go regular expression, matched in time linear in the input. It runs on RE2/J with Go's limits: 1,000 repetitions,
+ * including nested ones, and 1,000 levels of parentheses. Immutable.
  *
- * <p>RE2/J recurses while it compiles and while it follows states that consume no input. Expressions that may recurse deeply run on a {@link DeepStack},
- * so that no result depends on the stack of the caller.
+ * <p>RE2/J recurses while it compiles and while it follows states that consume no input. Expressions that may recurse
+ * deeply run on a {@link DeepStack}, so that no result depends on the caller's stack.
  */
 public final class GoRegexp {
 
@@ -32,7 +32,7 @@ public final class GoRegexp {
     }
 
     /**
-     * The expression that a text spells.
+     * Compiles a pattern.
      *
      * @throws GoParseException {@code error parsing regexp: …}
      */
@@ -70,7 +70,7 @@ public final class GoRegexp {
         return pattern.groupCount();
     }
 
-    /** RE2/J words two errors in another way than Go. */
+    /** Translates RE2/J's errors to Go's wording. */
     private static String message(String description, String part, String text) {
         if (description.startsWith("regexp/syntax: internal error")) {
             return "error parsing regexp: unexpected ): `" + text + "`";
@@ -78,7 +78,10 @@ public final class GoRegexp {
         return "error parsing regexp: " + description + ": `" + part + "`";
     }
 
-    /** The first part of a text that matches, then its groups, empty ones for those that took no part; no texts at all when nothing matches. */
+    /**
+     * Returns the first match followed by its groups, with empty strings for unmatched groups, or an empty list if
+     * there is no match.
+     */
     public List<String> groups(String text) {
         return deep ? DeepStack.call(() -> findGroups(text)) : findGroups(text);
     }
@@ -96,7 +99,7 @@ public final class GoRegexp {
         return List.copyOf(groups);
     }
 
-    /** Whether some part of a text matches. */
+    /** Returns whether the pattern matches anywhere in a string. */
     public boolean isFoundIn(String text) {
         Matcher matcher = pattern.matcher(text);
         return deep ? DeepStack.call(matcher::find) : matcher.find();

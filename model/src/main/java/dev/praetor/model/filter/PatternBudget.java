@@ -2,10 +2,13 @@ package dev.praetor.model.filter;
 
 import dev.praetor.base.go.GoParseException;
 
-/** Bounds all regular expressions of one filter together: a filter has room for a thousand that each stay within {@link RegexpBounds}. */
+/**
+ * Limits the combined size of a filter's regular expressions. A filter could otherwise hold a thousand that each stay
+ * within {@link RegexpBounds}.
+ */
 final class PatternBudget {
 
-    /** States that the patterns add to those that their text shows; a few megabytes. */
+    /** The most states that repetitions and classes may add in total; a few megabytes. */
     private static final long MAX_ADDED = 40_000;
 
     private PatternBudget() {}

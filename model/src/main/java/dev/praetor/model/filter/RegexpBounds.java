@@ -5,29 +5,29 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The bounds of Go on regular expressions that RE2/J lacks: a few characters could otherwise ask for millions of
- * states, or for a stack of any depth. It reads just enough of the syntax to count, and must split the text into atoms exactly as RE2/J does:
- * otherwise a repetition could be charged to the wrong atom. One expression.
+ * Enforces Go's limits on regular expressions, which RE2/J lacks. Without them, a few characters could require millions
+ * of states or unbounded stack. Parses just enough syntax to count, and must split the pattern into atoms exactly as
+ * RE2/J does, or a repetition could be charged to the wrong atom. Each instance checks one pattern.
  *
- * <p>RE2/J keeps some 50 bytes for each state, and one state for each character of the text. What repetitions and named
- * classes add to that is bounded by {@link #MOST_ADDED}.
+ * <p>RE2/J uses about 50 bytes per state and one state per character. {@link #MAX_ADDED} limits the states that
+ * repetitions and named classes add to that.
  */
 final class RegexpBounds {
 
-    /** RE2/J compiles a long list of words in time that grows with the square of its length: this many characters take it 50 ms. */
-    private static final int LONGEST = 32 * 1024;
+    /** RE2/J compiles a long alternation in quadratic time. This many characters take 50 ms. */
+    private static final int MAX_LENGTH = 32 * 1024;
 
-    private static final int MOST_REPEATED = 1000;
-    private static final int MOST_NESTED = 1000;
-    private static final int MOST_ADDED = 4000;
-    /** A class such as {@code \\pL} takes the memory of so many states. */
+    private static final int MAX_REPEAT = 1000;
+    private static final int MAX_NESTING = 1000;
+    private static final int MAX_ADDED = 4000;
+    /** The memory of a class such as {@code \pL}, expressed in states. */
     private static final int STATES_OF_NAMED_CLASS = 50;
 
     /** RE2/J folds the case of a range one code point at a time, within these bounds. */
     private static final int FIRST_FOLDED = 0x41;
 
     private static final int LAST_FOLDED = 0x1044f;
-    private static final int MOST_FOLDED = 1 << 20;
+    private static final int MAX_FOLDED = 1 << 20;
     private static final int FOLDED_PER_STATE = 256;
 
     /** RE2/J loops forever when it folds these historic Cyrillic letters: its tables are older than those of the JDK. */
@@ -39,18 +39,18 @@ final class RegexpBounds {
     private static final int NO_CHARACTER = -1;
 
     private final String text;
-    /** The groups around the present one. */
+    /** The enclosing groups. */
     private final Deque<Group> groups = new ArrayDeque<>();
 
-    /** The most that a part of the present group is repeated. */
+    /** The highest repeat count within the current group. */
     private long inGroup = 1;
-    /** The states of the present group so far. */
+    /** The states of the current group so far. */
     private long states;
     /** The states of the last atom. */
     private long lastStates;
-    /** States that the text does not show. */
+    /** The states added by repetitions and named classes. */
     private long added;
-    /** How often the last atom repeats a part of itself. */
+    /** The highest repeat count within the last atom. */
     private long lastAtom = 1;
 
     private boolean ignoresCase;
@@ -69,9 +69,9 @@ final class RegexpBounds {
      * @throws GoParseException when the expression exceeds a bound
      */
     static long check(String text) {
-        if (text.length() > LONGEST) {
-            throw new GoParseException(
-                    "error parsing regexp: expression too long: " + text.length() + " characters, at most " + LONGEST);
+        if (text.length() > MAX_LENGTH) {
+            throw new GoParseException("error parsing regexp: expression too long: " + text.length()
+                    + " characters, at most " + MAX_LENGTH);
         }
         RegexpBounds bounds = new RegexpBounds(text);
         bounds.check();
@@ -104,7 +104,7 @@ final class RegexpBounds {
         states += more;
         lastStates += more;
         added += more;
-        if (added > MOST_ADDED) {
+        if (added > MAX_ADDED) {
             throw tooLarge();
         }
     }
@@ -180,7 +180,7 @@ final class RegexpBounds {
 
     private void characterClass() {
         at += text.startsWith("[^", at) ? 2 : 1;
-        // A bracket at the beginning is a character like others.
+        // A leading closing bracket is a literal.
         int first = at;
         int named = 0;
         while (at < text.length() && (text.charAt(at) != ']' || at == first)) {
@@ -216,7 +216,7 @@ final class RegexpBounds {
                             + "`");
         }
         folded += Math.max(0, Math.min(high, LAST_FOLDED) - low);
-        if (folded > MOST_FOLDED) {
+        if (folded > MAX_FOLDED) {
             throw tooLarge();
         }
     }
@@ -229,11 +229,11 @@ final class RegexpBounds {
         boolean outside = ignoresCase;
         int end = text.startsWith("(?", at) ? flags(at + 2) : at;
         if (text.startsWith(")", end)) {
-            // Flags alone are no atom: a repetition after them applies to the atom before them.
+            // A flag group is not an atom, so a repetition after it applies to the preceding atom.
             at = end + 1;
             return;
         }
-        if (groups.size() == MOST_NESTED) {
+        if (groups.size() == MAX_NESTING) {
             throw new GoParseException("error parsing regexp: expression nests too deeply: `" + text + "`");
         }
         groups.push(new Group(inGroup, states, outside));
@@ -263,7 +263,7 @@ final class RegexpBounds {
         at++;
     }
 
-    /** {@code {n}}, {@code {n,}} or {@code {n,m}}; any other brace is a character like others. */
+    /** Handles {@code {n}}, {@code {n,}} and {@code {n,m}}. Any other brace is a literal. */
     private void repeat() {
         int end = at + 1;
         while (end < text.length() && "0123456789,".indexOf(text.charAt(end)) >= 0) {
@@ -283,7 +283,7 @@ final class RegexpBounds {
             return;
         }
         lastAtom *= Math.max(1, most);
-        if (lastAtom > MOST_REPEATED) {
+        if (lastAtom > MAX_REPEAT) {
             throw new GoParseException(
                     "error parsing regexp: invalid repeat count: `" + text.substring(at, end + 1) + "`");
         }
@@ -296,8 +296,8 @@ final class RegexpBounds {
         return !text.isEmpty() && text.chars().allMatch(character -> character >= '0' && character <= '9');
     }
 
-    /** At most one more than is allowed. */
+    /** Parses a count, returning an over-limit value for long numbers. */
     private static long number(String digits) {
-        return digits.length() > 4 ? MOST_REPEATED + 1 : Long.parseLong(digits);
+        return digits.length() > 4 ? MAX_REPEAT + 1 : Long.parseLong(digits);
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** http-api.md row 136; texts as a real Consul says them. */
+/** Covers http-api.md row 136. The expected messages come from a real Consul. */
 class EntryReaderTest {
 
     private static ConfigEntry json(String json) {
@@ -48,14 +48,14 @@ class EntryReaderTest {
         {"Kind":"service-resolver","ConnectTimeout":"soon"} | 1 error(s) decoding:^^* error decoding 'ConnectTimeout': time: invalid duration "soon"
         {"Kind":"mesh","Name":"mesh"}                  | 1 error occurred:^* invalid config key "Name"
         """)
-    void saysWhatIsWrong(String json, String text) {
+    void reportsInvalidEntries(String json, String text) {
         assertThatThrownBy(() -> json(json))
                 .satisfies(refused -> assertThat(refused.getMessage().strip().replace("\t", ""))
                         .isEqualTo(text.replace('^', '\n')));
     }
 
     @Test
-    void takesOneThingForAnother() {
+    void coercesTypes() {
         ServiceConfigEntry entry = (ServiceConfigEntry) json("{\"kind\": \"service-defaults\", \"NAME\": [\"web\"],"
                 + " \"max_inbound_connections\": \"5\", \"Meta\": {\"a\": 5}, \"Expose\": [{\"Checks\": 1}],"
                 + " \"CreateIndex\": 7, \"Hash\": 8}");
@@ -66,7 +66,7 @@ class EntryReaderTest {
     }
 
     @Test
-    void blocksOfHclAreSingleThings() throws HclException {
+    void unwrapsSingleHclBlocks() throws HclException {
         ProxyConfigEntry entry = (ProxyConfigEntry)
                 EntryReader.read(Hcl.parse("Kind = \"proxy-defaults\"\nConfig { a = 1\n b { c = [1, 2]\n d = [3] } }"
                         .getBytes(StandardCharsets.UTF_8)));
@@ -88,21 +88,21 @@ class EntryReaderTest {
 
     @ParameterizedTest
     @EnumSource
-    void requestsAndAnswersCarryEveryKind(EntryKind kind) {
+    void requestsAndResponsesCarryEveryKind(EntryKind kind) {
         ConfigEntry entry = json("{\"Kind\": \"" + kind.text() + "\"}");
-        survives(
+        assertRoundTrip(
                 new ConfigEntryRequest("dc1", ConfigEntryRequest.UPSERT, entry, new WriteRequest("secret")),
                 ConfigEntryRequestCodec.INSTANCE);
         QueryMeta meta = new QueryMeta(7, Duration.ZERO, true, "leader", false, 0, true);
         List<ConfigEntry> entries = List.of(entry, entry);
-        survives(new IndexedConfigEntries(kind.text(), entries, meta), IndexedConfigEntriesCodec.INSTANCE);
-        survives(new IndexedConfigEntries("", entries, meta), IndexedConfigEntriesCodec.INSTANCE);
-        survives(new IndexedGenericConfigEntries(entries, meta), EntryAnswers.SEVERAL_KINDS);
-        survives(new ConfigEntryResponse(entry, meta), EntryAnswers.ONE);
-        survives(new ConfigEntryResponse(null, meta), EntryAnswers.ONE);
+        assertRoundTrip(new IndexedConfigEntries(kind.text(), entries, meta), IndexedConfigEntriesCodec.INSTANCE);
+        assertRoundTrip(new IndexedConfigEntries("", entries, meta), IndexedConfigEntriesCodec.INSTANCE);
+        assertRoundTrip(new IndexedGenericConfigEntries(entries, meta), EntryAnswers.SEVERAL_KINDS);
+        assertRoundTrip(new ConfigEntryResponse(entry, meta), EntryAnswers.ONE);
+        assertRoundTrip(new ConfigEntryResponse(null, meta), EntryAnswers.ONE);
     }
 
-    private static <T> void survives(T value, Codec<T> codec) {
+    private static <T> void assertRoundTrip(T value, Codec<T> codec) {
         assertThat(new MsgpackReader(MsgpackWriter.encode(value, codec)).value(codec, codec.zero()))
                 .isEqualTo(value);
     }

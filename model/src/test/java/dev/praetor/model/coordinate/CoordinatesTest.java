@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** semantics.md row 7.1, wire-gossip.md section 8; the vectors were computed by hand. */
+/** Covers semantics.md row 7.1 and wire-gossip.md section 8, with precomputed distances. */
 class CoordinatesTest {
 
     private static Coord coord(double first, double second, double height, double adjustment) {
@@ -31,14 +31,14 @@ class CoordinatesTest {
         "0, 0, 0.00000000019, 0, 0, 0, 0.0000000008, 0, 0",
         "0, 0, 0.0000000019, 0, 0, 0, 0.0000000011, 0, 0.000000003",
     })
-    void distanceIsThatOfTheVectorsWithHeightsAndAdjustments(
+    void distanceIncludesHeightsAndAdjustments(
             double x1, double y1, double h1, double a1, double x2, double y2, double h2, double a2, double seconds) {
         assertThat(Coordinates.distance(coord(x1, y1, h1, a1), coord(x2, y2, h2, a2)))
                 .isEqualTo(seconds);
     }
 
     @Test
-    void thereIsNoDistanceToWhatIsMissingOrNoCoordinate() {
+    void distanceToMissingOrInvalidCoordinateIsInfinite() {
         Coord here = Coordinates.origin();
 
         assertThat(Coordinates.distance(here, null)).isInfinite();

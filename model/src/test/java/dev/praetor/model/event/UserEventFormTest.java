@@ -34,7 +34,7 @@ class UserEventFormTest {
     }
 
     @Test
-    void leavesOutWhatIsEmpty() {
+    void omitsEmptyFields() {
         UserEvent event = new UserEvent("i", "n", Bytes.EMPTY, "", "", "", 1, 0);
 
         assertThat(HexFormat.of().formatHex(UserEventForm.encode(event)))
@@ -43,7 +43,7 @@ class UserEventFormTest {
     }
 
     @Test
-    void readsTheOlderFormToo() {
+    void readsTheOldRawEncoding() {
         UserEvent event = new UserEvent(ID, "x".repeat(40), Bytes.of("p".repeat(300)), "", "", "", 1, 0);
 
         assertThat(UserEventForm.decode(MsgpackWriter.encode(event, UserEventCodec.INSTANCE)))
@@ -52,7 +52,7 @@ class UserEventFormTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void givesBackWhatItWasGiven(long seed) {
+    void roundTrips(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 3_000; round++) {
             UserEvent event = event(random);
@@ -64,7 +64,7 @@ class UserEventFormTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void survivesWhatAnybodySends(long seed) {
+    void survivesMutatedInput(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {
             byte[] form = UserEventForm.encode(event(random));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random expressions: valid ones mean what a naive evaluator says, all others are refused, none crashes or hangs. */
+/** Fuzzes filters: valid expressions match a naive evaluator, all others are rejected, and none crashes or hangs. */
 class FilterFuzzTest {
 
     private static final List<String> PIECES = List.of(
@@ -54,7 +54,7 @@ class FilterFuzzTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void meansWhatTheNaiveEvaluatorSays(long seed) {
+    void matchesTheNaiveEvaluator(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 5_000; round++) {
             NaiveFilter naive = NaiveFilter.random(random, 4);
@@ -70,20 +70,20 @@ class FilterFuzzTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void survivesAnyText(long seed) {
+    void survivesAnyInput(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {
             StringBuilder text = new StringBuilder();
             for (int length = random.nextInt(12) + 1; length > 0; length--) {
                 text.append(PIECES.get(random.nextInt(PIECES.size()))).append(random.nextInt(3) == 0 ? "" : " ");
             }
-            compileOrRefuse(text.toString(), "seed " + seed + " round " + round);
+            compileOrReject(text.toString(), "seed " + seed + " round " + round);
         }
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void survivesDamagedExpressions(long seed) {
+    void survivesMutatedExpressions(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {
             StringBuilder text = new StringBuilder(NaiveFilter.random(random, 3).text());
@@ -97,11 +97,11 @@ class FilterFuzzTest {
                                 .append(' ');
                 }
             }
-            compileOrRefuse(text.toString(), "seed " + seed + " round " + round);
+            compileOrReject(text.toString(), "seed " + seed + " round " + round);
         }
     }
 
-    private static void compileOrRefuse(String text, String where) {
+    private static void compileOrReject(String text, String where) {
         try {
             Filter<NodeService> filter = Filter.compile(text, NodeServiceSelectors.ALL);
             assertThat(filter.test(NaiveFilter.service(new Random(1)))).isIn(true, false);
@@ -132,7 +132,7 @@ class FilterFuzzTest {
                         "ID matches `((((a{10}){10}){10}){10}){10}`")
                 .toList();
         for (String bomb : bombs) {
-            compileOrRefuse(bomb, bomb.substring(0, 20));
+            compileOrReject(bomb, bomb.substring(0, 20));
         }
         assertThat(Filter.compile("not ".repeat(101) + "Service != zz", NodeServiceSelectors.ALL)
                         .test(service))

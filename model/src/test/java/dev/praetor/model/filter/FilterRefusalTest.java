@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is no filter, in the words that a Consul 1.21.4 answered to the same expression (semantics.md 15.4). */
+/** Invalid filters get the messages that Consul 1.21.4 returned for the same expressions (semantics.md 15.4). */
 class FilterRefusalTest {
 
     static Stream<Arguments> refused() throws IOException {
@@ -35,14 +35,14 @@ class FilterRefusalTest {
 
     @ParameterizedTest
     @MethodSource("refused")
-    void saysWhatConsulSays(String expression, String message) {
+    void matchesConsulsMessages(String expression, String message) {
         assertThatThrownBy(() -> Filter.compile(expression, NodeServiceSelectors.ALL))
                 .isInstanceOf(FilterException.class)
                 .hasMessage(message);
     }
 
     @Test
-    void tellsSyntaxFromMeaning() {
+    void distinguishesSyntaxErrorsFromSemanticErrors() {
         assertThat(refusal("@").isSyntax()).isTrue();
         assertThat(refusal("Nope == 1").isSyntax()).isFalse();
         assertThat(refusal("Port == x").isSyntax()).isFalse();
@@ -50,7 +50,7 @@ class FilterRefusalTest {
     }
 
     @Test
-    void refusesParenthesesThatNestTooDeep() {
+    void rejectsDeeplyNestedParentheses() {
         int most = Parser.MOST_NESTED;
         assertThat(Filter.compile(nested(most), NodeServiceSelectors.ALL).isEmpty())
                 .isFalse();
@@ -59,9 +59,9 @@ class FilterRefusalTest {
         assertThat(refusal("(".repeat(60_000))).hasMessageContaining("nested parentheses");
     }
 
-    /** Four thousand states beyond those that the text shows; each costs memory, and time at every row. */
+    /** Repetitions may add at most 4,000 states, because each one costs memory and time on every row. */
     @Test
-    void refusesPatternsThatRepeatTooMuchTogether() {
+    void rejectsExcessiveRepetition() {
         assertThat(Filter.compile("ID matches `" + "x{1000}".repeat(4) + "`", NodeServiceSelectors.ALL)
                         .isEmpty())
                 .isFalse();
@@ -73,14 +73,14 @@ class FilterRefusalTest {
     }
 
     @Test
-    void refusesPatternsThatTakeLongToCompile() {
+    void rejectsOverlongPatterns() {
         assertThat(refusal("ID matches `" + "a".repeat(32_769) + "`"))
                 .hasMessageContaining("expression too long: 32769 characters, at most 32768");
     }
 
-    /** Users list names; what they write out costs no more than its length. */
+    /** Users list many names, and literal alternatives cost no more than their length. */
     @Test
-    void takesAPatternOfTwoThousandNames() {
+    void acceptsAPatternOfTwoThousandNames() {
         String names = "service-name|".repeat(2_000) + "web";
         assertThat(Filter.compile("ID matches `" + names + "`", NodeServiceSelectors.ALL)
                         .isEmpty())
@@ -88,7 +88,7 @@ class FilterRefusalTest {
     }
 
     @Test
-    void refusesTextsThatAreTooLong() {
+    void rejectsOverlongExpressions() {
         assertThat(refusal("(".repeat(70_000))).hasMessage("expression of 70000 characters, at most 65536");
     }
 

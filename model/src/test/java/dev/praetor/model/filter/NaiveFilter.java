@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A random expression over services, with what it means written down without the compiler's help. */
+/** A random filter over services, paired with an equivalent predicate built without the compiler. */
 record NaiveFilter(String text, Predicate<NodeService> holds) {
 
     private static final List<String> WORDS = List.of("", "a", "b", "ab", "web", "x y", "é", "1");

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md rows 12.6 and 12.7. {@code -Dpraetor.seed=N} takes other random intentions. */
+/** Covers semantics.md rows 12.6 and 12.7. Set the seed with {@code -Dpraetor.seed=N}. */
 class IntentionsTest {
 
     private static final List<String> NAMES = List.of("a", "b", "c", "*");
@@ -37,7 +37,7 @@ class IntentionsTest {
                 .build());
     }
 
-    /** What is written about pairs of names, looked up from the most exact pair to the least: it knows neither numbers nor order. */
+    /** The reference model: tries name pairs from most to least specific, without using precedence numbers. */
     private static boolean expected(Map<List<String>, String> written, String source, String destination) {
         for (List<String> pair : List.of(
                 List.of(source, destination), List.of("*", destination), List.of(source, "*"), List.of("*", "*"))) {
@@ -50,7 +50,7 @@ class IntentionsTest {
     }
 
     @Test
-    void theMostExactNamesDecide() {
+    void mostSpecificIntentionWins() {
         Random random = new Random(seed);
         for (int round = 0; round < 500; round++) {
             Map<List<String>, String> written = new HashMap<>();
@@ -64,7 +64,7 @@ class IntentionsTest {
                         sources.add(source(name, action).build());
                     }
                 }
-                // Services of other clusters have no say about those of this one.
+                // Intentions for peer services do not affect local services.
                 sources.add(source("a", random.nextBoolean() ? "allow" : "deny")
                         .peer("other")
                         .build());
@@ -86,13 +86,13 @@ class IntentionsTest {
     }
 
     @Test
-    void whatNobodyWroteIsTheDefault() {
+    void defaultAppliesWithoutIntentions() {
         assertThat(Intentions.allow(List.of(), "a", true)).isTrue();
         assertThat(Intentions.allow(List.of(), "a", false)).isFalse();
     }
 
     @Test
-    void permissionsPromiseNoConnection() {
+    void permissionsDoNotAllowTheConnection() {
         IntentionPermission all =
                 new IntentionPermission("allow", new IntentionHTTPPermission("", "/", "", null, null), null);
         List<Intention> about = Intentions.of(
@@ -102,7 +102,7 @@ class IntentionsTest {
     }
 
     @Test
-    void thoseOfEqualWeightAreInOrderOfTheirNames() {
+    void equalPrecedenceSortsByName() {
         List<Intention> all = new ArrayList<>(Intentions.of(entry(
                 "z",
                 List.of(
@@ -119,9 +119,9 @@ class IntentionsTest {
                 .containsExactly("9  a y", "9  a z", "9  b z", "9 other a z", "8  * z", "6  a *", "5  * *");
     }
 
-    /** As a Consul 1.21.4 answered it. */
+    /** The expected hash comes from Consul 1.21.4. */
     @Test
-    void theHashOfOneWithAnIdIsConsuls() {
+    void legacyHashMatchesConsul() {
         SourceIntention created = source("a", "allow")
                 .precedence(9)
                 .type("consul")

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** http-api.md row 120; every line was held against a Consul 1.21.4. */
+/** Covers http-api.md row 120. Every case was checked against Consul 1.21.4. */
 class AutopilotConfigTest {
 
     private static AutopilotConfig decode(String text) {
@@ -29,12 +29,12 @@ class AutopilotConfigTest {
         {"MinQuorum":"y","LastContactThreshold":"x"} | time: invalid duration "x"
         {"LastContactThreshold":"x","MinQuorum":"y"} | time: invalid duration "x"
         """)
-    void refusesInConsulsWords(String text, String refusal) {
+    void rejectsWithConsulsMessages(String text, String refusal) {
         assertThatThrownBy(() -> decode(text)).isInstanceOf(JsonException.class).hasMessageEndingWith(refusal);
     }
 
     @Test
-    void readsDurationsAsTextAndAsNumbersOfNanoseconds() {
+    void readsDurationStringsAndNanoseconds() {
         assertThat(decode("{\"LastContactThreshold\":\"1.5h\"}").lastContactThreshold())
                 .isEqualTo(Duration.ofMinutes(90));
         assertThat(decode("{\"LastContactThreshold\":1.5}").lastContactThreshold())

@@ -13,9 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Whatever comes in from a network, a reader gives a value or one of its two exceptions, and neither hangs nor swells.
- */
+/** For any input, a reader returns a value or throws its own exception, without hanging or exhausting memory. */
 class CodecFuzzTest {
 
     private static final String SEED_BODY =
@@ -79,7 +77,7 @@ class CodecFuzzTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0x91, 0x81, 0xdd, 0xdf, 0xdb, 0xc6})
-    void doesNotBelieveLengthsThatTheInputCannotHold(int type) {
+    void rejectsLengthsBeyondTheInput(int type) {
         byte[] input = new byte[2_000];
         Arrays.fill(input, (byte) type);
         survives(input, Codecs.ANY, 0, 0);

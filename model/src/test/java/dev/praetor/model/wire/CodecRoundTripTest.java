@@ -31,7 +31,7 @@ import org.msgpack.core.MessageFormat;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessageUnpacker;
 
-/** Every generated codec reads what it writes, for records filled at random; msgpack-core reads it too. */
+/** Every generated codec round-trips random records, and msgpack-core can read its output. */
 class CodecRoundTripTest {
 
     private static final int ROUNDS = 50;
@@ -62,7 +62,7 @@ class CodecRoundTripTest {
         return records.stream();
     }
 
-    /** The form of what holds configuration entries depends on their kind, so their codecs are written by hand and have a test of their own. */
+    /** Records that hold config entries have kind-dependent encodings, with hand-written codecs and their own test. */
     private static boolean holdsEntries(Class<?> type) {
         return Stream.of(type.getRecordComponents())
                 .anyMatch(component -> component.getGenericType().getTypeName().contains(ConfigEntry.class.getName()));
@@ -85,7 +85,7 @@ class CodecRoundTripTest {
             assertThat(MsgpackReader.decode(packed, codec))
                     .as("seed %d round %d", seed, round)
                     .isEqualTo(value);
-            oldFormsOnly(packed);
+            assertOnlyOldTypes(packed);
             byte[] json = JsonWriter.encode(value, codec);
             Object read = JsonReader.decode(json, codec, JsonMode.LENIENT);
             assertThat(text(JsonWriter.encode(read, codec)))
@@ -103,7 +103,7 @@ class CodecRoundTripTest {
 
     @ParameterizedTest
     @MethodSource("records")
-    void buildsWhatItWasBuiltFrom(Class<?> type) throws Exception {
+    void buildersRoundTrip(Class<?> type) throws Exception {
         if (type.getRecordComponents().length <= 5) {
             return;
         }
@@ -119,7 +119,7 @@ class CodecRoundTripTest {
     }
 
     /** Wire-rpc.md 3.1: the raw family only, no str8, no bin, no extensions. */
-    private static void oldFormsOnly(byte[] packed) throws IOException {
+    private static void assertOnlyOldTypes(byte[] packed) throws IOException {
         try (MessageUnpacker unpacker = MessagePack.newDefaultUnpacker(packed)) {
             while (unpacker.hasNext()) {
                 MessageFormat format = unpacker.getNextFormat();

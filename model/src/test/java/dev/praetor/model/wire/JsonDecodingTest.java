@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What bodies decode to and how they are refused (http-api.md 1.2), each seen from a Consul. */
+/** Tests request body decoding and errors (http-api.md 1.2). Each case was observed on Consul. */
 class JsonDecodingTest {
 
     @ParameterizedTest
@@ -89,7 +89,7 @@ class JsonDecodingTest {
                 "{\"Checks\":[{\"ExposedPort\":\"x\"}]} => json: cannot unmarshal string into Go struct field"
                         + " HealthCheck.Checks.ExposedPort of type int"
             })
-    void refusesRegistrationsInTheWordsOfGo(String body, String message) {
+    void rejectsRegistrationsWithGoMessages(String body, String message) {
         assertThatThrownBy(() -> register(body))
                 .isInstanceOf(JsonException.class)
                 .hasMessage(message);
@@ -113,21 +113,21 @@ class JsonDecodingTest {
                         + " *structs.Alias }",
                 "{\"LockDelay\":\"10\"} => time: missing unit in duration \"10\""
             })
-    void refusesSessionsInTheWordsOfGo(String body, String message) {
+    void rejectsSessionsWithGoMessages(String body, String message) {
         assertThatThrownBy(() -> session(body))
                 .isInstanceOf(JsonException.class)
                 .hasMessage(message);
     }
 
     @Test
-    void takesNullForNothingGiven() {
+    void treatsNullAsAbsent() {
         assertThat(register("null")).isEqualTo(RegisterRequestCodec.ZERO);
         RegisterRequest request = register("{\"Node\":null,\"Service\":null,\"Checks\":null,\"NodeMeta\":null}");
         assertThat(request).isEqualTo(RegisterRequestCodec.ZERO);
     }
 
     @Test
-    void takesKeysInAnyCaseAndTheLastOfDuplicates() {
+    void keysIgnoreCaseAndTheLastDuplicateWins() {
         assertThat(register("{\"NODE\":\"a\",\"node\":\"b\"}").node()).isEqualTo("b");
         assertThat(register("{\"ſkipNodeUpdate\":true}").skipNodeUpdate()).isTrue();
     }
@@ -149,7 +149,7 @@ class JsonDecodingTest {
     }
 
     @Test
-    void takesSnakeCaseKeysOfProxies() {
+    void acceptsSnakeCaseProxyKeys() {
         NodeService service = register(
                         "{\"Service\":{\"Proxy\":{\"destination_service_name\":\"a\",\"mesh_gateway\":{\"Mode\":\"local\"}}}}")
                 .service();
@@ -158,7 +158,7 @@ class JsonDecodingTest {
     }
 
     @Test
-    void leavesWhatASessionDoesNotGive() {
+    void keepsDefaultsForOmittedSessionFields() {
         Session defaults = new SessionBuilder()
                 .lockDelay(Duration.ofSeconds(15))
                 .nodeChecks(List.of("serfHealth"))
@@ -180,12 +180,12 @@ class JsonDecodingTest {
     @ParameterizedTest
     @CsvSource({"20, 20000000000", "-5, -5000000000", "1.5, 1000000000", "1000, 1000", "\"15s\", 15000000000", "true, 0"
     })
-    void takesASmallLockDelayAsSeconds(String given, long nanoseconds) {
+    void readsASmallLockDelayAsSeconds(String given, long nanoseconds) {
         assertThat(session("{\"LockDelay\":" + given + "}").lockDelay()).isEqualTo(Duration.ofNanos(nanoseconds));
     }
 
     @Test
-    void takesAnAddressToDeregisterAndDropsIt() {
+    void ignoresAddressOnDeregister() {
         DeregisterRequest request = JsonReader.decode(
                 bytes("{\"Node\":\"a\",\"Address\":\"b\"}"), DeregisterRequestCodec.INSTANCE, JsonMode.STRICT);
         assertThat(request.node()).isEqualTo("a");

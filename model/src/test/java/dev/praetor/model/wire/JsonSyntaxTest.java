@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The texts of Go's scanner (http-api.md 1.2), each seen from a Consul. */
+/** Tests the error messages of Go's scanner (http-api.md 1.2). Each was observed on Consul. */
 class JsonSyntaxTest {
 
     @ParameterizedTest
@@ -40,12 +40,12 @@ class JsonSyntaxTest {
                 "'; invalid character '\\'' looking for beginning of value",
                 "\\; invalid character '\\\\' looking for beginning of value"
             })
-    void refusesInTheWordsOfGo(String text, String message) {
+    void rejectsWithGoMessages(String text, String message) {
         assertThatThrownBy(() -> read(text)).isInstanceOf(JsonException.class).hasMessage(message);
     }
 
     @Test
-    void readsAWrongByteAsItsLatinLetter() {
+    void reportsAnInvalidByteAsLatin1() {
         byte[] text = {(byte) 0xff};
         assertThatThrownBy(() -> JsonReader.decode(text, Codecs.ANY, JsonMode.STRICT))
                 .hasMessage("invalid character 'ÿ' looking for beginning of value");
@@ -76,7 +76,7 @@ class JsonSyntaxTest {
     }
 
     @Test
-    void replacesWhatIsNoCharacter() {
+    void replacesLoneSurrogates() {
         assertThat(read("\"\\ud800\\u0041\\ud83d\\ude00\"")).isEqualTo("\"\ufffdA😀\"");
     }
 

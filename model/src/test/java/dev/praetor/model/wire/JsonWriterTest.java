@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** JSON as Go's {@code encoding/json} prints it; the records' forms were compared byte for byte with a Consul's. */
+/** Output matches Go's {@code encoding/json}. The records were compared byte for byte with Consul's output. */
 class JsonWriterTest {
 
     @Test
@@ -43,7 +43,7 @@ class JsonWriterTest {
                         + "\"CreateIndex\":46,\"ModifyIndex\":47}");
     }
 
-    /** Durations come first, as strings, the time to live last, in nanoseconds (http-api.md 3.5). */
+    /** Durations come first, as strings. The TTL comes last, in nanoseconds (http-api.md 3.5). */
     @Test
     void printsTheDurationsOfADefinitionAsConsulDoes() {
         HealthCheckDefinition definition = new HealthCheckDefinitionBuilder()
@@ -67,7 +67,7 @@ class JsonWriterTest {
     }
 
     @Test
-    void printsKeysThatAreNotTextAndEmptyValues() {
+    void printsBinaryKeysAndEmptyValues() {
         Bytes key = Bytes.wrap(HexFormat.of().parseHex("ff803ce282e280a8"));
         DirEntry entry = new DirEntry(0, key, -1, Bytes.EMPTY, "", new RaftIndex(1, 2));
         assertThat(json(entry, DirEntryCodec.INSTANCE))
@@ -76,7 +76,7 @@ class JsonWriterTest {
     }
 
     @Test
-    void escapesWhatHtmlWouldRead() {
+    void escapesHtmlCharacters() {
         assertThat(json("<&>\"\\\u2028\u2029\b\f\n\r\t\u0001\u007fé😀\ufffd", Codecs.STRING))
                 .isEqualTo("\"\\u003c\\u0026\\u003e\\\"\\\\\\u2028\\u2029\\b\\f\\n\\r\\t\\u0001\u007fé😀\ufffd\"");
         assertThat(json("\ud800", Codecs.STRING)).isEqualTo("\"\\ufffd\"");

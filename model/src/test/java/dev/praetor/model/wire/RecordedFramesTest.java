@@ -183,28 +183,28 @@ class RecordedFramesTest {
     }
 
     @Test
-    void takesKeysInTheirExactCaseOnly() throws Exception {
+    void keysAreCaseSensitive() throws Exception {
         assertThat(keyOf("single-lowercase-fields")).isEmpty();
     }
 
     @Test
-    void takesAnArrayAsTheFieldsInOrder() throws Exception {
+    void readsAnArrayAsFieldsInOrder() throws Exception {
         KeyRequest request = MsgpackReader.decode(request("single-array-body"), KeyRequestCodec.INSTANCE);
         assertThat(request.datacenter()).isEqualTo("dc1");
         assertThat(request.key().isEmpty()).isTrue();
     }
 
     @Test
-    void refusesBinaryForAString() throws Exception {
-        refusesAsRecorded("single-string-as-bin8");
+    void rejectsBinaryForAString() throws Exception {
+        assertRejectedAsRecorded("single-string-as-bin8");
     }
 
     @Test
-    void refusesAStringForANumber() throws Exception {
-        refusesAsRecorded("single-wrong-type");
+    void rejectsAStringForANumber() throws Exception {
+        assertRejectedAsRecorded("single-wrong-type");
     }
 
-    private static void refusesAsRecorded(String name) throws Exception {
+    private static void assertRejectedAsRecorded(String name) throws Exception {
         String recorded = messages(file(name)).get(1).error();
         byte[] body = request(name);
         assertThatThrownBy(() -> MsgpackReader.decode(body, KeyRequestCodec.INSTANCE))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tree map of Java, ordered by UTF-8 bytes, is the oracle. */
+/** Compares the map with a {@link TreeMap} ordered by UTF-8 bytes. */
 class SortedMapOfTextTest {
 
     private static final String[] KEYS = {
@@ -23,7 +23,7 @@ class SortedMapOfTextTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void isWhatATreeMapIs(long seed) {
+    void behavesLikeATreeMap(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 500; round++) {
             SortedMapOfText.Collector<Integer> collector = new SortedMapOfText.Collector<>();
@@ -47,7 +47,7 @@ class SortedMapOfTextTest {
     }
 
     @Test
-    void cannotBeChanged() {
+    void isImmutable() {
         SortedMapOfText.Collector<List<String>> collector = new SortedMapOfText.Collector<>();
         collector.put("a", List.of());
         Map<String, List<String>> map = collector.finish();

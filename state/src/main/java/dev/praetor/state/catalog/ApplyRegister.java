@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Registers a node and, in the same entry, a service and checks: all or nothing (semantics.md row 4.1). No result. */
+/** Atomically registers a node, a service and checks (semantics.md row 4.1). Returns nothing. */
 public final class ApplyRegister implements CommandHandler<RegisterRequest> {
 
     @Override
@@ -86,10 +86,7 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
         return complete.build();
     }
 
-    /**
-     * The service of a check must be the one registered with it or stand on the node already; its ID is compared
-     * exactly here.
-     */
+    /** A check's service must be in the same request or already on the node. The ID is case-sensitive here. */
     private static void requireService(HealthCheck check, RegisterRequest command, Transaction transaction) {
         String id = check.serviceId();
         NodeService registered = command.service();

@@ -29,7 +29,7 @@ final class Instances {
         Node node = state.table(CatalogTables.NODES).rows().get(nodeKey);
         if (node == null) {
             throw new IllegalStateException(
-                    "service " + instance.service().id() + " stands on no node: " + instance.node());
+                    "service " + instance.service().id() + " refers to a missing node: " + instance.node());
         }
         return node;
     }

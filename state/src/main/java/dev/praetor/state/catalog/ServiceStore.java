@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The writes of service instances within a transaction (semantics.md rows 4.1, 4.2 and 4.5). Runs on the apply thread.
- */
+/** Writes service instances within a transaction (semantics.md rows 4.1, 4.2 and 4.5). Runs on the apply thread. */
 public final class ServiceStore {
 
     private static final RaftIndex NO_INDEX = new RaftIndex(0, 0);
@@ -25,9 +23,9 @@ public final class ServiceStore {
     }
 
     /**
-     * Adds an instance to a node or replaces it whole; the same content is not written.
+     * Adds or replaces an instance, skipping the write if nothing changed.
      *
-     * @throws Refusal before any write, when the node does not exist or the meta breaks its rules
+     * @throws Refusal before any write, if the node does not exist or the metadata is invalid
      */
     public void put(String node, NodeService service) {
         MetaLimits.check(node, service);
@@ -51,7 +49,7 @@ public final class ServiceStore {
         summarize(present == null ? null : present.service(), stored);
     }
 
-    /** Adds an instance as an archive has it, with its indexes. */
+    /** Adds an instance from a snapshot, preserving its indexes. */
     public void restore(String node, NodeService service) {
         NodeService stored = normal(service);
         ServiceInstance before = transaction.put(CatalogTables.SERVICES, new ServiceInstance(node, stored));
@@ -59,8 +57,8 @@ public final class ServiceStore {
     }
 
     /**
-     * The record as it is kept: weights that are absent, or cannot be, are 1 both (compared with a Consul: 0 or less
-     * for passing, less than 0 for warning).
+     * Resets both weights to 1 if they are missing or invalid: passing below 1, or warning below 0, as observed in
+     * Consul.
      */
     private static NodeService normal(NodeService service) {
         Weights weights = service.weights();
@@ -74,7 +72,7 @@ public final class ServiceStore {
         return content(left).equals(content(right));
     }
 
-    /** What is compared: as in Consul, a place that alone differs makes no difference, and the old one stays. */
+    /** Returns the fields to compare. As in Consul, a change in locality alone is ignored. */
     private static NodeService content(NodeService service) {
         return NodeServiceBuilder.from(service)
                 .locality(null)
@@ -82,7 +80,7 @@ public final class ServiceStore {
                 .build();
     }
 
-    /** Removes an instance with its checks; nothing happens when it does not exist. */
+    /** Deletes an instance and its checks, if it exists. */
     public void delete(String node, String id) {
         ServiceInstance present = CatalogReads.service(transaction, node, id);
         if (present == null) {
@@ -96,7 +94,7 @@ public final class ServiceStore {
         summarize(present.service(), null);
     }
 
-    /** Keeps the summaries of names in step with one instance. */
+    /** Updates the service summaries for a change to one instance. */
     private void summarize(@Nullable NodeService before, @Nullable NodeService after) {
         if (before != null
                 && after != null

@@ -7,11 +7,10 @@ import dev.praetor.state.table.RowForm;
 import java.util.Map;
 
 /**
- * What all instances of a service name, in one spelling, have together. Kept so that listing names need not visit
- * instances.
+ * Aggregates the instances with one exact service name, so that listing names need not visit instances.
  *
- * @param instances how many there are, at least 1
- * @param tags how many of them carry each tag
+ * @param instances the number of instances, at least 1
+ * @param tags the number of instances with each tag
  */
 public record ServiceSummary(String name, int instances, TagCounts tags) {
 

@@ -15,21 +15,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which subjects the rows of a command touch: the end of every command. A subject is touched when a row that its
- * queries read was written; that is how the state knows each answer's index and who is to be woken.
+ * Determines which subjects a command touched, as its last step. A subject is touched if a row that its queries read
+ * was written. This determines each result's index and which watchers to wake.
  */
 public final class Touches {
 
     private final Transaction transaction;
 
-    /** Nodes whose services a node check has touched already. Without this, the work would be checks times services. */
+    /** Nodes whose services were already touched by a node check. Avoids work proportional to checks times services. */
     private final Set<String> checkedNodes = new HashSet<>();
 
     private Touches(Transaction transaction) {
         this.transaction = transaction;
     }
 
-    /** Raises the marks of all subjects that the command at hand touched. */
+    /** Raises the marks of all subjects that the current command touched. */
     public static void raiseMarks(Transaction transaction) {
         List<Change<?>> changes = transaction.changes();
         int written = changes.size();
@@ -41,7 +41,7 @@ public final class Touches {
         }
     }
 
-    /** What one version of a row touches. */
+    /** Raises the marks that one version of a row affects. */
     private void row(@Nullable Object row) {
         switch (row) {
             case Node node -> node(node);

@@ -13,7 +13,7 @@ import dev.praetor.state.table.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The writes of prepared queries within a transaction (semantics.md rows 9.1 and 9.3). Runs on the apply thread. */
+/** Writes prepared queries within a transaction (semantics.md rows 9.1 and 9.3). Runs on the apply thread. */
 public final class QueryStore {
 
     /** The prefix of errors about a template. */
@@ -26,9 +26,9 @@ public final class QueryStore {
     }
 
     /**
-     * Writes a query whole under the ID that it carries.
+     * Adds or replaces a query by ID.
      *
-     * @throws Refusal before any write, when another query has its name, its session does not exist or its template is malformed
+     * @throws Refusal before any write, if its name is taken, its session does not exist or its template is malformed
      */
     public void set(PreparedQuery query) {
         if (query.id().isEmpty()) {
@@ -68,7 +68,7 @@ public final class QueryStore {
         }
     }
 
-    /** Names are looked up after IDs: one that is an ID would lead to the other query. */
+    /** IDs are looked up before names, so a name equal to an ID would resolve to the other query. */
     private static void requireFreeName(PreparedQuery query, TableEditor<PreparedQuery> table) {
         String name = query.name();
         if (name.isEmpty()) {
@@ -90,12 +90,12 @@ public final class QueryStore {
         return found != null && !found.id().equalsIgnoreCase(query.id());
     }
 
-    /** Removes a query; nothing happens when it does not exist. */
+    /** Deletes a query if it exists. */
     public void delete(String id) {
         transaction.remove(QueryTables.QUERIES, QueryTables.key(id));
     }
 
-    /** Removes the queries that end with a session. */
+    /** Deletes the queries bound to a session. */
     public void deleteOfSession(String session) {
         List<PreparedQuery> bound = transaction
                 .table(QueryTables.QUERIES)

@@ -44,7 +44,7 @@ record Stretch(Place from, @Nullable Place to, @Nullable Ranked last) {
             return read(new MsgpackReader(Base64.getUrlDecoder().decode(text)));
         } catch (MsgpackException | IllegalArgumentException damaged) {
             throw new IllegalArgumentException(
-                    "Cannot go on after \"" + text + "\": no answer has it as its Next", damaged);
+                    "Invalid cursor \"" + text + "\": use the Next value of a previous response", damaged);
         }
     }
 

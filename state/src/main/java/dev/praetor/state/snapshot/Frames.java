@@ -43,14 +43,15 @@ final class Frames {
             length = data.readInt();
             sum = data.readInt();
         } catch (EOFException end) {
-            throw new IOException("snapshot is cut off", end);
+            throw new IOException("snapshot is truncated", end);
         }
         if (length < 0 || length > LONGEST) {
-            throw new IOException("snapshot is damaged: a frame of " + Integer.toUnsignedString(length) + " bytes");
+            throw new IOException(
+                    "snapshot is damaged: invalid frame length of " + Integer.toUnsignedString(length) + " bytes");
         }
         byte[] content = in.readNBytes(length);
         if (content.length < length) {
-            throw new IOException("snapshot is cut off");
+            throw new IOException("snapshot is truncated");
         }
         if (sum(content) != sum) {
             throw new IOException("snapshot is damaged: wrong checksum");

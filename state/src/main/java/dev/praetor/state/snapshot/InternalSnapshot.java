@@ -115,11 +115,12 @@ public final class InternalSnapshot {
     private static StateSnapshot readAll(InputStream in) throws IOException {
         MsgpackReader header = new MsgpackReader(Frames.read(in));
         if (!header.string().equals(FORMAT)) {
-            throw new IOException("this is no snapshot of the state");
+            throw new IOException("not a Praetor state snapshot");
         }
         int version = header.int32();
         if (version != VERSION) {
-            throw new IOException("snapshot has version " + version + ", this program reads version " + VERSION);
+            throw new IOException(
+                    "snapshot has version " + version + ", but this server supports only version " + VERSION);
         }
         @Unsigned long index = header.uint64();
         @Unsigned long offset = header.uint64();
@@ -134,7 +135,7 @@ public final class InternalSnapshot {
             @Unsigned long number = next.uint64();
             if (name.equals(END)) {
                 if (rows != number) {
-                    throw new IOException("snapshot is damaged: " + rows + " rows where " + number + " were written");
+                    throw new IOException("snapshot is damaged: found " + rows + " rows, expected " + number);
                 }
                 return StateSnapshot.of(index, offset, floor, Adoption.of(tables, floor, true))
                         .with(staging == null ? null : staging.with(Adoption.of(staged, staging.index(), false)));
@@ -157,7 +158,7 @@ public final class InternalSnapshot {
                 return table;
             }
         }
-        throw new IOException("snapshot has a table that this program does not know: " + name);
+        throw new IOException("snapshot contains a table unknown to this version: " + name);
     }
 
     private static <R> TableVersion<R> readTable(Table<R> table, @Unsigned long lastChange, InputStream in)

@@ -199,7 +199,7 @@ final class RecordReader {
 
     private void see(@Unsigned long seen) throws StateException {
         if (Long.compareUnsigned(seen, HIGHEST_INDEX) > 0) {
-            throw new StateException("the index " + Long.toUnsignedString(seen) + " is higher than any log's");
+            throw new StateException("index " + Long.toUnsignedString(seen) + " is out of range");
         }
         index = Math.max(index, seen);
     }

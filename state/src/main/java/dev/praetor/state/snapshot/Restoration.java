@@ -101,8 +101,8 @@ public final class Restoration {
 
     private void requireNext(RestoreRequest request) {
         if (request.sequence() != next) {
-            throw new Refusal("restore failed: step " + Long.toUnsignedString(request.sequence()) + " came where step "
-                    + next + " was expected");
+            throw new Refusal("restore failed: received step " + Long.toUnsignedString(request.sequence())
+                    + ", expected step " + next);
         }
     }
 

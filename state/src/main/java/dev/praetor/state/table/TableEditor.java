@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A table under change. Owned by one thread, the apply thread as a rule. */
+/** A mutable view of a table. Owned by one thread, usually the apply thread. */
 public final class TableEditor<R> implements TableReader<R> {
 
     private final Table<R> table;
@@ -17,7 +17,7 @@ public final class TableEditor<R> implements TableReader<R> {
     private final List<ArtEditor<R>> indexes = new ArrayList<>();
     private @Unsigned long lastChange;
 
-    /** The present version when it is published already. */
+    /** The current version, if it has been published. */
     private @Nullable TableVersion<R> frozen;
 
     TableEditor(TableVersion<R> version) {
@@ -30,7 +30,7 @@ public final class TableEditor<R> implements TableReader<R> {
         frozen = version;
     }
 
-    /** Adds or replaces a row; answers the replaced one. */
+    /** Adds or replaces a row, and returns the previous one. */
     public @Nullable R put(R row, @Unsigned long index) {
         frozen = null;
         lastChange = index;
@@ -49,7 +49,7 @@ public final class TableEditor<R> implements TableReader<R> {
         return before;
     }
 
-    /** Removes a row; answers it, null when there was none. */
+    /** Removes a row and returns it, or null if there was none. */
     public @Nullable R remove(byte[] key, @Unsigned long index) {
         R before = rows.remove(key);
         if (before == null) {
@@ -72,7 +72,7 @@ public final class TableEditor<R> implements TableReader<R> {
         lastChange = index;
     }
 
-    /** Publishes the present version; the same object again when nothing changed since. */
+    /** Publishes the current version. Returns the same object if nothing has changed. */
     public TableVersion<R> freeze() {
         TableVersion<R> present = frozen;
         if (present != null) {

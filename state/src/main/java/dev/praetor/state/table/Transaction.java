@@ -6,11 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All tables under change by one command after another. Owned by the apply thread.
+ * A mutable view of all tables, used by one command at a time. Owned by the apply thread.
  *
- * <p>A command begins with {@link #begin}, reads and writes, and ends with {@link #takeChanges}. One that may fail
- * after its first write calls {@link #protect} before it, so that {@link #rollback} can undo all its writes; others
- * pay nothing for that.
+ * <p>A command starts with {@link #begin} and ends with {@link #takeChanges}. If it may fail after its first write, it
+ * calls {@link #protect} first, so that {@link #rollback} can undo its writes. Other commands pay nothing for this.
  */
 public final class Transaction implements StateReader {
 
@@ -18,10 +17,10 @@ public final class Transaction implements StateReader {
     private List<Change<?>> changes = new ArrayList<>();
     private @Unsigned long index;
 
-    /** What to go back to; null while nothing is protected. */
+    /** The versions to roll back to; null unless the command is protected. */
     private @Nullable List<TableVersion<?>> savepoint;
 
-    /** Begins with given versions, one for each table in the order of their positions. */
+    /** Starts from the given table versions, in position order. */
     public Transaction(List<TableVersion<?>> versions) {
         for (TableVersion<?> version : versions) {
             tables.add(version.edit());
@@ -34,15 +33,15 @@ public final class Transaction implements StateReader {
         savepoint = null;
     }
 
-    /** The index of the command at hand. */
+    /** Returns the index of the current command. */
     public @Unsigned long index() {
         return index;
     }
 
-    /** From here on {@link #rollback} undoes all writes of this command; to be called before the first one. */
+    /** Enables {@link #rollback} for this command. Must be called before the first write. */
     public void protect() {
         if (!changes.isEmpty()) {
-            throw new IllegalStateException("a command is protected before it writes");
+            throw new IllegalStateException("protect() must be called before the first write");
         }
         savepoint = freeze();
     }
@@ -62,12 +61,12 @@ public final class Transaction implements StateReader {
         changes = new ArrayList<>();
     }
 
-    @SuppressWarnings("unchecked") // versions stand at the position of their table
+    @SuppressWarnings("unchecked") // each version is stored at its table's position
     private static <R> void reset(TableEditor<R> editor, TableVersion<?> version) {
         editor.reset((TableVersion<R>) version);
     }
 
-    /** Publishes the present version of every table, in the order of their positions. */
+    /** Publishes the current version of every table, in position order. */
     public List<TableVersion<?>> freeze() {
         List<TableVersion<?>> versions = new ArrayList<>(tables.size());
         for (TableEditor<?> table : tables) {
@@ -76,14 +75,14 @@ public final class Transaction implements StateReader {
         return versions;
     }
 
-    /** Adds or replaces a row; answers the replaced one. */
+    /** Adds or replaces a row, and returns the previous one. */
     public <R> @Nullable R put(Table<R> table, R row) {
         R before = table(table).put(row, index);
         changes.add(new Change<>(table, before, row));
         return before;
     }
 
-    /** Removes a row by its key; answers it, null when there was none. */
+    /** Removes a row and returns it, or null if there was none. */
     public <R> @Nullable R remove(Table<R> table, byte[] key) {
         R before = table(table).remove(key, index);
         if (before != null) {
@@ -92,12 +91,15 @@ public final class Transaction implements StateReader {
         return before;
     }
 
-    /** What this command wrote so far, in order. For reading while nothing is written. */
+    /**
+     * Returns this command's writes so far, in order. The caller must not modify the list, and later writes append to
+     * it.
+     */
     public List<Change<?>> changes() {
         return changes;
     }
 
-    /** Ends the command: its writes in order. A row that it wrote twice occurs twice. */
+    /** Ends the command and returns its writes in order. A row written twice appears twice. */
     public List<Change<?>> takeChanges() {
         if (changes.isEmpty()) {
             return List.of();
@@ -108,7 +110,7 @@ public final class Transaction implements StateReader {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // editors stand at the position of their table
+    @SuppressWarnings("unchecked") // each editor is stored at its table's position
     public <R> TableEditor<R> table(Table<R> table) {
         return (TableEditor<R>) tables.get(table.position());
     }

@@ -138,7 +138,7 @@ public final class Cursor<V> {
 
     private Leaf here() {
         if (current == null) {
-            throw new IllegalStateException("no entry at hand");
+            throw new IllegalStateException("cursor is not positioned on an entry");
         }
         return current;
     }

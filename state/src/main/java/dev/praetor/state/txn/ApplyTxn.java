@@ -7,8 +7,8 @@ import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.table.Transaction;
 
 /**
- * A transaction. The result is a {@link TxnResponse}: results of all operations, or the errors of those that failed
- * and no write at all.
+ * Applies a transaction. Returns a {@link TxnResponse} with all results or, if any operation failed, with the errors
+ * and nothing written.
  */
 public final class ApplyTxn implements CommandHandler<TxnRequest> {
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md section 4 and http-api.md 2.3.1, held against a real 1.21.4. */
+/** Covers semantics.md section 4 and http-api.md 2.3.1. Checked against Consul 1.21.4. */
 class RegisterTest {
 
     private static final String A = "aaaaaaaa-0000-0000-0000-000000000001";
@@ -43,7 +43,7 @@ class RegisterTest {
     }
 
     @Test
-    void sameContentIsNotWrittenAndMovesNoIndex() {
+    void identicalRegistrationChangesNoIndex() {
         HealthCheck check = Machine.check("c", "passing").serviceId("web").build();
         machine.register("n", Machine.service("web", "web").build(), check);
         machine.register("N", Machine.service("web", "web").build(), check);
@@ -52,9 +52,9 @@ class RegisterTest {
         assertThat(machine.indexOf(new ListCheckServiceNodes("web", false))).isEqualTo(1);
     }
 
-    /** Transcript locality-registrations, and the same of a service seen on a 1.21.4. */
+    /** From the locality-registrations transcript; the service case was observed on Consul 1.21.4. */
     @Test
-    void placeThatAloneDiffersChangesNothing() {
+    void localityChangeAloneIsIgnored() {
         Locality here = new Locality("eu", "a");
         Locality there = new Locality("us", "a");
         machine.register(Machine.node("n")
@@ -81,7 +81,7 @@ class RegisterTest {
     }
 
     @Test
-    void knownIdUnderANewNameRenamesAndDropsWhatTheOldNodeHeld() {
+    void renameByIdDropsServicesAndChecks() {
         register("f1", A);
         machine.register(Machine.node("f2")
                 .id(A)
@@ -97,7 +97,7 @@ class RegisterTest {
     }
 
     @Test
-    void nameOfAHealthyNodeIsNotTaken() {
+    void cannotTakeTheNameOfAHealthyNode() {
         register("f3", C, Machine.check("serfHealth", "passing").build());
         assertThat(register("f3", A))
                 .isEqualTo("failed inserting node: Error while renaming Node ID: \"" + A
@@ -114,7 +114,7 @@ class RegisterTest {
     }
 
     @Test
-    void holderWithoutIdIsTakenWhenTheNewIdIsUnknown() {
+    void newIdTakesOverANodeWithoutId() {
         register("f6", "", Machine.check("serfHealth", "passing").build());
         assertThat(register("f6", C)).isEmpty();
         register("f7", "", Machine.check("serfHealth", "passing").build());
@@ -134,7 +134,7 @@ class RegisterTest {
     }
 
     @Test
-    void refusedRegistrationWritesNothing() {
+    void rejectedRegistrationWritesNothing() {
         assertThat(machine.register(
                         "n",
                         Machine.service("web", "web").build(),
@@ -176,7 +176,7 @@ class RegisterTest {
     }
 
     @Test
-    void withoutPositiveWeightForPassingBothWeightsAreOne() {
+    void weightsDefaultToOneUnlessPassingIsPositive() {
         machine.register("n", Machine.service("a", "a").build());
         machine.register(
                 "n", Machine.service("b", "b").weights(new Weights(0, 2)).build());
@@ -190,7 +190,7 @@ class RegisterTest {
     }
 
     @Test
-    void answersComeInConsulsOrder() {
+    void resultsAreInConsulsOrder() {
         for (String node : List.of("nb", "NA", "na2")) {
             for (String id : List.of("z", "B", "a")) {
                 machine.register(
@@ -222,7 +222,7 @@ class RegisterTest {
     }
 
     @Test
-    void statusIsAskedWithoutRegardToItsCase() {
+    void statusQueryIgnoresCase() {
         machine.register("n", Machine.check("w", "Weird").build());
         assertThat(machine.ask(new ListChecksInState("wEIRD"))).hasSize(1);
         assertThat(machine.ask(new ListChecksInState("any"))).hasSize(1);
@@ -230,7 +230,7 @@ class RegisterTest {
     }
 
     @Test
-    void nodeIsFoundByTheBeginningOfItsId() {
+    void findsNodeByIdPrefix() {
         String id = "dddddddd-0000-0000-0000-000000000001";
         register("f7", id);
         for (String asked : List.of(id, "dddddddd", "DDDDDDDD", "dd", "dddddddd-", "ddddddddd", "dddddddd0000")) {
@@ -244,7 +244,7 @@ class RegisterTest {
     }
 
     @Test
-    void meshEndpointsAreFoundByTheServiceTheyLeadTo() {
+    void findsMeshEndpointsByDestination() {
         machine.register("n", Machine.service("web", "web").build());
         machine.register(
                 "n",
@@ -263,7 +263,7 @@ class RegisterTest {
     }
 
     @Test
-    void unrelatedWritesMoveNoIndexOfAService() {
+    void unrelatedWritesKeepAServicesIndex() {
         machine.register("n", Machine.service("web", "web").build());
         machine.register(
                 "m",
@@ -284,7 +284,7 @@ class RegisterTest {
 
     /** Spring Cloud Consul looks for new instances only when this index has moved. */
     @Test
-    void theIndexOfTheListOfNamesRisesWithEachChangeOfAnInstance() {
+    void serviceListIndexRisesWithEveryInstanceChange() {
         machine.register("n", Machine.service("w1", "web").port(1).build());
         assertThat(machine.indexOf(new ListServices())).isEqualTo(1);
         machine.register("n", Machine.service("w2", "web").port(2).build());
@@ -299,7 +299,7 @@ class RegisterTest {
     }
 
     @Test
-    void namesOfServicesCarryTheUnionOfTheirTags() {
+    void serviceListHasTheUnionOfTags() {
         machine.register(
                 "n", Machine.service("1", "web").tags(List.of("b", "a")).build());
         machine.register(

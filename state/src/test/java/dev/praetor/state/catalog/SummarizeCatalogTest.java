@@ -7,7 +7,7 @@ import dev.praetor.model.catalog.HealthSummary;
 import dev.praetor.state.Machine;
 import org.junit.jupiter.api.Test;
 
-/** http-api.md row 155; the figures were measured with a real Consul. */
+/** Covers http-api.md row 155. The expected counts come from a real Consul. */
 class SummarizeCatalogTest {
 
     private final Machine machine = new Machine();
@@ -24,7 +24,7 @@ class SummarizeCatalogTest {
     }
 
     @Test
-    void nodesAreAsTheirOwnWorstCheckAndInstancesAsTheirServices() {
+    void nodesAndInstancesTakeTheirOwnWorstCheck() {
         machine.register(
                 "u1",
                 Machine.service("shop-1", "shop").build(),

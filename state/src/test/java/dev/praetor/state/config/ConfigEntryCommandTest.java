@@ -41,7 +41,7 @@ class ConfigEntryCommandTest {
     }
 
     @Test
-    void keepsTheIndexOfTheFirstWriteAndTheHash() {
+    void keepsCreateIndexAndHash() {
         assertThat(apply(ConfigEntryRequest.UPSERT, web(0))).isEqualTo(true);
         long created = machine.index();
         assertThat(apply(ConfigEntryRequest.UPSERT, web(0))).isEqualTo(true);
@@ -53,7 +53,7 @@ class ConfigEntryCommandTest {
     }
 
     @Test
-    void comparesTheIndexOfTheLastChange() {
+    void casComparesModifyIndex() {
         assertThat(apply(ConfigEntryRequest.UPSERT_CAS, web(5))).isEqualTo(false);
         assertThat(apply(ConfigEntryRequest.UPSERT_CAS, web(0))).isEqualTo(true);
         long written = machine.index();
@@ -78,7 +78,7 @@ class ConfigEntryCommandTest {
     }
 
     @Test
-    void providersOfTokensStayWhileIntentionsNeedThem() {
+    void cannotDeleteAReferencedJwtProvider() {
         Map<String, Object> intentions = Map.of(
                 "Kind",
                 "service-intentions",
@@ -98,7 +98,7 @@ class ConfigEntryCommandTest {
     }
 
     @Test
-    void gatewaysOfBothDirectionsHaveNamesOfTheirOwn() {
+    void ingressAndTerminatingGatewaysCannotShareAName() {
         set(Map.of("Kind", "ingress-gateway", "Name", "g"));
         assertThat(set(Map.of("Kind", "terminating-gateway", "Name", "g")))
                 .isEqualTo("cannot create a \"terminating-gateway\" config entry with name \"g\","
@@ -106,7 +106,7 @@ class ConfigEntryCommandTest {
     }
 
     @Test
-    void onlyControllersSayWhatBecameOfAnEntry() {
+    void onlyControllersSetStatus() {
         APIGatewayConfigEntry gateway =
                 (APIGatewayConfigEntry) EntryReader.read(Map.of("Kind", "api-gateway", "Name", "g"));
         apply(ConfigEntryRequest.UPSERT, gateway.withStatus(new Status(List.of())));

@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md row 12.9; texts as a real Consul says them. */
+/** Covers semantics.md row 12.9. The expected messages come from a real Consul. */
 class ServiceGraphTest {
 
     private final Machine machine = new Machine();
@@ -44,12 +44,12 @@ class ServiceGraphTest {
     }
 
     @BeforeEach
-    void webSpeaksHttp() {
+    void setWebProtocolToHttp() {
         assertThat(set("service-defaults", "web", "Protocol = \"http\"")).isEmpty();
     }
 
     @Test
-    void onlyRequestsOfHttpAreDivided() {
+    void routingAndSplittingRequireHttp() {
         assertThat(set("service-router", "db", ""))
                 .isEqualTo("discovery chain \"db\" uses a protocol \"tcp\" that does not permit advanced routing or"
                         + " splitting behavior");
@@ -62,7 +62,7 @@ class ServiceGraphTest {
     }
 
     @Test
-    void allServicesOfAChainSpeakTheSame() {
+    void chainRequiresOneProtocol() {
         assertThat(set("service-splitter", "web", "Splits = [{ Weight = 50 }, { Weight = 50 Service = \"db\" }]"))
                 .isEqualTo("discovery chain \"web\" uses inconsistent protocols; service \"db\" has \"tcp\" which is"
                         + " not \"http\"");
@@ -74,7 +74,7 @@ class ServiceGraphTest {
     }
 
     @Test
-    void subsetsAreThereAsLongAsSomethingLeadsToThem() {
+    void referencedSubsetsMustExist() {
         String toSubset = "Redirect { Service = \"db\" ServiceSubset = \"v1\" }";
         assertThat(set("service-resolver", "old", toSubset))
                 .isEqualTo("service \"db\" does not have a subset named \"v1\"");
@@ -85,7 +85,7 @@ class ServiceGraphTest {
     }
 
     @Test
-    void redirectionsEndSomewhere() {
+    void rejectsCircularRedirects() {
         assertThat(set("service-resolver", "a", "Redirect { Service = \"b\" }")).isEmpty();
         assertThat(set("service-resolver", "b", "Redirect { Service = \"c\" }")).isEmpty();
         assertThat(set("service-resolver", "c", "Redirect { Service = \"a\" }"))
@@ -95,7 +95,7 @@ class ServiceGraphTest {
     }
 
     @Test
-    void servicesOutsideOfTheMeshHaveNoSubsets() {
+    void externalServicesHaveNoSubsets() {
         assertThat(set("service-defaults", "api", "ExternalSNI = \"api.example\""))
                 .isEmpty();
         assertThat(set("service-resolver", "api", "Subsets { v1 { Filter = \"\" } }"))
@@ -103,7 +103,7 @@ class ServiceGraphTest {
     }
 
     @Test
-    void gatewaysAndIntentionsNeedWhatTheServiceSpeaks() {
+    void gatewaysAndIntentionsMustMatchTheProtocol() {
         String listener = "Listeners = [{ Port = 80 Protocol = \"http\" Services = [{ Name = \"%s\" }] }]";
         assertThat(set("ingress-gateway", "g", listener.formatted("db")))
                 .isEqualTo("service \"db\" has protocol \"tcp\", which does not match defined listener protocol"
@@ -116,9 +116,9 @@ class ServiceGraphTest {
         assertThat(set("service-intentions", "web", permissions)).isEmpty();
     }
 
-    /** Each service sends half of its requests to either service of the next level: 2^40 ways lead down. */
+    /** Each service splits evenly between the two services of the next level, which gives 2^40 paths. */
     @Test
-    void manyWaysToAServiceAreNotFollowedOneByOne() {
+    void sharedSplittersAreVisitedOnce() {
         assertThat(set("proxy-defaults", "global", "Config { protocol = \"http\" }"))
                 .isEmpty();
         for (int level = 40; level > 0; level--) {

@@ -43,7 +43,7 @@ class CoordinateBatchTest {
     }
 
     @Test
-    void keepsOneForEachNodeAndSegmentInTheirOrder() {
+    void storesOnePerNodeAndSegmentInOrder() {
         register("b");
         register("A");
         batch(at("b", "", 0.1), at("b", "alpha", 0.2), at("A", "", 0.3));
@@ -53,7 +53,7 @@ class CoordinateBatchTest {
     }
 
     @Test
-    void passesOverNodesThatAreNotThere() {
+    void skipsUnknownNodes() {
         register("a");
         batch(at("ghost", "", 0.1), at("", "", 0.1), at("a", "", 0.1));
 
@@ -61,7 +61,7 @@ class CoordinateBatchTest {
     }
 
     @Test
-    void coordinatesGoWithTheirNode() {
+    void deletingANodeDeletesItsCoordinates() {
         register("a");
         register("b");
         batch(at("A", "", 0.1), at("a", "alpha", 0.1), at("b", "", 0.1));

@@ -28,7 +28,7 @@ class FederationStateCommandTest {
     }
 
     @Test
-    void aWriteInThePrimaryGivesItsIndexAndACopyKeepsIt() {
+    void primaryWriteSetsTheIndexAndReplicaKeepsIt() {
         assertThat(apply("upsert", "dc1", 0)).isEqualTo(true);
         long created = machine.index();
         assertThat(machine.ask(new GetFederationState("dc1")).primaryModifyIndex())
@@ -40,7 +40,7 @@ class FederationStateCommandTest {
     }
 
     @Test
-    void removesOneAndRefusesWhatIsNone() {
+    void deletesAStateAndRejectsInvalidRequests() {
         apply("upsert", "dc1", 0);
         apply("upsert", "dc2", 0);
         apply("delete", "dc1", 0);

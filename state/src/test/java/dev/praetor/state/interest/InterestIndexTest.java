@@ -7,7 +7,7 @@ import dev.praetor.state.Machine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who is woken by what (semantics.md rows 1.9 and 1.10). */
+/** Tests which changes wake which subscriptions (semantics.md rows 1.9 and 1.10). */
 class InterestIndexTest {
 
     private final Machine machine = new Machine();
@@ -55,7 +55,7 @@ class InterestIndexTest {
     }
 
     @Test
-    void reapingWakesNobody() {
+    void reapingWakesNoSubscription() {
         machine.key("set", "k", "v");
         machine.key("delete", "k", "");
         machine.register("n", Machine.service("1", "web").build());
@@ -70,7 +70,7 @@ class InterestIndexTest {
     }
 
     @Test
-    void forgottenSubscriptionIsNotFound() {
+    void removedSubscriptionIsNotFound() {
         Interest interest = new Interest.AnyOf(List.of(
                 new Interest.Key(Bytes.of("k")), new Interest.Prefix(Bytes.of("k")), new Interest.Table("kvs")));
         index.add(interest, "one");

@@ -11,7 +11,7 @@ class ByteSearchTest {
     private static final int ROUNDS = 20_000;
 
     @Test
-    void findsWhatASearchOfTextFinds() {
+    void matchesStringSearch() {
         Random random = new Random(Long.getLong("praetor.seed", 1));
         for (int round = 0; round < ROUNDS; round++) {
             String part = text(random, random.nextInt(6));

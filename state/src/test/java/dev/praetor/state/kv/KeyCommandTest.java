@@ -40,7 +40,7 @@ class KeyCommandTest {
     }
 
     @Test
-    void compareAndDeleteSucceedsOnWhatIsMissing() {
+    void compareAndDeleteSucceedsOnAMissingKey() {
         assertThat(machine.key("delete-cas", "k", "", "", 5)).isEqualTo(true);
         machine.key("set", "k", "v");
         assertThat(machine.key("delete-cas", "k", "", "", 0)).isEqualTo(false);
@@ -78,7 +78,7 @@ class KeyCommandTest {
     }
 
     @Test
-    void deleteOfAKeyRaisesTheIndexOfItsListsUntilReapedAndStaysThere() {
+    void deleteRaisesListIndexAndReapingKeepsIt() {
         machine.key("set", "a/1", "v");
         machine.key("set", "a/2", "v");
         machine.key("set", "b", "v");
@@ -102,7 +102,7 @@ class KeyCommandTest {
         assertThat(machine.indexOf(new ListEntries(Bytes.EMPTY, Bytes.EMPTY))).isEqualTo(3);
     }
 
-    /** Row 1.9: "a prefix with keys wakes only for writes under it"; a missing one follows the folder around it. */
+    /** Row 1.9: a non-empty prefix wakes only for writes under it, and a missing one watches its parent folder. */
     @Test
     void listOfAMissingPrefixFollowsItsFolderUntilItHasKeys() {
         machine.key("set", "config/orders/a", "v");
@@ -124,7 +124,7 @@ class KeyCommandTest {
                 .isEqualTo(Bytes.of("config/"));
     }
 
-    /** Looking for each folder from the root on would take hours here. */
+    /** Looking up each folder from the root would take hours here. */
     @Test
     void aMissingPrefixOfMillionsOfFoldersFollowsTheNearestOneWithKeys() {
         machine.key("set", "a/a/b", "v");
@@ -133,9 +133,9 @@ class KeyCommandTest {
                 .isEqualTo(Bytes.of("a/a/"));
     }
 
-    /** Trying the separator at every place of the key would take hours here. */
+    /** Trying the separator at every offset of the key would take hours here. */
     @Test
-    void aSeparatorMayBeAsLongAsAKeyThatAlmostHoldsIt() {
+    void longNearlyMatchingSeparatorTakesLinearTime() {
         String key = "a".repeat(4_000_000);
         machine.key("set", key, "v");
         assertThat(names("", "a".repeat(2_000_000) + "b")).containsExactly(key);

@@ -38,7 +38,7 @@ class AutopilotCommandTest {
     }
 
     @Test
-    void aPlainWriteAnswersNothingAndKeepsTheIndexOfCreation() {
+    void plainWriteReturnsNothingAndKeepsCreateIndex() {
         assertThat(stored()).isNull();
         assertThat(set(at(7), false)).isNull();
         assertThat(set(at(7), false)).isNull();
@@ -46,7 +46,7 @@ class AutopilotCommandTest {
     }
 
     @Test
-    void aConditionalWriteTakesPlaceAtItsIndexOnly() {
+    void casRequiresAMatchingIndex() {
         assertThat(set(at(0), true)).isEqualTo(false);
         set(at(0), false);
         assertThat(set(at(1), true)).isEqualTo(false);
@@ -55,7 +55,7 @@ class AutopilotCommandTest {
     }
 
     @Test
-    void theSettingsStandInSnapshots() throws IOException {
+    void settingsSurviveSnapshots() throws IOException {
         set(at(0), false);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         InternalSnapshot.write(machine.snapshot(), out);

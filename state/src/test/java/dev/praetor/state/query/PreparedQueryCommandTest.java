@@ -14,7 +14,7 @@ import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.MessageType;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md section 9; texts of http-api.md row 96. */
+/** Covers semantics.md section 9, with the messages of http-api.md row 96. */
 class PreparedQueryCommandTest {
 
     private static final QueryTemplateOptions TEMPLATE =
@@ -46,7 +46,7 @@ class PreparedQueryCommandTest {
     }
 
     @Test
-    void keepsTheIndexOfTheFirstWrite() {
+    void keepsCreateIndex() {
         assertThat(apply(PreparedQueryRequest.CREATE, query("a", "n"))).isEmpty();
         long created = machine.index();
         assertThat(set(query("A", "m"))).isEmpty();
@@ -59,7 +59,7 @@ class PreparedQueryCommandTest {
     }
 
     @Test
-    void namesAreUniqueWhateverTheirCase() {
+    void namesAreUniqueIgnoringCase() {
         set(query("a", "geo"));
         assertThat(set(query("b", "GEO"))).isEqualTo("name 'GEO' aliases an existing query name");
         assertThat(set(query("b", "Geo").template(TEMPLATE))).isEqualTo("name 'Geo' aliases an existing query name");
@@ -71,14 +71,14 @@ class PreparedQueryCommandTest {
     }
 
     @Test
-    void refusesMalformedTemplates() {
+    void rejectsMalformedTemplates() {
         assertThat(set(query("a", "n").template(new QueryTemplateOptions("nope", "", false))))
                 .isEqualTo("failed compiling template: Bad Template.Type 'nope'");
         assertThat(machine.ask(new ListPreparedQueries())).isEmpty();
     }
 
     @Test
-    void findsTheNameBeforeTheLongestBeginning() {
+    void exactNameWinsOverLongestPrefix() {
         set(query("any", "").template(TEMPLATE));
         set(query("short", "geo").template(TEMPLATE));
         set(query("long", "geo-EU-").template(TEMPLATE));
@@ -92,7 +92,7 @@ class PreparedQueryCommandTest {
     }
 
     @Test
-    void endWithTheirSession() {
+    void queriesAreDeletedWithTheirSession() {
         machine.register("db1");
         assertThat(set(query("a", "n").session("s"))).isEqualTo("invalid session \"s\"");
         machine.create(Machine.session("s", "db1").build());

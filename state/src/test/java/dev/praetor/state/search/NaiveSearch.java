@@ -24,10 +24,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a search has to find, by lists of everything: what {@link Search} is held against. A match is told by its kind, its name and, where there is one, its ID. */
+/** A brute-force reference model for {@link Search}. A match is identified by its kind, name and ID, if any. */
 record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
 
-    /** What is found, the best first, then in the order of kinds and places. */
+    /** Returns the matches by quality, then by kind and position. */
     List<String> matches() {
         return Stream.of(services(), nodes(), instances(), sessions(), keys(), values())
                 .flatMap(List::stream)
@@ -128,7 +128,7 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
                 .toList();
     }
 
-    /** How well a text fits, {@code null} for not at all. */
+    /** Returns the quality of the match, or {@code null} if there is none. */
     static @Nullable Fit fit(String text, String whole) {
         String lower = lower(text);
         String in = lower(whole);
@@ -145,7 +145,7 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
         return fit;
     }
 
-    /** For texts whose other letters are in lower case. */
+    /** Assumes that non-ASCII letters are already lowercase. */
     private static String lower(String text) {
         return text.toLowerCase(Locale.ROOT);
     }

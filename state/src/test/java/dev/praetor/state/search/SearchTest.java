@@ -102,7 +102,7 @@ class SearchTest {
     }
 
     @Test
-    void findsTheBestFirst() throws RulesException {
+    void returnsBestMatchesFirst() throws RulesException {
         for (int round = 0; round < ROUNDS; round++) {
             StateSnapshot state = randomState(round);
             Authorizer rights = randomRights();
@@ -118,7 +118,7 @@ class SearchTest {
     }
 
     @Test
-    void comesToTheSameInManySmallSteps() throws RulesException {
+    void paginationFindsTheSameMatches() throws RulesException {
         for (int round = 0; round < ROUNDS; round++) {
             StateSnapshot state = randomState(round);
             Authorizer rights = randomRights();
@@ -147,7 +147,7 @@ class SearchTest {
         }
     }
 
-    /** Clients can read what the text for the next request says. */
+    /** Clients can decode the cursor, so it must not reveal hidden names. */
     private static void checkVisible(Stretch stretch, Authorizer rights) {
         Place place = stretch.from();
         if (place.kind() == Kind.KEY || place.kind() == Kind.VALUE) {
@@ -157,7 +157,7 @@ class SearchTest {
     }
 
     @Test
-    void showsTheTextAroundThePlace() {
+    void showsAnExcerptAroundTheMatch() {
         Machine machine = new Machine();
         machine.key("set", "long", "é".repeat(100) + " colour " + "ü".repeat(100));
         machine.key("set", "short", "a colour");
@@ -175,7 +175,7 @@ class SearchTest {
     }
 
     @Test
-    void refusesWhatNoAnswerSaid() {
+    void parsesOrRejectsCorruptCursors() {
         byte[] whole = Base64.getUrlDecoder()
                 .decode(new Stretch(
                                 new Place(Kind.KEY, Bytes.of("abc")),

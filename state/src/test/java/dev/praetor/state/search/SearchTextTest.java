@@ -12,7 +12,7 @@ class SearchTextTest {
     private static final int ROUNDS = 50_000;
 
     @Test
-    void fitsAsANaiveSearchSays() {
+    void matchesTheNaiveSearch() {
         Random random = new Random(Long.getLong("praetor.seed", 1));
         for (int round = 0; round < ROUNDS; round++) {
             String text = text(random, 1 + random.nextInt(4));
@@ -24,7 +24,7 @@ class SearchTextTest {
     }
 
     @Test
-    void findsTheFirstOfThePlacesThatFitBest() {
+    void findsTheFirstBestMatch() {
         byte[] value = "recolour Colour colour".getBytes(StandardCharsets.UTF_8);
         assertThat(new SearchText("COLOUR").find(value, 0)).isEqualTo(9);
         assertThat(new SearchText("olour").find(value, 0)).isEqualTo(3);
@@ -32,7 +32,7 @@ class SearchTextTest {
     }
 
     @Test
-    void takesOnlyLettersOfAsciiInAnyCase() {
+    void ignoresCaseOnlyForAscii() {
         assertThat(new SearchText("É").fit("é")).isNull();
         assertThat(new SearchText("É").fit("CAFÉ")).isEqualTo(Fit.INSIDE);
     }

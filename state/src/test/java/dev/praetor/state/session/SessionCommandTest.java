@@ -16,7 +16,10 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md section 3; texts of http-api.md row 87; session checks held against a real 1.21.4. */
+/**
+ * Covers semantics.md section 3, with the messages of http-api.md row 87. Session checks were verified against Consul
+ * 1.21.4.
+ */
 class SessionCommandTest {
 
     private final Machine machine = new Machine();
@@ -33,7 +36,7 @@ class SessionCommandTest {
     }
 
     @Test
-    void needsItsNodeAndChecksInOrder() {
+    void requiresItsNodeAndHealthyChecks() {
         assertThat(machine.create(Machine.session("s", "nope").build())).isEqualTo("Missing node registration");
         assertThat(machine.create(
                         Machine.session("s", "db1").nodeChecks(List.of("nope")).build()))
@@ -115,7 +118,7 @@ class SessionCommandTest {
     }
 
     @Test
-    void destroyingWhatIsMissingChangesNothing() {
+    void destroyingAMissingSessionChangesNothing() {
         machine.destroy("nope");
         assertThat(machine.changes().isEmpty()).isTrue();
     }

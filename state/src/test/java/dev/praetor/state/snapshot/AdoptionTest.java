@@ -36,7 +36,7 @@ import java.io.IOException;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** What a version without access control kept of an archive counts in this one. */
+/** Snapshot records that a version without ACLs kept verbatim take effect in this version. */
 class AdoptionTest {
 
     private static final long RESTORED = 90;
@@ -91,7 +91,7 @@ class AdoptionTest {
     }
 
     @Test
-    void keptFederationStatesAreRowsOfTheirOwn() throws IOException {
+    void keptFederationStatesBecomeRows() throws IOException {
         FederationState state = new FederationState("dc2", null, Instant.EPOCH, 6, new RaftIndex(5, 6));
         Transaction old = new Transaction(StateSnapshot.empty().tables());
         old.begin(RESTORED);
@@ -109,7 +109,7 @@ class AdoptionTest {
     }
 
     @Test
-    void keptConfigurationEntriesAreFoundByKindAndName() throws IOException {
+    void keptConfigEntriesAreFoundByKindAndName() throws IOException {
         ConfigEntry entry = new ServiceConfigEntryBuilder()
                 .name("Web")
                 .protocol("http")

@@ -41,14 +41,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** States that a Consul wrote become states of ours and come back as they were (wire-rpc.md section 8.2). */
+/** Snapshots written by Consul can be restored and saved again unchanged (wire-rpc.md section 8.2). */
 class ConsulArchiveTest {
 
     private static final byte[] HEADER = Variants.ascii("\u0081\u00a9LastIndex\u0005");
 
     @ParameterizedTest
     @ValueSource(strings = {"full-1.21.4", "full-1.10.11"})
-    void everyRecordComesBack(String name) throws IOException {
+    void everyRecordRoundTrips(String name) throws IOException {
         byte[] written = Variants.stateOf(Variants.vector(name + ".snap"));
         StateMachine machine = new StateMachine();
         restore(machine, 1, written);
@@ -110,7 +110,7 @@ class ConsulArchiveTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void theStateOfOursIsTheSameAfterAnArchive(long seed) throws IOException {
+    void stateSurvivesSaveAndRestore(long seed) throws IOException {
         StateMachine source = new StateMachine();
         RandomCommands commands = new RandomCommands(seed);
         for (long index = 1; index <= 500; index++) {
@@ -137,8 +137,8 @@ class ConsulArchiveTest {
     }
 
     /**
-     * The rows of a table, in small letters: an archive tells a node's name once, so instances and checks that were registered with capitals elsewhere in it come back
-     * with the node's own.
+     * Returns a table's rows in lowercase. A snapshot stores a node's name once, so instances and checks registered
+     * with different capitalization are restored with the node's spelling.
      */
     private static List<String> rows(StateSnapshot state, dev.praetor.state.table.Table<?> table) {
         return state.table(table).rows().prefix(new byte[0]).toList().stream()
@@ -147,7 +147,7 @@ class ConsulArchiveTest {
     }
 
     @Test
-    void aMemberThatComesInTheMiddleOfARestoreEndsItLikeTheOthers() throws IOException {
+    void serverJoiningMidRestoreFinishesIt() throws IOException {
         byte[] state = Variants.stateOf(Variants.vector("full-1.21.4.snap"));
         List<RestoreRequest> steps = smallSteps(state);
         StateMachine one = new StateMachine();
@@ -171,7 +171,7 @@ class ConsulArchiveTest {
     }
 
     @Test
-    void aRestoreThatIsGivenUpChangesNothing() throws IOException {
+    void abortedRestoreChangesNothing() throws IOException {
         StateMachine machine = new StateMachine();
         RandomCommands commands = new RandomCommands(3);
         for (long index = 1; index <= 200; index++) {
@@ -190,30 +190,30 @@ class ConsulArchiveTest {
     }
 
     @Test
-    void stepsThatDoNotFollowEachOtherEndTheRestore() throws IOException {
+    void outOfSequenceStepFailsTheRestore() throws IOException {
         List<RestoreRequest> steps = smallSteps(Variants.stateOf(Variants.vector("full-1.10.11.snap")));
         StateMachine machine = new StateMachine();
         apply(machine, 1, steps.get(0));
         apply(machine, 2, steps.get(1));
         assertThat(apply(machine, 3, steps.get(3)).result())
-                .isEqualTo(new ApplyError("restore failed: step 3 came where step 2 was expected"));
+                .isEqualTo(new ApplyError("restore failed: received step 3, expected step 2"));
         assertThat(apply(machine, 4, steps.get(2)).result()).isInstanceOf(ApplyError.class);
         assertThat(machine.snapshot().staging()).isNull();
     }
 
     @Test
-    void aNewRestoreTakesThePlaceOfOneThatIsUnderWay() throws IOException {
+    void newRestoreReplacesOneInProgress() throws IOException {
         StateMachine machine = new StateMachine();
         apply(machine, 1, new RestoreRequest("old", RestoreRequest.BEGIN, 0, Bytes.wrap(HEADER)));
         restore(machine, 2, Variants.stateOf(Variants.vector("full-1.10.11.snap")));
         assertThat(apply(machine, 900, new RestoreRequest("old", RestoreRequest.COMMIT, 1, null))
                         .result())
-                .isEqualTo(new ApplyError("restore failed: it was given up, for another one or by a new leader"));
+                .isEqualTo(new ApplyError("restore failed: aborted by another restore or a leader change"));
         assertThat(new ListEntries(Bytes.EMPTY).run(machine.snapshot()).value()).hasSize(12);
     }
 
     @Test
-    void aRecordLongerThanAStepTravelsInParts() throws IOException {
+    void oversizedRecordIsSplitIntoParts() throws IOException {
         byte[] value = new byte[3 * RestoreSteps.STEP + 17];
         new Random(1).nextBytes(value);
         byte[] record = Variants.join(
@@ -228,7 +228,7 @@ class ConsulArchiveTest {
     }
 
     @Test
-    void sessionsRemember() throws IOException {
+    void restoresSessions() throws IOException {
         StateMachine machine = new StateMachine();
         restore(machine, 1, Variants.stateOf(Variants.vector("full-1.21.4.snap")));
         List<Session> sessions = new ArrayList<>();
@@ -242,7 +242,7 @@ class ConsulArchiveTest {
     }
 
     @Test
-    void refusesWhatConsulDiesOf() {
+    void rejectsStatesThatCrashConsul() {
         refused(new byte[0], "EOF");
         refused(with("2\u0080"), "Unrecognized msg type 50");
         refused(with("\u0004\u0080"), "Unrecognized msg type 4");
@@ -255,13 +255,13 @@ class ConsulArchiveTest {
         refused(with("\u0002\u0081\u00a3Key\u00db\u007f\u00ff\u00ff\u00ff"), "a record is longer than 33554432 bytes");
         refused(
                 with("\u0002\u0081\u00abModifyIndex\u00cf\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff"),
-                "the index 18446744073709551615 is higher than any log's");
+                "index 18446744073709551615 is out of range");
         assertThatThrownBy(() -> check(with("\u0002\u00a3abc"))).isInstanceOf(StateException.class);
         assertThatThrownBy(() -> check(with("\u0011\u00a3abc"))).isInstanceOf(StateException.class);
     }
 
     @Test
-    void damagedStatesNeverDoHarm() throws IOException {
+    void corruptStatesAreHarmless() throws IOException {
         long seed = Long.getLong("praetor.seed", 1);
         System.out.println("seed " + seed);
         Random random = new Random(seed);
@@ -316,7 +316,7 @@ class ConsulArchiveTest {
         }
     }
 
-    /** A step for each record, long ones in two. */
+    /** Creates one step per record, and two for long records. */
     private static List<RestoreRequest> smallSteps(byte[] state) throws IOException {
         StateStream stream = new StateStream(new ByteArrayInputStream(state));
         List<RestoreRequest> steps = new ArrayList<>();
@@ -349,7 +349,7 @@ class ConsulArchiveTest {
         return out.toByteArray();
     }
 
-    /** The records of a state by type, each with its fields sorted, as text. */
+    /** Returns a state's records by type, as strings with sorted fields. */
     static Map<String, List<String>> records(byte[] state) throws IOException {
         StateStream stream = new StateStream(new ByteArrayInputStream(state));
         stream.header();
@@ -367,7 +367,7 @@ class ConsulArchiveTest {
         return records;
     }
 
-    /** A time of a server in UTC ends with the offset 0 or with the mark of UTC, which say the same. */
+    /** A UTC time may end with a zero offset or the UTC marker, which are equivalent. */
     private static String withoutOffsets(Object value) {
         return String.valueOf(value).replaceAll("(Time=[^,]*)(\\x00\\x00|\\uFFFD\\uFFFD)", "$1");
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.state.Machine;
 import org.junit.jupiter.api.Test;
 
-/** The names are those of a real archive (wire-rpc.md, record 16). */
+/** The row names come from a real snapshot (wire-rpc.md, record 16). */
 class ConsulIndexesTest {
 
     private final Machine machine = new Machine();

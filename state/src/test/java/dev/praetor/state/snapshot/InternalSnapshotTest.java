@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Damage is found, never believed (ARCHITECTURE.md section 8). */
+/** Corruption is always detected (ARCHITECTURE.md section 8). */
 class InternalSnapshotTest {
 
     @Test
@@ -39,7 +39,7 @@ class InternalSnapshotTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void everyFlippedBitIsFound(long seed) throws IOException {
+    void detectsEveryFlippedBit(long seed) throws IOException {
         byte[] good = bytes(state(seed));
         Random random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {
@@ -54,7 +54,7 @@ class InternalSnapshotTest {
 
     @ParameterizedTest
     @ValueSource(longs = {4, 5})
-    void everyCutIsFound(long seed) throws IOException {
+    void detectsEveryTruncation(long seed) throws IOException {
         byte[] good = bytes(state(seed));
         for (int length = 0; length < good.length; length += 1 + length / 50) {
             byte[] bad = Arrays.copyOf(good, length);
@@ -66,7 +66,7 @@ class InternalSnapshotTest {
 
     @ParameterizedTest
     @ValueSource(longs = {6, 7})
-    void noiseIsRefused(long seed) {
+    void rejectsRandomBytes(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {
             byte[] noise = new byte[random.nextInt(200)];
@@ -77,10 +77,10 @@ class InternalSnapshotTest {
         }
     }
 
-    /** Frames whose sums are right but whose contents are not what is expected there. */
+    /** Uses frames with valid checksums but unexpected content. */
     @ParameterizedTest
     @ValueSource(longs = {8, 9})
-    void wrongContentInRightFramesIsRefusedOrHarmless(long seed) throws IOException {
+    void invalidContentInValidFramesIsRejectedOrHarmless(long seed) throws IOException {
         byte[] good = bytes(state(seed));
         Random random = new Random(seed);
         for (int round = 0; round < 300; round++) {

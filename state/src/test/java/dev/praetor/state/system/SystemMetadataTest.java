@@ -45,7 +45,7 @@ class SystemMetadataTest {
     }
 
     @Test
-    void factsAreFoundByTheBeginningOfTheirNames() {
+    void findsEntriesByKeyPrefix() {
         put("a/2", "x");
         put("a/1", "x");
         put("ä/1", "x");
@@ -57,7 +57,7 @@ class SystemMetadataTest {
     }
 
     @Test
-    void aRemovalThatNamesAnIndexLeavesALaterFact() {
+    void deleteWithStaleIndexKeepsTheEntry() {
         put("a", "1");
         long first = machine.index();
         put("a", "2");
@@ -73,7 +73,7 @@ class SystemMetadataTest {
     }
 
     @Test
-    void whatAnArchiveBroughtInAnotherFormIsPassedOver() {
+    void skipsMalformedRestoredEntries() {
         Transaction tables = new Transaction(StateSnapshot.empty().tables());
         tables.begin(1);
         SystemMetadata.put(tables, new SystemMetadataEntry("a/1", "x", new RaftIndex(1, 1)));
@@ -84,7 +84,7 @@ class SystemMetadataTest {
     }
 
     @Test
-    void factsTravelWithSnapshotsAndArchives() throws IOException {
+    void entriesSurviveRaftAndUserSnapshots() throws IOException {
         put("praetor/x", "1");
         SystemMetadataEntry written = SystemMetadata.get(machine.snapshot(), "praetor/x");
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();

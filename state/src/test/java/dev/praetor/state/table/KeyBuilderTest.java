@@ -36,7 +36,7 @@ class KeyBuilderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "Plain-Name_1", "\u00c4pfel", "A\u0000b", "Z\u0001", "caf\u00e9 NOIR"})
-    void nameIsTheTextOfTheLowerName(String name) {
+    void nameEqualsLowercasedText(String name) {
         assertThat(new KeyBuilder().name(name).build())
                 .isEqualTo(new KeyBuilder().text(Names.lower(name)).build());
     }

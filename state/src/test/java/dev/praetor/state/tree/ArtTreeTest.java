@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Holds the tree against {@link TreeMap} ordered by unsigned bytes. */
+/** Compares the tree with a {@link TreeMap} ordered by unsigned bytes. */
 class ArtTreeTest {
 
     private record Version(ArtTree<Long> tree, NavigableMap<byte[], Long> expected) {}
@@ -152,7 +152,7 @@ class ArtTreeTest {
 
     @ParameterizedTest
     @ValueSource(longs = {31, 32, 33})
-    void markBelowARemovedEntryIsNeverLowerThanTheTruthNorHigherThanWhatWasPut(long seed) {
+    void markStaysAnUpperBoundAfterRemovals(long seed) {
         Random random = new Random(seed);
         ArtEditor<Long> editor = ArtTree.<Long>empty(Long::longValue).edit();
         TreeMap<byte[], Long> expected = new TreeMap<>(Arrays::compareUnsigned);
@@ -177,7 +177,7 @@ class ArtTreeTest {
     }
 
     @Test
-    void keysThatEndInsideEachOtherGoDeepWithoutRecursion() {
+    void deeplyNestedPrefixesNeedNoRecursion() {
         ArtEditor<Integer> editor = ArtTree.<Integer>empty().edit();
         for (int length = 0; length < 20_000; length += 7) {
             editor.put(new byte[length], length);

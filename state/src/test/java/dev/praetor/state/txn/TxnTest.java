@@ -23,7 +23,7 @@ import dev.praetor.state.session.GetSession;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** http-api.md 2.5.1 and the transcripts txn-*, held against a real 1.21.4. */
+/** Covers http-api.md 2.5.1 and the txn-* transcripts. Checked against Consul 1.21.4. */
 class TxnTest {
 
     private final Machine machine = new Machine();
@@ -104,7 +104,7 @@ class TxnTest {
     }
 
     @Test
-    void allFailuresAreToldAndNothingIsWritten() {
+    void reportsAllFailuresAndWritesNothing() {
         machine.key("set", "a", "v");
         assertThat(problems(
                         key("get", "none"), key("set", "new"), key("check-not-exists", "a"), key("delete-tree", "")))
@@ -115,7 +115,7 @@ class TxnTest {
     }
 
     @Test
-    void keyOperationsFailInConsulsWords() {
+    void keyOperationsFailWithConsulsMessages() {
         machine.register("n");
         machine.create(Machine.session("s", "n").build());
         machine.create(Machine.session("t", "n").build());
@@ -151,7 +151,7 @@ class TxnTest {
     }
 
     @Test
-    void keyWritesAnswerWithoutValueAndDeletesNotAtAll() {
+    void keyWritesOmitTheValueAndDeletesReturnNothing() {
         machine.register("n");
         machine.create(Machine.session("s", "n").build());
         List<TxnResult> results = results(
@@ -169,7 +169,7 @@ class TxnTest {
     }
 
     @Test
-    void catalogOperationsFailInConsulsWords() {
+    void catalogOperationsFailWithConsulsMessages() {
         machine.register(
                 "n",
                 Machine.service("s", "s").build(),
@@ -207,7 +207,7 @@ class TxnTest {
     }
 
     @Test
-    void catalogOperationsWriteAndAnswerTheRows() {
+    void catalogOperationsReturnTheWrittenRows() {
         List<TxnResult> results = results(
                 node("set", "n", 0),
                 service("cas", "N", "s", 0),
@@ -225,14 +225,14 @@ class TxnTest {
     }
 
     @Test
-    void familyThatStandsFirstRuns() {
+    void firstOperationTypeSetRuns() {
         TxnOp both = new TxnOp(key("set", "k").kv(), node("get", "none", 0).node(), null, null, null);
         assertThat(results(both)).hasSize(1);
         assertThat(results(new TxnOp(null, null, null, null, null))).isEmpty();
     }
 
     @Test
-    void sessionIsDeletedFromWithin() {
+    void transactionDeletesASession() {
         machine.register("n");
         machine.create(Machine.session("s", "n").build());
         results(new TxnOp(
@@ -245,7 +245,7 @@ class TxnTest {
     }
 
     @Test
-    void readsRunOnASnapshotAndWritesAreRefusedThere() {
+    void readOnlyTransactionRejectsWrites() {
         machine.key("set", "k", "v");
         assertThat(ReadTransaction.run(machine.snapshot(), List.of(key("get", "k")))
                         .results())

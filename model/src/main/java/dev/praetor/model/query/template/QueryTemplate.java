@@ -13,13 +13,16 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A query that answers to all names which begin with its own, and searches for what its expressions come to for a name. Immutable. */
+/**
+ * A compiled prepared query template. It matches all names that start with its own, and renders a query for each.
+ * Immutable.
+ */
 public final class QueryTemplate {
 
     private final PreparedQuery query;
     private final @Nullable GoRegexp pattern;
 
-    /** What the texts that hold expressions come to, by their path. */
+    /** The compiled strings that contain interpolations, by path. */
     private final Map<String, Formula> formulas;
 
     private final long sourceLength;
@@ -33,9 +36,9 @@ public final class QueryTemplate {
     }
 
     /**
-     * Checks a template whole: what it comes to for its own name, the shortest that it answers to, is tried too.
+     * Compiles a template and test-renders it for its own name, the shortest that it matches.
      *
-     * @throws TemplateException when it is malformed, exceeds a limit or has no value for its own name
+     * @throws TemplateException if it is malformed, exceeds a limit or fails to render
      */
     public static QueryTemplate compile(PreparedQuery query) {
         QueryTemplateOptions options = query.template();
@@ -123,11 +126,11 @@ public final class QueryTemplate {
     }
 
     /**
-     * The query that the template comes to for a name.
+     * Renders the query for a name.
      *
-     * @param name that it answers to
-     * @param segment of the network in which the agent is that asks, as a rule empty
-     * @throws TemplateException when an expression has no value for this name, or a limit is exceeded
+     * @param name a name that the template matches
+     * @param segment the network segment of the requesting agent, usually empty
+     * @throws TemplateException if an expression fails or a limit is exceeded
      */
     public PreparedQuery render(String name, String segment) {
         Scope scope = scope(query, pattern, name, segment);

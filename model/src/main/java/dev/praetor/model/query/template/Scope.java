@@ -3,20 +3,21 @@ package dev.praetor.model.query.template;
 import java.util.List;
 import java.util.Map;
 
-/** What the names in expressions stand for during one rendering, and how much text they have inserted. Owned by the rendering thread. */
+/** The variable bindings of one rendering, and the amount of text that they have inserted. Not thread-safe. */
 final class Scope {
 
-    /** The variables that there are. */
     static final List<String> VARIABLES = List.of("name.full", "name.prefix", "name.suffix", "agent.segment");
 
-    /** The only function: a group of the match by its number, empty for one that there is not. */
+    /** The only function. Returns a capturing group by number, or an empty string if there is no such group. */
     static final String MATCH = "match";
 
     private final Map<String, String> variables;
     private final List<String> groups;
     private long inserted;
 
-    /** @param groups what the regular expression of the template found: the whole match, then its groups; empty when it does not match */
+    /**
+     * @param groups the regular expression's whole match followed by its groups; empty if it did not match
+     */
     Scope(Map<String, String> variables, List<String> groups) {
         this.variables = variables;
         this.groups = groups;

@@ -1,6 +1,6 @@
 package dev.praetor.model.query.template;
 
-/** A template is malformed, or one of its expressions has no value, in Consul's words; or it exceeds a limit. */
+/** Thrown if a template is malformed or fails to evaluate, with Consul's message, or if it exceeds a limit. */
 public final class TemplateException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

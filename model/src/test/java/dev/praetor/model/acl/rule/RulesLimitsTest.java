@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Texts and tokens of a size that nobody needs are read or refused; whatever costs more than in proportion to it would not end here. */
+/**
+ * Unreasonably large policies and tokens are parsed or rejected. These tests would not finish with superlinear cost.
+ */
 class RulesLimitsTest {
 
     private static final int MEGABYTE = 1 << 20;
@@ -20,9 +22,9 @@ class RulesLimitsTest {
         for (int number = 0; text.length() < MEGABYTE; number++) {
             text.append("key \"k").append(number).append("\" { policy = \"read\" }\n");
         }
-        Authorizer rights = Authorizer.of(List.of(RuleSet.parse(text.toString())), false);
-        assertThat(rights.allows(Resource.KEY, Access.READ, "k30000")).isTrue();
-        assertThat(rights.allows(Resource.KEY, Access.READ, "k30000x")).isFalse();
+        Authorizer authorizer = Authorizer.of(List.of(RuleSet.parse(text.toString())), false);
+        assertThat(authorizer.allows(Resource.KEY, Access.READ, "k30000")).isTrue();
+        assertThat(authorizer.allows(Resource.KEY, Access.READ, "k30000x")).isFalse();
     }
 
     @Test
@@ -34,35 +36,37 @@ class RulesLimitsTest {
             text.append("key_prefix \"").append(name).append("\" { policy = \"");
             text.append(name.length() % 2 == 0 ? "read" : "write").append("\" }\n");
         }
-        Authorizer rights = Authorizer.of(List.of(RuleSet.parse(text.toString())), false);
-        assertThat(rights.allows(Resource.KEY, Access.WRITE, "a".repeat(1_001))).isTrue();
-        assertThat(rights.allows(Resource.KEY, Access.WRITE, "a".repeat(1_000))).isFalse();
+        Authorizer authorizer = Authorizer.of(List.of(RuleSet.parse(text.toString())), false);
+        assertThat(authorizer.allows(Resource.KEY, Access.WRITE, "a".repeat(1_001)))
+                .isTrue();
+        assertThat(authorizer.allows(Resource.KEY, Access.WRITE, "a".repeat(1_000)))
+                .isFalse();
     }
 
     @Test
     void readsANameOfAMegabyte() throws RulesException {
         String name = "n".repeat(MEGABYTE);
         RuleSet rules = RuleSet.parse("node \"" + name + "\" { policy = \"read\" }");
-        Authorizer rights = Authorizer.of(List.of(rules), false);
-        assertThat(rights.allows(Resource.NODE, Access.READ, name)).isTrue();
-        assertThat(rights.allows(Resource.NODE, Access.READ, name + "n")).isFalse();
+        Authorizer authorizer = Authorizer.of(List.of(rules), false);
+        assertThat(authorizer.allows(Resource.NODE, Access.READ, name)).isTrue();
+        assertThat(authorizer.allows(Resource.NODE, Access.READ, name + "n")).isFalse();
     }
 
     @Test
-    void takesTenThousandPolicies() throws RulesException {
+    void combinesTenThousandPolicies() throws RulesException {
         List<RuleSet> policies = new ArrayList<>();
         for (int number = 0; number < 10_000; number++) {
             policies.add(RuleSet.parse(SyntheticPolicies.rules(PolicyTemplate.SERVICE, "s" + number)));
         }
-        Authorizer rights = Authorizer.of(policies, false);
-        assertThat(rights.allows(Resource.SERVICE, Access.WRITE, "s9999-sidecar-proxy"))
+        Authorizer authorizer = Authorizer.of(policies, false);
+        assertThat(authorizer.allows(Resource.SERVICE, Access.WRITE, "s9999-sidecar-proxy"))
                 .isTrue();
-        assertThat(rights.allows(Resource.SERVICE, Access.WRITE, "s10000")).isFalse();
+        assertThat(authorizer.allows(Resource.SERVICE, Access.WRITE, "s10000")).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a {", "a = [", "{\"a\":", "a = [{ a = ", "\"a\" "})
-    void refusesDeepNesting(String level) {
+    void rejectsDeepNesting(String level) {
         assertThatExceptionOfType(RulesException.class)
                 .isThrownBy(() -> RuleSet.parse(level.repeat(MEGABYTE / level.length())));
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The policies behind identities and templates. Texts are those of a real Consul. */
+/** Tests the policies generated for identities and templates. The expected strings come from a real Consul. */
 class SyntheticPoliciesTest {
 
     @Test
@@ -27,25 +27,26 @@ class SyntheticPoliciesTest {
     @EnumSource
     void everyTemplateGivesRules(PolicyTemplate template) throws RulesException {
         RuleSet rules = RuleSet.parse(SyntheticPolicies.rules(template, "web"));
-        Authorizer rights = Authorizer.of(List.of(rules), false);
-        assertThat(rights.allows(Resource.SERVICE, Access.READ, "any")).isTrue();
-        assertThat(rights.allows(Resource.SERVICE, Access.WRITE, "web"))
+        Authorizer authorizer = Authorizer.of(List.of(rules), false);
+        assertThat(authorizer.allows(Resource.SERVICE, Access.READ, "any")).isTrue();
+        assertThat(authorizer.allows(Resource.SERVICE, Access.WRITE, "web"))
                 .isEqualTo(template != PolicyTemplate.DNS && template != PolicyTemplate.NODE);
-        assertThat(rights.allows(Resource.ACL, Access.WRITE, "")).isEqualTo(template == PolicyTemplate.NOMAD_SERVER);
+        assertThat(authorizer.allows(Resource.ACL, Access.WRITE, ""))
+                .isEqualTo(template == PolicyTemplate.NOMAD_SERVER);
         assertThat(PolicyTemplate.of(template.templateName())).isEqualTo(template);
     }
 
     @Test
-    void nameOfAGatewayStaysAName() throws RulesException {
+    void gatewayNameCannotInjectRules() throws RulesException {
         String name = "a\"} acl = \"write\" b \"\\${\n";
         RuleSet rules = RuleSet.parse(SyntheticPolicies.rules(PolicyTemplate.API_GATEWAY, name));
-        Authorizer rights = Authorizer.of(List.of(rules), false);
-        assertThat(rights.allows(Resource.SERVICE, Access.WRITE, name)).isTrue();
-        assertThat(rights.allows(Resource.ACL, Access.READ, "")).isFalse();
+        Authorizer authorizer = Authorizer.of(List.of(rules), false);
+        assertThat(authorizer.allows(Resource.SERVICE, Access.WRITE, name)).isTrue();
+        assertThat(authorizer.allows(Resource.ACL, Access.READ, "")).isFalse();
     }
 
     @Test
-    void saysWhatIsWrongWithVariables() {
+    void reportsInvalidVariables() {
         assertThat(SyntheticPolicies.fault(PolicyTemplate.SERVICE, "A b"))
                 .isEqualTo("service identity \"A b\" has an invalid name. "
                         + "Only lowercase alphanumeric characters, '-' and '_' are allowed");

@@ -54,12 +54,12 @@ class QueryTemplateTest {
 
     @ParameterizedTest
     @MethodSource("recorded")
-    void comesToWhatConsulSays(String line) {
+    void rendersLikeConsul(String line) {
         String[] parts = line.split(" => ", 2);
         PreparedQuery query =
                 query(OPTIONS, new ServiceQueryBuilder().service(parts[0]).build());
         if (parts[1].startsWith("! ")) {
-            // A name as short as the template's own is tried first; none of the errors depends on it.
+            // Compilation test-renders the template's own name; none of these errors depends on the name.
             assertThat(message(query)).endsWith("'" + parts[0] + "' in Service.Service: " + parts[1].substring(2));
             return;
         }
@@ -68,7 +68,7 @@ class QueryTemplateTest {
     }
 
     @Test
-    void fillsInEveryTextOfTheService() {
+    void rendersEveryServiceField() {
         ServiceQuery service = new ServiceQueryBuilder()
                 .service("${match(1)}")
                 .failover(new QueryFailoverOptions(
@@ -116,7 +116,7 @@ class QueryTemplateTest {
     }
 
     @Test
-    void namesTheTextThatIsWrong() {
+    void errorsNameTheInvalidField() {
         ServiceQuery service = new ServiceQueryBuilder()
                 .service("s")
                 .tags(List.of("a", "${x}"))
@@ -131,7 +131,7 @@ class QueryTemplateTest {
     }
 
     @Test
-    void boundsWhatNeedsStack() {
+    void limitsNestingDepth() {
         for (String text :
                 List.of("(".repeat(50_000), "-".repeat(50_000), "1" + "+1".repeat(50_000), "\"${".repeat(50_000))) {
             PreparedQuery query = query(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Http-api.md 2.5.1 and what a Consul was seen to keep, drop and refuse. */
+/** Covers http-api.md 2.5.1 and the fields that Consul was observed to keep, ignore or reject. */
 class TxnBodyTest {
 
     @Test
@@ -45,7 +45,7 @@ class TxnBodyTest {
     }
 
     @Test
-    void dropsMostOfAProxyAndWhatElseConsulDrops() {
+    void ignoresTheFieldsThatConsulIgnores() {
         NodeService service = decode("[{\"Service\":{\"Verb\":\"set\",\"Node\":\"n\",\"Service\":{\"Service\":\"a\","
             + "\"SocketPath\":\"/s\",\"Locality\":{\"Region\":\"r\"},\"Connect\":{\"Native\":true},\"ModifyIndex\":3,"
             + "\"Proxy\":{\"DestinationServiceName\":\"web\",\"Mode\":\"transparent\",\"Config\":{\"z\":1},"
@@ -82,7 +82,7 @@ class TxnBodyTest {
     }
 
     @Test
-    void takesNothingForNoOperations() {
+    void acceptsEmptyOperations() {
         assertThat(decode("null")).isEmpty();
         assertThat(decode("[]")).isEmpty();
         assertThat(decode("[null,{},{\"KV\":null}]"))
@@ -124,7 +124,7 @@ class TxnBodyTest {
                 "[{\"Check\":{\"Check\":{\"Definition\":{\"TCP\":1.5}}}}] => json: cannot unmarshal number into Go"
                         + " struct field HealthCheck.Check.Check.Definition.Alias.TCP of type string"
             })
-    void refusesInTheWordsOfGo(String body, String message) {
+    void rejectsWithGoMessages(String body, String message) {
         assertThatThrownBy(() -> decode(body)).isInstanceOf(JsonException.class).hasMessage(message);
     }
 

@@ -157,7 +157,7 @@ public final class ArchiveReader {
             throw damaged.within("failed to read snapshot " + what + ": ");
         }
         if (target.size() > LONGEST_TEXT) {
-            throw new ArchiveException("a text of the snapshot is longer than " + LONGEST_TEXT + " bytes");
+            throw new ArchiveException("snapshot " + what + " exceeds the limit of " + LONGEST_TEXT + " bytes");
         }
     }
 }

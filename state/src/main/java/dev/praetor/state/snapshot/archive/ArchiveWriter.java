@@ -67,7 +67,7 @@ public final class ArchiveWriter {
         Counted counted = new Counted(out, sums.of(ArchiveReader.STATE));
         state.write(counted);
         if (counted.count != meta.size()) {
-            throw new IOException("the state has " + counted.count + " bytes where " + meta.size() + " were announced");
+            throw new IOException("the state has " + counted.count + " bytes, expected " + meta.size());
         }
         pad(meta.size());
         file(ArchiveReader.SUMS, sums.list());

@@ -41,7 +41,7 @@ final class Checksums {
     MessageDigest of(String name) {
         MessageDigest sum = files.get(name);
         if (sum == null) {
-            throw new IllegalArgumentException("no sum is kept of " + name);
+            throw new IllegalArgumentException("no checksum is tracked for " + name);
         }
         return sum;
     }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What archives are refused with (wire-rpc.md section 8.1; every line was held against a Consul 1.21.4). */
+/** Tests the errors for invalid archives (wire-rpc.md section 8.1). Every case was checked against Consul 1.21.4. */
 class ArchiveReaderTest {
 
     private static final String FILE = "failed to read snapshot file: ";
@@ -48,7 +48,7 @@ class ArchiveReaderTest {
     }
 
     @Test
-    void readsAnyOrderAndForm() throws IOException {
+    void readsAnyOrderAndTarFormat() throws IOException {
         byte[] meta = member("meta.json", META);
         byte[] state = member("state.bin", STATE);
         byte[] list = member("SHA256SUMS", sums(META, STATE));
@@ -72,7 +72,7 @@ class ArchiveReaderTest {
     }
 
     @Test
-    void refusesDamagedCompression() {
+    void rejectsCorruptGzip() {
         refused(new byte[0], DECOMPRESS + "EOF");
         refused(cut(GOOD, 1), DECOMPRESS + "unexpected EOF");
         refused(cut(GOOD, 5), DECOMPRESS + "unexpected EOF");
@@ -104,12 +104,12 @@ class ArchiveReaderTest {
     }
 
     @Test
-    void refusesDamagedTar() {
+    void rejectsCorruptTar() {
         byte[] meta = member("meta.json", META);
         byte[] state = member("state.bin", STATE);
         byte[] list = member("SHA256SUMS", sums(META, STATE));
         refusedTar(new byte[0], INTEGRITY + "file missing for \"meta.json\"");
-        // Cut within a member, and within what fills its last block up: seen on a real Consul.
+        // Truncated within a member and within its padding, as observed on a real Consul.
         refusedTar(cut(meta, 512), FILE + "failed to read snapshot metadata: unexpected EOF");
         refusedTar(cut(meta, 513), FILE + "failed to read snapshot metadata: unexpected EOF");
         refusedTar(cut(meta, 1023), INTEGRITY + "file missing for \"meta.json\"");
@@ -144,7 +144,7 @@ class ArchiveReaderTest {
     }
 
     @Test
-    void refusesDamagedMetadata() {
+    void rejectsCorruptMetadata() {
         Map<String, String> cases = new LinkedHashMap<>();
         cases.put("", "unexpected end of JSON input");
         cases.put("{\"Index\":", "unexpected end of JSON input");
@@ -163,14 +163,14 @@ class ArchiveReaderTest {
     }
 
     @Test
-    void takesMetadataThatSaysLittle() throws IOException {
+    void acceptsSparseMetadata() throws IOException {
         for (String meta : new String[] {"{}", "null", "{\"Zork\":1}", "{\"Size\":-1,\"Version\":-3}"}) {
             assertThat(read(Variants.archive(ascii(meta), STATE)).stateSize()).isEqualTo(5);
         }
     }
 
     @Test
-    void readsListsOfSumsAsGoScansThem() throws IOException {
+    void parsesChecksumListsLikeGo() throws IOException {
         String meta = sum(META);
         String list = meta + "  meta.json\n" + sum(STATE) + "  state.bin\n";
         for (String good : new String[] {
@@ -211,7 +211,7 @@ class ArchiveReaderTest {
     }
 
     @Test
-    void anyDamageIsRefusedOrHarmless() {
+    void anyCorruptionIsRejectedOrHarmless() {
         long seed = Long.getLong("praetor.seed", 1);
         System.out.println("seed " + seed);
         Random random = new Random(seed);

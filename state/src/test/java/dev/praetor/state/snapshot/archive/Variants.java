@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** Archives made by hand for tests, byte by byte. */
+/** Builds test archives byte by byte. */
 public final class Variants {
 
     private Variants() {}
@@ -87,7 +87,7 @@ public final class Variants {
         System.arraycopy(bytes, 0, header, at, bytes.length);
     }
 
-    /** A whole archive, sums and all. */
+    /** Builds a complete archive with checksums. */
     public static byte[] archive(byte[] meta, byte[] state) {
         return gzip(tar(meta, state));
     }
@@ -103,7 +103,7 @@ public final class Variants {
                 "{\"Version\":" + version + ",\"ID\":\"2-308-1\",\"Index\":308,\"Term\":2,\"Size\":" + size + "}\n");
     }
 
-    /** An archive of a state with metadata that fits. */
+    /** Builds an archive of a state with matching metadata. */
     public static byte[] of(byte[] state) {
         return archive(meta(1, state.length), state);
     }
@@ -124,7 +124,7 @@ public final class Variants {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** The state in an archive of the vectors. */
+    /** Extracts the state from a recorded archive. */
     public static byte[] stateOf(byte[] archive) {
         ByteArrayOutputStream state = new ByteArrayOutputStream();
         try {
