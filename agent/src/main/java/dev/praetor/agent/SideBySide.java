@@ -19,7 +19,7 @@ public final class SideBySide {
                 try {
                     task.run();
                 } catch (RuntimeException e) {
-                    log.error("a part of the agent did not end as it should", e);
+                    log.error("failed to stop an agent component", e);
                 } finally {
                     running.countDown();
                 }

@@ -41,7 +41,7 @@ final class StartingPart<T> {
 
     /** Returns the component, which must have started. */
     T made() {
-        return Objects.requireNonNull(made, "asked for before it was made");
+        return Objects.requireNonNull(made, "component has not started yet");
     }
 
     /** Publishes the component and completes all waiters on this thread. Call only once. */

@@ -59,7 +59,7 @@ final class Results {
         log.atWarn()
                 .addKeyValue("check", origin.id())
                 .addKeyValue("reason", reason)
-                .log("Check does not run");
+                .log("Check is not allowed to run");
         state.update(snapshot -> {
             LocalCheck current = snapshot.check(origin.id());
             return current == null || !isSameRegistration(current, origin)

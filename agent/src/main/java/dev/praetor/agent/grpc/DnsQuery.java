@@ -52,7 +52,7 @@ public record DnsQuery(DnsServer dns) implements Method {
 
     private static void finish(byte @Nullable [] answer, Responder responder) {
         if (answer == null) {
-            responder.end(new Status(Code.UNAVAILABLE, "no answer to this message"));
+            responder.end(new Status(Code.UNAVAILABLE, "no response to this DNS message"));
             return;
         }
         responder.answer(new MessageWriter()

@@ -12,20 +12,18 @@ final class IndexPage {
 
     private static Map<String, String> profiles() {
         Map<String, String> all = new LinkedHashMap<>();
-        all.put("allocs", "objects of the heap by class; with seconds, where objects are made meanwhile");
-        all.put("block", "with seconds: where threads wait for locks meanwhile");
+        all.put("allocs", "heap objects by class; with seconds, allocation sites during that time");
+        all.put("block", "with seconds: lock contention during that time");
         all.put("cmdline", "the command line of this process");
         all.put(
                 "goroutine",
                 "stacks of all platform threads; debug=2 shows virtual threads too, in the JVM's own form");
         all.put("heap", "live objects of the heap by class, after a garbage collection");
-        all.put("mutex", "with seconds: where threads wait for locks meanwhile");
-        all.put("profile", "processor time by stack, over 30 seconds or the seconds asked for");
+        all.put("mutex", "with seconds: lock contention during that time");
+        all.put("profile", "CPU time by stack, over the given seconds (default 30)");
         all.put("symbol", "always one symbol: addresses mean nothing in a JVM");
         all.put("threadcreate", "platform threads by name");
-        all.put(
-                "trace",
-                "a recording of the JVM's flight recorder over the seconds asked for, for jfr or JDK Mission Control");
+        all.put("trace", "a Java Flight Recorder recording over the given seconds, for jfr or JDK Mission Control");
         return all;
     }
 

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What tells whether files changed: for each its time, size and identity, behind all links, as the mounted files of Kubernetes are links that are exchanged.
- * Of a directory its files are looked at. Equal marks mean unchanged files. Immutable.
+ * File fingerprints for change detection: modification time, size and identity. Follows symbolic links, because
+ * Kubernetes updates mounted files by swapping links. A directory is represented by its files. Immutable.
  */
 record FileMarks(Map<Path, String> marks) {
 
-    /** Looks at files and directories; one that is not there has a mark too. */
+    /** Fingerprints files and directories, including missing ones. */
     static FileMarks of(List<Path> paths) {
         Map<Path, String> marks = new TreeMap<>();
         for (Path path : paths) {

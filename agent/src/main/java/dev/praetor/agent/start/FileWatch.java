@@ -3,8 +3,8 @@ package dev.praetor.agent.start;
 import java.util.function.Supplier;
 
 /**
- * Notices that files changed and stay as they are: it looks at them at intervals, and a change counts once two looks agree on it, so that a file that is
- * being written is left alone. Looking works for every kind of file system, which notices of the kernel do not. Used by one thread.
+ * Detects file changes by polling, which works on every file system. A change is reported once two polls agree, so
+ * files that are still being written are ignored. Not thread-safe.
  */
 final class FileWatch {
 
@@ -12,14 +12,14 @@ final class FileWatch {
     private FileMarks known;
     private FileMarks last;
 
-    /** Takes the first look: changes are told against it. */
+    /** Records the initial state of the files. */
     FileWatch(Supplier<FileMarks> look) {
         this.look = look;
         this.known = look.get();
         this.last = known;
     }
 
-    /** Looks again; whether there is a change that was not told before. */
+    /** Polls the files and returns whether there is a new, settled change. */
     boolean changed() {
         FileMarks now = look.get();
         boolean settled = now.equals(last);

@@ -10,10 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the heap of the process from growing to its limit, and says when data alone brings it there. Blocking reads live long enough to leave the young
- * generation and are garbage once they are answered; the serial collector looks at the old generation only when it cannot grow any more, at a quarter of the
- * machine's memory. So the process asks for a collection itself, by {@link HeapRule}. Runs on a virtual thread of its own from {@link #start} to
- * {@link #close}.
+ * Keeps garbage from growing the heap to its limit, and warns when live data approaches it. Blocking queries survive
+ * into the old generation, which the serial collector collects only when it reaches its limit of a quarter of system
+ * memory. This class therefore triggers collections according to {@link HeapRule}. Runs on its own virtual thread from
+ * {@link #start} to {@link #close}.
  */
 final class HeapKeeper implements AutoCloseable {
 
@@ -21,7 +21,7 @@ final class HeapKeeper implements AutoCloseable {
 
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final String REMEDY =
-            "the agent ends when the heap is full; allow it more, for example with PRAETOR_JAVA_OPTIONS=-Xmx2g";
+            "the agent exits when the heap is full; raise the limit, for example with PRAETOR_JAVA_OPTIONS=-Xmx2g";
 
     private final Thread thread;
 
@@ -30,9 +30,9 @@ final class HeapKeeper implements AutoCloseable {
     }
 
     /**
-     * Begins.
+     * Starts monitoring.
      *
-     * @param end ends the process at once, after the reason was logged
+     * @param end terminates the process immediately, after the reason was logged
      */
     static HeapKeeper start(Runnable end) {
         return new HeapKeeper(Thread.ofVirtual().name("heap").start(() -> keep(end)));
@@ -57,12 +57,12 @@ final class HeapKeeper implements AutoCloseable {
 
     private static void judge(HeapWatch watch, Runnable end) {
         long limit = Runtime.getRuntime().maxMemory();
-        // The JVM takes megabytes for the beans that tell of data and collections: they are asked only when it matters.
+        // The memory and GC beans cost several megabytes, so load them only when the heap is filling up.
         boolean roomy = used() < limit / 2;
         long data = roomy ? 0 : data();
         switch (watch.look(data, limit, roomy ? 0 : collecting(), millis())) {
             case FINE -> {
-                // Nothing to say.
+                // Nothing to report.
             }
             case WARN ->
                 log.atWarn()
@@ -75,7 +75,7 @@ final class HeapKeeper implements AutoCloseable {
                         .addKeyValue("data_mb", data >> 20)
                         .addKeyValue("limit_mb", limit >> 20)
                         .addKeyValue("remedy", REMEDY)
-                        .log("data fills the heap and leaves no room to work in");
+                        .log("live data fills the heap; exiting");
                 end.run();
             }
         }
@@ -90,7 +90,7 @@ final class HeapKeeper implements AutoCloseable {
         return runtime.totalMemory() - runtime.freeMemory();
     }
 
-    /** What the last collections left. */
+    /** Returns the heap usage after the last collections. */
     private static long data() {
         long sum = 0;
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {

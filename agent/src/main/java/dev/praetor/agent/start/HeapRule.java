@@ -1,22 +1,22 @@
 package dev.praetor.agent.start;
 
 /**
- * When the whole heap is to be collected: once it holds twice what it held after the last such collection, and a fixed amount beyond. That is Go's
- * pace ({@code GOGC=100}), so that memory follows what is alive as it does in Consul. Owned by one thread.
+ * Triggers a full collection when heap usage exceeds twice the live size plus a fixed allowance. This matches Go's
+ * {@code GOGC=100}, so memory tracks live data as it does in Consul. Not thread-safe.
  */
 final class HeapRule {
 
-    /** What garbage may always take, in bytes: below this a collection costs more than it gives back. */
+    /** The garbage always tolerated, in bytes. Below this, a collection is not worth its cost. */
     static final long ALLOWANCE = 64L << 20;
 
     private long live;
 
-    /** Whether this many bytes, garbage included, are too many. */
+    /** Returns whether a collection is due at this heap usage. */
     boolean isDue(long used) {
         return used > 2 * live + ALLOWANCE;
     }
 
-    /** The heap was collected and holds this many bytes since. */
+    /** Records the heap usage after a collection. */
     void collected(long used) {
         live = used;
     }

@@ -1,21 +1,21 @@
 package dev.praetor.agent.start;
 
 /**
- * Judges from time to time whether the heap is large enough for the data in it. Data is what was left by the last collection of the whole heap. An allocation
- * that finds no room ends the process by itself (the launcher's options for the JVM); long before that a heap that is nearly full may keep the process from
- * anything but collecting. Owned by one thread.
+ * Periodically decides whether the heap is large enough for the live data, measured after the last full collection. The
+ * launcher's JVM options terminate the process when an allocation fails, but a nearly full heap can cause GC thrashing
+ * long before that. Not thread-safe.
  */
 final class HeapWatch {
 
-    /** Looks in a row at which nearly all the time had gone into collections, before the process ends. */
+    /** The number of consecutive samples dominated by GC after which the process exits. */
     static final int LOST_LOOKS = 6;
 
-    /** What is to be done after a look. */
+    /** The action to take after a sample. */
     enum Verdict {
         FINE,
-        /** Three quarters are data: somebody should know. Given once, and again after data was below two thirds. */
+        /** Live data fills three quarters of the heap. Repeated only after it has dropped below two thirds. */
         WARN,
-        /** There is no room left to work in. */
+        /** The heap is exhausted. */
         END
     }
 
@@ -25,21 +25,19 @@ final class HeapWatch {
     private long lastCollecting;
 
     /**
-     * Begins to watch.
-     *
-     * @param now in milliseconds of any clock that does not jump
+     * @param now the monotonic time in milliseconds
      */
     HeapWatch(long now) {
         lastNow = now;
     }
 
     /**
-     * Looks.
+     * Evaluates a sample.
      *
-     * @param data bytes
-     * @param limit bytes that the heap may grow to
-     * @param collecting milliseconds that all collections so far took
-     * @param now as at the beginning
+     * @param data the live data in bytes
+     * @param limit the maximum heap size in bytes
+     * @param collecting the total GC time in milliseconds
+     * @param now the monotonic time in milliseconds
      */
     Verdict look(long data, long limit, long collecting, long now) {
         boolean busy = (collecting - lastCollecting) * 10 >= (now - lastNow) * 9;

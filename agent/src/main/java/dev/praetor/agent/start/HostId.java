@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.UUID;
 
 /**
- * A node ID that stays the same when the data directory is lost, made from what the machine calls itself ({@code disable_host_node_id = false}; config.md
- * section 2). It is the ID that a Consul makes on the same machine. Pure but for reading the files.
+ * Derives the node ID from the host ID, so that it survives loss of the data directory ({@code disable_host_node_id =
+ * false}; config.md section 2). Consul derives the same ID on the same machine. Pure apart from reading files.
  */
 final class HostId {
 
@@ -20,12 +20,12 @@ final class HostId {
 
     private HostId() {}
 
-    /** The ID of this machine; a random one where it has no name for itself. */
+    /** Returns this machine's ID, or a random ID if it has none. */
     static String ofThisMachine() {
         return of(Path.of("/"));
     }
 
-    /** The ID of the machine whose files lie below a directory. */
+    /** Returns the ID of the machine with the given file system root. */
     static String of(Path root) {
         String hardware = firstLine(root.resolve("sys/class/dmi/id/product_uuid"));
         if (!hardware.isEmpty()) {
@@ -47,7 +47,7 @@ final class HostId {
         }
     }
 
-    /** IDs of machines of one make are alike; their hashes are not. */
+    /** Hashes the host ID, because machines of the same model have similar IDs. */
     private static String hashed(String name) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-512").digest(name.getBytes(StandardCharsets.UTF_8));

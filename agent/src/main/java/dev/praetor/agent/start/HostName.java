@@ -11,7 +11,7 @@ public final class HostName {
 
     private HostName() {}
 
-    /** Asks the kernel, which is quicker than a resolver; the resolver where there is no such file. */
+    /** Reads the host name from the kernel, and falls back to the slower resolver. */
     public static String ofThisMachine() {
         try {
             return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signals that whoever started this process had ignored, as {@code nohup} does with SIGHUP. The JVM leaves such a signal alone and installs no handler for it.
- * {@link #restore} gives it its usual effect back, after which the JVM takes a handler. Only Linux tells which signals are ignored. Stateless.
+ * Detects signals that the parent process set to ignored, as {@code nohup} does with SIGHUP. The JVM installs no
+ * handler for such a signal until {@link #restore} resets it to its default action. Detection works only on Linux.
+ * Stateless.
  */
 final class InheritedSignals {
 
@@ -36,9 +37,9 @@ final class InheritedSignals {
     }
 
     /**
-     * Whether a process ignores a signal.
+     * Returns whether a process ignores a signal.
      *
-     * @param status the text of its {@code /proc/…/status}, which has a hexadecimal mask with the bit of signal 1 last
+     * @param status the content of {@code /proc/…/status}, whose hexadecimal mask has signal 1 as its lowest bit
      */
     static boolean isIgnored(String status, int signal) {
         return status.lines()
@@ -47,8 +48,11 @@ final class InheritedSignals {
                 .anyMatch(mask -> (Long.parseUnsignedLong(mask, 16) >>> (signal - 1) & 1) == 1);
     }
 
-    /** Gives a signal its usual effect back, which ends the process until a handler is there. Takes some 50 ms the first time. */
-    @SuppressWarnings("restricted") // the JDK has no other way to the operating system's function
+    /**
+     * Restores a signal's default action, which terminates the process until a handler is installed. The first call
+     * takes about 50 ms.
+     */
+    @SuppressWarnings("restricted") // the JDK has no other way to call signal(2)
     static void restore(int signal) {
         Linker linker = Linker.nativeLinker();
         linker.defaultLookup().find("signal").ifPresent(function -> {
@@ -59,7 +63,7 @@ final class InheritedSignals {
                         .invokeExact(signal, MemorySegment.NULL);
                 log.trace("signal {} is no longer ignored, its handler was {}", signal, before);
             } catch (Throwable failure) {
-                log.warn("a signal that was ignored at the start stays so", failure);
+                log.warn("failed to restore a signal that was ignored at startup", failure);
             }
         });
     }

@@ -19,12 +19,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.slf4j.event.Level;
 
-/** The outputs of an agent's log. Used by the thread that starts the agent; the level may be changed from any. */
+/** The agent's log outputs. Owned by the startup thread, but any thread may change the level. */
 final class Logs implements AutoCloseable {
 
     private static final Duration DAY = Duration.ofHours(24);
 
-    /** A sink with the form that it wants. */
+    /** A sink and its format. */
     private record Output(LogFormat format, LogSink sink) {}
 
     private final List<Output> sinks = new ArrayList<>();
@@ -41,7 +41,7 @@ final class Logs implements AutoCloseable {
         owned.add(owner);
     }
 
-    /** Prepares them; nothing is written before {@link #start}. */
+    /** Opens the outputs. Nothing is written before {@link #start}. */
     static Logs open(LoggingConfig config, SyslogSettings syslog, OutputStream stream) throws StartException {
         Logs logs = new Logs(parse(config.level()));
         LogFormat format = config.json() ? LogFormat.JSON : LogFormat.TEXT;
@@ -66,7 +66,7 @@ final class Logs implements AutoCloseable {
         return logs;
     }
 
-    /** How the messages begin that syslog gets. */
+    /** Builds the header of syslog messages. */
     static SyslogHeader header(SyslogSettings syslog) throws StartException {
         SyslogFacility facility = SyslogFacility.parse(syslog.facility());
         if (facility == null) {
@@ -76,7 +76,6 @@ final class Logs implements AutoCloseable {
         return new SyslogHeader(facility, syslog.name(), ProcessHandle.current().pid());
     }
 
-    /** The level of a name. */
     static Level parse(String name) throws StartException {
         Level level = LogLevels.parse(name);
         if (level == null) {
@@ -104,7 +103,7 @@ final class Logs implements AutoCloseable {
             try {
                 each.close();
             } catch (Exception e) {
-                // The process ends: what could not be written now is lost, and there is no log to say it in.
+                // The process is exiting, and there is no log left to report the error to.
             }
         }
     }

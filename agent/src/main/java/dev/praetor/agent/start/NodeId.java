@@ -2,7 +2,7 @@ package dev.praetor.agent.start;
 
 import java.util.List;
 
-/** The form of node IDs (config.md section 2, node_id). Pure. */
+/** Validates node IDs (config.md section 2, node_id). Pure. */
 final class NodeId {
 
     private static final int LENGTH = 36;
@@ -10,7 +10,7 @@ final class NodeId {
 
     private NodeId() {}
 
-    /** The ID when it is a UUID. */
+    /** Returns the ID if it is a valid UUID. */
     static String checked(String id) throws StartException {
         if (id.length() != LENGTH) {
             throw invalid("uuid string is wrong length");

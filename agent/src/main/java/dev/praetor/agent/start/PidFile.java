@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The file with the process ID, there as long as the agent runs. */
+/** The PID file, which exists while the agent runs. */
 final class PidFile {
 
     private final String path;
@@ -14,7 +14,7 @@ final class PidFile {
         this.path = path;
     }
 
-    /** Writes it; an empty path writes none. */
+    /** Writes the file, unless the path is empty. */
     static PidFile write(String path) throws StartException {
         if (!path.isEmpty()) {
             try {
@@ -34,7 +34,7 @@ final class PidFile {
         try {
             Files.deleteIfExists(Path.of(path));
         } catch (IOException e) {
-            // A pid file that stays behind is overwritten by the next start.
+            // The next start overwrites a leftover PID file.
         }
     }
 }

@@ -5,17 +5,17 @@ import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles a signal of the operating system through {@code sun.misc.Signal}, which the JDK has no public equal of. By reflection, as the compiler warns of
- * the class by name and warnings are errors here.
+ * Handles OS signals through {@code sun.misc.Signal}, which has no public replacement. Uses reflection, because a
+ * direct reference causes a compiler warning, which fails the build.
  */
 public final class ProcessSignal {
 
     private ProcessSignal() {}
 
     /**
-     * Has a task run whenever a signal comes, on a thread of the JVM.
+     * Runs a task on a JVM thread whenever the signal arrives.
      *
-     * @param name without its prefix: {@code INT}
+     * @param name without the SIG prefix, such as {@code INT}
      */
     public static void handle(String name, Runnable task) {
         try {

@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the configuration again and has the agent apply it: for clients, for SIGHUP and, with {@code auto_reload_config}, when files change (config.md
- * section 9). One reload at a time: this object's lock orders them.
+ * Reloads the configuration on an API request, on SIGHUP and, with {@code auto_reload_config}, when files change
+ * (config.md section 9). This object's lock serializes reloads.
  */
 final class Reloads implements Reload.Action {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    /** Between two looks at the files; a change is applied after one to two of them. */
-    private static final Duration LOOK = Duration.ofMillis(500);
+    /** The file polling interval. A change is applied after one to two intervals. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** Reads the configuration from its sources. */
     interface Loader {
@@ -37,9 +37,7 @@ final class Reloads implements Reload.Action {
     private volatile List<String> awaitingRestart = List.of();
 
     /**
-     * Makes it, before the agent starts.
-     *
-     * @param watched whether it reloads by itself when files change, until a reload says otherwise
+     * @param watched the initial auto-reload settings
      */
     Reloads(Loader loader, Logs logs, ServiceManager manager, AutoReload watched) {
         this.loader = loader;
@@ -49,7 +47,7 @@ final class Reloads implements Reload.Action {
         this.files = watchOf(watched);
     }
 
-    /** The agent runs: from now on it can reload. */
+    /** Enables reloads once the agent is running. */
     synchronized void begin(Agent started) {
         agent = started;
         watchFiles();
@@ -66,7 +64,7 @@ final class Reloads implements Reload.Action {
         }
     }
 
-    /** Reloads after each change of files, until the configuration asks for other files or for none. */
+    /** Reloads after each file change, until this watch is replaced. */
     private void watch(FileWatch watched) {
         try {
             while (isCurrent(watched)) {
@@ -74,7 +72,7 @@ final class Reloads implements Reload.Action {
                     log.info("Configuration files changed, reloading");
                     onSignal();
                 }
-                Thread.sleep(LOOK);
+                Thread.sleep(POLL_INTERVAL);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -125,7 +123,7 @@ final class Reloads implements Reload.Action {
         return awaitingRestart;
     }
 
-    /** A level that there is not leaves the present one, with a warning. */
+    /** Sets the log level. An invalid level is ignored with a warning. */
     private void level(String name) {
         try {
             logs.level(name);
@@ -134,7 +132,7 @@ final class Reloads implements Reload.Action {
         }
     }
 
-    /** As {@link #reload}; a fault goes to the log, as nobody waits for an answer. */
+    /** Like {@link #reload}, but logs errors because no caller is waiting. */
     void onSignal() {
         try {
             reload();

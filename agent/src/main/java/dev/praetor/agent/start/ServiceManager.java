@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What started this process and waits to hear from it: systemd with {@code Type=notify}, or whoever else names a socket in {@code NOTIFY_SOCKET} (sd_notify(3)).
- * Each word is one datagram, sent before the call returns; nobody who cannot be told stops the agent. Without the variable nothing is done. Any thread.
+ * Sends sd_notify(3) messages to {@code NOTIFY_SOCKET}, as systemd expects with {@code Type=notify}. Each message is
+ * one datagram, sent synchronously. Failures never stop the agent. Does nothing if the variable is unset. Thread-safe.
  */
 public final class ServiceManager {
 
@@ -24,23 +24,23 @@ public final class ServiceManager {
         this.socket = socket;
     }
 
-    /** The one that the environment names. */
+    /** Returns the service manager named in the environment. */
     public static ServiceManager of(Map<String, String> environment) {
         return new ServiceManager(environment.getOrDefault(VARIABLE, ""));
     }
 
-    /** The agent serves, or has read its configuration again. */
+    /** Reports that startup or a reload has finished. */
     public void ready() {
         tell("READY=1");
     }
 
-    /** The agent begins to read its configuration again. {@link #ready} follows, however that ends. */
+    /** Reports the start of a reload. {@link #ready} follows, even if the reload fails. */
     public void reloading() {
-        // The JVM counts nanoseconds by the clock that systemd compares with, CLOCK_MONOTONIC.
+        // System.nanoTime uses CLOCK_MONOTONIC, which systemd expects.
         tell("RELOADING=1\nMONOTONIC_USEC=" + TimeUnit.NANOSECONDS.toMicros(System.nanoTime()));
     }
 
-    /** The agent begins to end. */
+    /** Reports the start of the shutdown. */
     public void stopping() {
         tell("STOPPING=1");
     }
@@ -58,7 +58,7 @@ public final class ServiceManager {
         }
     }
 
-    /** A name that begins with {@code @} is one without a file: its first byte is zero. */
+    /** A leading {@code @} denotes an abstract socket, whose name starts with a zero byte. */
     private String path() {
         return socket.startsWith("@") ? "\0" + socket.substring(1) : socket;
     }

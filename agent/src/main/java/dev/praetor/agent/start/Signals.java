@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What SIGINT, SIGTERM, SIGHUP and SIGUSR1 do (docs/reference/cli.md section 1.7). Handlers run on threads of the JVM. */
+/** Handles SIGINT, SIGTERM, SIGHUP and SIGUSR1 on JVM threads (docs/reference/cli.md section 1.7). */
 final class Signals {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -22,9 +22,9 @@ final class Signals {
     }
 
     /**
-     * Handles them from now on.
+     * Installs the handlers.
      *
-     * @param reload for SIGHUP, once the agent runs
+     * @param reload runs on SIGHUP once the agent is running
      */
     static Signals install(ShutdownConfig shutdown, CompletableFuture<Ending> ending, Runnable reload) {
         Signals signals = new Signals(ending, reload);
@@ -68,8 +68,8 @@ final class Signals {
     }
 
     /**
-     * The agent runs: from now on it can reload, and print its metrics for SIGUSR1. Under {@code nohup} SIGHUP was ignored until here, so that a terminal that closes right after the start does
-     * not end the process before it has a handler.
+     * Enables reloads and the SIGUSR1 metrics dump. Under {@code nohup}, SIGHUP stays ignored until now, so that
+     * closing the terminal during startup cannot kill the process.
      */
     void started(Runnable print) {
         printMetrics = print;

@@ -11,13 +11,13 @@ public final class StartException extends Exception {
         this(message, "");
     }
 
-    /** With what to do about it, for people; empty for nothing. */
+    /** Creates an exception with advice for the user, which may be empty. */
     public StartException(String message, String advice) {
         super(message, null, false, false);
         this.advice = advice;
     }
 
-    /** What to do about it, one line each; may be empty. */
+    /** Returns hints for fixing the error, one per line, or an empty string. */
     public String advice() {
         return advice;
     }

@@ -11,14 +11,17 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
 
-/** Checks settings that Consul checks only when the agent starts, after the banner (config.md 10.2). Pure but for a trial of the bind address. */
+/**
+ * Validates the settings that Consul checks only at startup, after the banner (config.md 10.2). Pure apart from a test
+ * bind.
+ */
 public final class StartRules {
 
     private static final List<Integer> KEY_SIZES = List.of(16, 24, 32);
 
     private StartRules() {}
 
-    /** Refuses the first fault. */
+    /** Throws for the first invalid setting. */
     public static void check(RuntimeConfig config) throws StartException {
         checkSettings(config);
         if (config.node().server()) {
@@ -26,7 +29,7 @@ public final class StartRules {
         }
     }
 
-    /** As {@link #check}, without what only the machine can tell. */
+    /** Like {@link #check}, without the machine-dependent checks. */
     static void checkSettings(RuntimeConfig config) throws StartException {
         Settings settings = config.settings();
         String encrypt = settings.text("encrypt", "");
@@ -56,7 +59,7 @@ public final class StartRules {
         }
     }
 
-    /** Whether the address is one of this machine: any free port tells. */
+    /** Verifies that the address belongs to this machine by binding a free port. */
     private static void assignable(String failed, NetworkConfig network) throws StartException {
         try (ServerSocket trial = new ServerSocket()) {
             trial.bind(new InetSocketAddress(GoAddress.of(network.bind()), 0));

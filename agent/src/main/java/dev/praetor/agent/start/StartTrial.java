@@ -17,8 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what an agent would end its start with, as far as the configuration and its files tell: unknown log levels, short gossip keys, certificates that
- * cannot be read, definitions and watches that cannot be used. Changes nothing and listens nowhere.
+ * A dry run of agent startup. Finds errors in the configuration and its files, such as unknown log levels, short gossip
+ * keys, unreadable certificates and invalid definitions or watches. Changes nothing and opens no ports.
  */
 public final class StartTrial {
 
@@ -29,9 +29,9 @@ public final class StartTrial {
     }
 
     /**
-     * Refuses the first fault.
+     * Validates the configuration.
      *
-     * @throws StartException with the text that the agent would show
+     * @throws StartException for the first error, with the message that the agent would print
      */
     public static void check(RuntimeConfig config) throws StartException {
         new StartTrial(config).check();

@@ -1,4 +1,4 @@
-/** The start of an agent, and its end: banner, files, listeners, signals. */
+/** Agent startup and shutdown: the banner, files, listeners and signals. */
 @NullMarked
 package dev.praetor.agent.start;
 

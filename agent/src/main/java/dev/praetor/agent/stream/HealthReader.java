@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** One who waits for a view. Any thread. */
+/** A query that waits on a view. Thread-safe. */
 final class HealthReader {
 
     /** The estimated size in bytes of one character of a compiled filter, and of one tag or metadata pair. */
@@ -32,8 +32,8 @@ final class HealthReader {
     private boolean cancelled;
 
     /**
-     * @param otherwise sends an ordinary query that blocks on the given index for the rest of the reader's time
-     * @param onCancel told when nobody waits any more
+     * @param otherwise sends an ordinary query that blocks on the given index for the reader's remaining time
+     * @param onCancel called when the query is canceled
      */
     HealthReader(
             ServiceSpecificRequest request,

@@ -150,12 +150,15 @@ final class HealthView {
         }
     }
 
-    /** Whether another stream would end in the same way: as there are none, no server is known or the token allows nothing. */
+    /**
+     * Returns whether a retry would fail the same way: streaming is unsupported, no server is known or the token is
+     * denied.
+     */
     private static boolean isFinal(Status status) {
         return status.code() == Code.UNIMPLEMENTED || status.code() == Code.FAILED_PRECONDITION || isRefusal(status);
     }
 
-    /** Whether a server says that the token allows nothing; Consul's say so with any code. */
+    /** Returns whether the server denied the token. Consul servers may report this with any code. */
     private static boolean isRefusal(Status status) {
         return status.code() == Code.UNAUTHENTICATED
                 || status.code() == Code.PERMISSION_DENIED
@@ -316,12 +319,12 @@ final class HealthView {
         return left.isPositive() && left.compareTo(wait) < 0 ? left : wait;
     }
 
-    /** Nobody waits for this reader any more. */
+    /** Removes a canceled reader. */
     synchronized void remove(HealthReader reader) {
         readers.remove(reader);
     }
 
-    /** The time of a reader is over: it gets what is known, or an answer that comes another way. */
+    /** Handles a reader's timeout. Responds with the known state, or falls back to an ordinary query. */
     private void giveUp(HealthReader reader) {
         KnownInstances now;
         synchronized (this) {
@@ -337,7 +340,7 @@ final class HealthView {
         }
     }
 
-    /** Closes the view if nobody has read it since a time; answers whether it is over. */
+    /** Closes the view if it has not been read since the given time. Returns whether it has ended. */
     boolean closeIfUnusedSince(long nanoTime) {
         synchronized (this) {
             if (end != null || !readers.isEmpty() || usedAt - nanoTime > 0) {
@@ -348,7 +351,7 @@ final class HealthView {
         return true;
     }
 
-    /** Ends the stream; readers are answered another way. Idempotent. */
+    /** Ends the stream. Waiting readers fall back to ordinary queries. Idempotent. */
     void close() {
         end(Status.OK);
     }

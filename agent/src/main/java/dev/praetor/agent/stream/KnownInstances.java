@@ -36,7 +36,7 @@ final class KnownInstances {
         this.memory = memory;
     }
 
-    /** Whether this is what a reader waits for who knows an earlier index; 0 for who knows none. */
+    /** Returns whether this state is newer than a reader's index. Always true for index 0. */
     boolean isAfter(@Unsigned long known) {
         return known == 0 || Long.compareUnsigned(index, known) > 0;
     }

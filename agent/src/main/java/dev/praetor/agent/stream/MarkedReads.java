@@ -11,13 +11,13 @@ import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.Router;
 
 /**
- * The way that the cache of a server's agent asks. The server is in the same process, so there is nothing to stream; clients of Consul see all the same that cached
- * reads of a service come from a stream (wire-grpc.md section 5.4).
+ * The router for the agent cache on a server. Nothing is streamed in process, but cached service reads are still marked
+ * as streamed, as Consul clients expect (wire-grpc.md section 5.4).
  */
 public record MarkedReads(Router router) implements Router {
 
     @Override
-    @SuppressWarnings("unchecked") // the method names the type of its reply
+    @SuppressWarnings("unchecked") // the method determines the response type
     public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
         Reply<Answer<R>> reply = router.call(method, request, caller);
         if (request instanceof ServiceSpecificRequest asked

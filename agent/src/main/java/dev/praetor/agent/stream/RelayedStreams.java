@@ -20,12 +20,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Lets client agents of a Consul follow services of other datacenters over a server of their own: it follows them there and passes on what it hears. Its connections
- * end with those of the server. Any thread.
+ * Relays subscriptions from Consul client agents to other datacenters. Its connections close with the server's.
+ * Thread-safe.
  */
 public final class RelayedStreams implements Method {
 
-    /** What may be on its way to a client that takes nothing, in bytes; its stream is broken off then. */
+    /** The maximum bytes buffered for a slow client before its stream is reset. */
     private static final int MOST_WAITING = 8 << 20;
 
     private final Method here;
@@ -35,10 +35,10 @@ public final class RelayedStreams implements Method {
     private final ConcurrentMap<String, ServerStreams> streams = new ConcurrentHashMap<>();
 
     /**
-     * Makes it; nothing is dialled before the first client comes.
+     * Creates a relay that dials on first use.
      *
-     * @param here answers what is about this datacenter
-     * @param servers finds the server to ask in a datacenter
+     * @param here handles subscriptions for the local datacenter
+     * @param servers selects a server in a datacenter
      */
     public RelayedStreams(
             Method here, String datacenter, Function<String, ServerClient.Destination> servers, Dialer dialer) {
@@ -75,7 +75,7 @@ public final class RelayedStreams implements Method {
         return Set.copyOf(streams.keySet());
     }
 
-    /** Passes on what comes from the other datacenter, on the event loop of that connection. */
+    /** Forwards events from the other datacenter, on that connection's event loop. */
     private static final class Relay implements Replies {
 
         private final Responder responder;

@@ -19,14 +19,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * gRPC calls to the server that is asked at present, over one connection. When another server takes its place, new calls go there and those under way stay where they
- * are. Any thread; guarded by this object's lock, which is not held while others' code runs.
+ * Makes gRPC calls to the current server over one connection. When the server changes, new calls use the new connection
+ * and in-flight calls stay on the old. Thread-safe; guarded by this object's lock, which is not held during callbacks.
  */
 final class ServerStreams implements AutoCloseable {
 
     private final Dialer dialer;
     private final ServerClient.Destination servers;
-    private @Nullable Way current;
+    private @Nullable Link current;
     private boolean closed;
 
     ServerStreams(Dialer dialer, ServerClient.Destination servers) {
@@ -34,15 +34,15 @@ final class ServerStreams implements AutoCloseable {
         this.servers = servers;
     }
 
-    /** A connection that there is or will be. Its state is guarded by the lock of the streams. */
-    private final class Way implements DialListener {
+    /** An open or pending connection. Guarded by the enclosing object's lock. */
+    private final class Link implements DialListener {
 
         private final ServerAddress server;
         private final Set<Attempt> waiting = new LinkedHashSet<>();
         private @Nullable ClientConnection connection;
         private boolean over;
 
-        Way(ServerAddress server) {
+        Link(ServerAddress server) {
             this.server = server;
         }
 
@@ -84,7 +84,10 @@ final class ServerStreams implements AutoCloseable {
         }
     }
 
-    /** Makes a call that sends one message; the listener hears of every failure as the end of the call, which may be before this returns. */
+    /**
+     * Starts a call with one request message. Every failure is reported as the end of the call, possibly before this
+     * returns.
+     */
     ClientConnection.Open call(String method, byte[] request, Replies replies) {
         Attempt attempt = new Attempt(method, request, replies);
         try {
@@ -99,12 +102,15 @@ final class ServerStreams implements AutoCloseable {
         return attempt;
     }
 
-    /** The connection to a server; {@code null} when it is being made, and whoever waits is told. */
+    /**
+     * Returns the connection to a server, or {@code null} while it is pending, in which case the attempt is notified
+     * later.
+     */
     private @Nullable ClientConnection connection(ServerAddress server, Attempt attempt) {
         ClientConnection old = null;
-        Way made;
+        Link made;
         synchronized (this) {
-            Way known = current;
+            Link known = current;
             if (known != null && !known.over && known.server.equals(server)) {
                 if (known.connection == null) {
                     attempt.await(known);
@@ -112,7 +118,7 @@ final class ServerStreams implements AutoCloseable {
                 return known.connection;
             }
             old = known == null ? null : known.connection;
-            made = new Way(server);
+            made = new Link(server);
             attempt.await(made);
             current = made;
         }
@@ -129,7 +135,7 @@ final class ServerStreams implements AutoCloseable {
         private final String method;
         private final byte[] request;
         private final Replies replies;
-        private @Nullable Way awaited;
+        private @Nullable Link awaited;
         private ClientConnection.@Nullable Open call;
         private boolean cancelled;
 
@@ -140,7 +146,7 @@ final class ServerStreams implements AutoCloseable {
         }
 
         /** Waits for a connection. The caller holds the lock of the streams. */
-        void await(Way way) {
+        void await(Link way) {
             awaited = way;
             way.waiting.add(this);
         }

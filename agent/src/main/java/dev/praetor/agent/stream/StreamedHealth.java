@@ -33,30 +33,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The router of a client agent that follows services ({@code use_streaming_backend}): reads of a service's instances that wait for a change, or that the agent's cache
- * keeps, are answered from a stream, one for each service and token however many read it. All other calls, and these where servers offer no streams, go on as they are.
- * Any thread.
+ * A client agent's router for {@code use_streaming_backend}. Serves blocking and cached service health queries from
+ * streams, one per service and token, shared by all readers. Other calls pass through, as do these if the servers do
+ * not support streaming. Thread-safe.
  */
 public final class StreamedHealth implements Router, AutoCloseable {
 
-    /** How answers from a stream are marked ({@link dev.praetor.model.request.QueryMeta#backend}). */
+    /** The {@link dev.praetor.model.request.QueryMeta#backend} value of streamed responses. */
     public static final int STREAMING = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.client");
 
-    /** Services that are followed at the same time. */
+    /** The maximum number of concurrent views. */
     private static final int MOST_VIEWS = 8192;
 
     /** The estimated size in bytes of a view and its stream, without names and instances. */
     private static final int EMPTY_VIEW = 3072;
 
-    /** A view that nobody has read for so long ends. */
+    /** The idle timeout of a view. */
     private static final Duration UNUSED = Duration.ofMinutes(2);
 
-    /** How long who wants the present state waits for a stream to tell it. */
+    /** How long a non-blocking query waits for a stream's first snapshot. */
     private static final Duration FIRST = Duration.ofSeconds(5);
 
-    /** Servers that offer no streams are asked again for them after this time. */
+    /** How long to wait before retrying servers that do not support streaming. */
     private static final Duration WITHOUT = Duration.ofMinutes(1);
 
     private static final Duration SHORTEST = Duration.ofMillis(10);
@@ -74,7 +74,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
     private volatile long withoutUntil = System.nanoTime();
     private volatile boolean closed;
 
-    /** What a view is of. */
+    /** The key of a view. */
     private record Subject(String service, boolean connect, String token) {
 
         byte[] request(String datacenter) {
@@ -99,7 +99,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
                     .build();
         }
 
-        /** Never shows the token. */
+        /** Omits the token. */
         @Override
         public String toString() {
             return "Subject[" + service + "]";
@@ -107,12 +107,12 @@ public final class StreamedHealth implements Router, AutoCloseable {
     }
 
     /**
-     * Makes it; nothing is followed before the first reader comes.
+     * Creates a router that opens streams on demand.
      *
-     * @param others carries all that no stream answers
-     * @param datacenter of this agent
-     * @param times how long blocking reads wait
-     * @param random safe for any thread
+     * @param others handles the calls that no stream serves
+     * @param datacenter this agent's datacenter
+     * @param times the wait times of blocking queries
+     * @param random must be thread-safe
      */
     public StreamedHealth(
             Router others,
@@ -153,7 +153,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the method names the type of its reply
+    @SuppressWarnings("unchecked") // the method determines the response type
     public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
         if (request instanceof ServiceSpecificRequest asked
                 && method.name().equals(Methods.HEALTH_SERVICE_NODES.name())
@@ -163,7 +163,10 @@ public final class StreamedHealth implements Router, AutoCloseable {
         return others.call(method, request, caller);
     }
 
-    /** Whether a stream can answer: wire-grpc.md section 5.4. A consistent answer is one that the leader gives. */
+    /**
+     * Returns whether a stream can serve the query (wire-grpc.md section 5.4). Consistent queries must go to the
+     * leader.
+     */
     private boolean isFollowed(ServiceSpecificRequest asked) {
         QueryOptions options = asked.options();
         return (options.minQueryIndex() != 0 || options.useCache())
@@ -177,7 +180,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
                 && options.token().length() <= Subscribe.LONGEST_NAME;
     }
 
-    /** Whether Consul answers such a read from a stream when it waits or is cached. */
+    /** Returns whether Consul would stream this query if it were blocking or cached. */
     static boolean mayFollow(ServiceSpecificRequest asked) {
         return !asked.ingress()
                 && !asked.mergeCentralConfig()
@@ -196,7 +199,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
         Duration wait = options.minQueryIndex() == 0 ? FIRST : waitOf(options);
         long end = System.nanoTime() + wait.toNanos();
         Subject subject = new Subject(asked.serviceName(), asked.connect(), options.token());
-        // A view may just have ended; one that is new and over has no server to ask.
+        // Retry once if the view has just ended. If a new view ends too, no server is available.
         for (int attempt = 0; attempt < 2; attempt++) {
             HealthView view = view(subject);
             if (view == null || HealthView.TOO_LARGE.equals(view.endStatus())) {
@@ -212,7 +215,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
         return others.call(Methods.HEALTH_SERVICE_NODES, asked, caller);
     }
 
-    /** With up to a sixteenth more, as servers do, so that readers do not come back together. */
+    /** Adds up to a sixteenth of jitter, as servers do, so that readers do not return together. */
     private Duration waitOf(QueryOptions options) {
         Duration wait = times.of(options.maxQueryTime());
         return wait.plusNanos((long) (random.nextDouble() * wait.toNanos() / JITTER_FRACTION));
@@ -257,12 +260,14 @@ public final class StreamedHealth implements Router, AutoCloseable {
         }
         remove(subject, view);
         if (status.code() == Code.UNIMPLEMENTED) {
-            LOG.atInfo().addKeyValue("reason", status.text()).log("servers offer no streams of services");
+            LOG.atInfo()
+                    .addKeyValue("reason", status.text())
+                    .log("servers do not support streaming; using blocking queries");
             withoutUntil = System.nanoTime() + WITHOUT.toNanos();
         }
     }
 
-    /** Asks in the usual way for what is left of a reader's time. */
+    /** Sends an ordinary query for the reader's remaining time. */
     private Reply<Answer<IndexedCheckServiceNodes>> ask(
             ServiceSpecificRequest asked, @Unsigned long index, Caller caller, long end) {
         Duration left = Duration.ofNanos(end - System.nanoTime());
@@ -293,7 +298,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
         }));
     }
 
-    /** Ends all streams; readers that wait are answered another way. Idempotent. */
+    /** Ends all streams. Waiting readers fall back to ordinary queries. Idempotent. */
     @Override
     public void close() {
         closed = true;

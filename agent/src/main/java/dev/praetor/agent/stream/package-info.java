@@ -1,4 +1,6 @@
-/** Client agents follow services by streams of a server, and answer their readers from what they know (wire-grpc.md sections 4 and 5). */
+/**
+ * Streams service health to client agents and serves queries from the resulting views (wire-grpc.md sections 4 and 5).
+ */
 @NullMarked
 package dev.praetor.agent.stream;
 

@@ -31,13 +31,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the services and checks of this agent into the catalog and keeps them there (semantics.md section 6).
+ * Keeps the agent's services and checks in sync with the catalog (semantics.md section 6).
  *
- * <p>Work is done in rounds, one at a time. A round usually compares only what changed since the last one, and writes what differs. Every minute or so, and
- * when servers were found, a round reads the catalog first and compares everything ({@link SyncPlan}). What could not be written is tried again with the next
- * round, at the latest after half a minute. {@link #push} answers at the end of the first round that began after it, whether that round succeeded or not.
+ * <p>Syncs run in rounds, one at a time. A partial sync compares only what changed since the last round. About once a
+ * minute, and when a server appears, a full sync reads the catalog and compares everything ({@link SyncPlan}). Failed
+ * writes are retried in the next round, within half a minute. {@link #push} completes at the end of the first round
+ * that starts after it, whether or not that round succeeds.
  *
- * <p>State is guarded by this object's lock, which is never held while a call is made or a waiter is told.
+ * <p>State is guarded by this object's lock, which is never held during RPCs or callbacks.
  */
 public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
@@ -62,13 +63,13 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     private @Nullable RemoteView remote;
     private boolean started;
     private boolean stopped;
-    /** Whether a round is under way. */
+    /** Whether a round is running. */
     private boolean working;
-    /** Whether another one has to follow it. */
+    /** Whether another round must follow. */
     private boolean again;
-    /** Whether the last round failed, with the servers that are known now. */
+    /** Whether the last round failed with the currently known servers. */
     private boolean failed;
-    /** Whether the next read has to be of the leader's state: something was removed there just now. */
+    /** Whether the next read must go to the leader, because something was just removed there. */
     private boolean newestWanted;
 
     private Timers.@Nullable Timeout nextComparison;
@@ -78,13 +79,13 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     private @Nullable RemovedServices removed;
 
     /**
-     * Makes one that does nothing before {@link #start}.
+     * Creates an instance that is idle until {@link #start}.
      *
-     * @param store keeps which tags the catalog has had
-     * @param tokens for what has none of its own
-     * @param observer learns what servers refused
-     * @param executor begins rounds, so that whoever changes the local state does not do their work
-     * @param clusterSize how many nodes the datacenter has
+     * @param store persists the synced tags
+     * @param tokens used for definitions that have no token
+     * @param observer notified when servers deny a request
+     * @param executor starts rounds, so that they do not run on the thread that changed the local state
+     * @param clusterSize supplies the number of nodes in the datacenter
      */
     public AntiEntropy(
             SyncSettings settings,
@@ -113,10 +114,10 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     }
 
     /**
-     * Begins with a comparison of everything.
+     * Starts with a full sync.
      *
-     * @param sentTags what was persisted about the tags of services
-     * @param deregistration takes out what somebody removed through the servers
+     * @param sentTags the persisted synced tags
+     * @param deregistration deregisters services that were removed through the servers
      */
     public void start(List<SentTags> sentTags, Deregistration deregistration) {
         synchronized (this) {
@@ -148,18 +149,18 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         return reply;
     }
 
-    /** Has the catalog told what this node says of itself now. */
+    /** Syncs changed node information. */
     public void node(NodeIdentity changed) {
         catalog.node(changed);
         compareAll();
     }
 
-    /** Compares everything: other tokens may now do what servers refused. */
+    /** Runs a full sync, because the new tokens may allow writes that were denied. */
     public void tokensChanged() {
         compareAll();
     }
 
-    /** Compares everything soon: there is a server to ask again, or a new leader. Any thread. */
+    /** Schedules a full sync because a server became available or a new leader was elected. Thread-safe. */
     public synchronized void serverFound() {
         if (serverFound == null && !stopped) {
             serverFound =
@@ -167,7 +168,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         }
     }
 
-    /** Asks the leader at once what was removed of this node. Any thread. */
+    /** Immediately queries the leader for this node's removed services. Thread-safe. */
     public void removalHeard() {
         synchronized (this) {
             newestWanted = true;
@@ -238,8 +239,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     }
 
     private void read(Backlog.Round round) {
-        // A server that is behind would show the tags from before the agent's last change, which would look like
-        // somebody else's.
+        // A stale read could return the tags from before the agent's last change, which would look like an override.
         boolean newest = local.snapshot().services().values().stream()
                 .anyMatch(service -> service.service().enableTagOverride());
         synchronized (this) {
@@ -257,7 +257,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         switch (outcome) {
             case Outcome.Success<CatalogCalls.Found>(CatalogCalls.Found(RemoteView view, var removals)) -> {
                 if (!removals.isEmpty() && !newest) {
-                    // A server that is behind may tell of a removal that is long settled.
+                    // A stale read may report a removal that is already settled.
                     read(round, true);
                     return;
                 }
@@ -328,7 +328,9 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         write(plan, 0, round);
     }
 
-    /** Whether somebody may have changed the tags of a service in the catalog since it was read: writing the service would undo that. */
+    /**
+     * Returns whether a service's tags may have been overridden since the catalog was read. A write would undo that.
+     */
     private synchronized boolean mayHaveOtherTags(LocalService service) {
         return service.service().enableTagOverride()
                 && !tags.areUnsent(service)
@@ -355,7 +357,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
                 .run();
     }
 
-    /** Whether all of a plan is written, or nothing may be written any more. */
+    /** Returns whether the plan is complete or syncing has stopped. */
     private synchronized boolean isOver(SyncPlan plan, int stage) {
         if (stage < plan.stages().size()) {
             return stopped;
@@ -459,7 +461,10 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         return stopped;
     }
 
-    /** Writes nothing more but what is on its way. Calls that fail from now on are not logged: a server in this process ends at the same time. */
+    /**
+     * Stops syncing. In-flight writes may finish. Later failures are not logged, because an in-process server stops at
+     * the same time.
+     */
     @Override
     public void close() {
         List<PendingReply<Done>> released;

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What is left to do for the next round of synchronisation. Guarded by the lock of {@link AntiEntropy}. */
+/** The pending work for the next sync round. Guarded by the lock of {@link AntiEntropy}. */
 final class Backlog {
 
     private final Set<String> services = new HashSet<>();
@@ -17,11 +17,11 @@ final class Backlog {
     private boolean all = true;
 
     /**
-     * One round.
+     * One sync round.
      *
-     * @param change what is to be compared, unless it is everything
-     * @param all whether the catalog is read and everything compared
-     * @param waiting who is told when the round is over
+     * @param change the entries to compare in a partial sync
+     * @param all whether this is a full sync
+     * @param waiting the replies to complete when the round ends
      */
     record Round(LocalChange change, boolean all, List<PendingReply<Done>> waiting) {}
 
@@ -42,7 +42,7 @@ final class Backlog {
         waiting.add(reply);
     }
 
-    /** Hands over all that there is to do. */
+    /** Removes and returns all pending work. */
     Round take() {
         Round round = new Round(new LocalChange(services, checks), all, waiting);
         services.clear();

@@ -24,14 +24,14 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The calls to the servers that anti-entropy makes. Thread-safe. */
+/** The RPCs that anti-entropy makes. Thread-safe. */
 final class CatalogCalls {
 
     private static final Duration MAX_STALE = Duration.ofSeconds(2);
 
     /**
-     * The age of a removal is that of some moment between question and answer. So an answer that took longer is asked for again, or a service that was
-     * registered just before its removal would pass for a newer one.
+     * A removal's age is measured at some point between request and response. Slower calls are repeated, or a service
+     * registered just before its removal could appear newer than it.
      */
     private static final Duration QUICK = Duration.ofMillis(20);
 
@@ -43,16 +43,14 @@ final class CatalogCalls {
     private final Clock clock;
 
     /**
-     * What was read.
+     * The result of reading the catalog.
      *
-     * @param removals of services that this agent is to take out of its registrations
+     * @param removals the services that this agent must deregister
      */
     record Found(RemoteView view, List<RemovedServices.Removed> removals) {}
 
     /**
-     * Calls through a router.
-     *
-     * @param tokens for what has none of its own
+     * @param tokens used for definitions that have no token
      */
     CatalogCalls(NodeIdentity node, Router router, AgentTokens tokens, Clock clock) {
         this.node = node;
@@ -62,9 +60,9 @@ final class CatalogCalls {
     }
 
     /**
-     * What the catalog holds of this node.
+     * Reads this node's catalog entries.
      *
-     * @param newest whether it has to be the leader's state; otherwise any server answers, up to 2 s behind
+     * @param newest whether to read from the leader; otherwise the result may be up to 2 s stale
      */
     Reply<Found> read(boolean newest) {
         return read(newest, TRIES);
@@ -97,7 +95,7 @@ final class CatalogCalls {
                 });
     }
 
-    /** The ages are those of a moment after the call began. */
+    /** The ages were measured after the call began. */
     private static List<RemovedServices.Removed> removals(@Nullable List<PendingRemoval> told, long began) {
         return told == null
                 ? List.of()
@@ -109,7 +107,7 @@ final class CatalogCalls {
                         .toList();
     }
 
-    /** Tells the servers that a removal needs nothing more of this agent. */
+    /** Acknowledges a removal to the servers. */
     Reply<Nothing> removalDone(RemovedServices.Removed removed) {
         RemovalDoneRequest request = new RemovalDoneRequest(
                 node.datacenter(),
@@ -146,7 +144,7 @@ final class CatalogCalls {
         return register(tokens.ofAgent(), base().check(check));
     }
 
-    /** What this node says of itself from now on: its metadata may change while it runs. */
+    /** Updates the node identity, whose metadata is reloadable. */
     void node(NodeIdentity changed) {
         node = changed;
     }
@@ -177,7 +175,7 @@ final class CatalogCalls {
         return router.call(Methods.CATALOG_DEREGISTER, request, Caller.SELF).map(answer -> answer.value());
     }
 
-    /** The token that registers a service or a check: its own, else the agent's for what it is (semantics.md 6.5). */
+    /** Returns a definition's own token, or else the agent token for its origin (semantics.md 6.5). */
     private String token(String own, Origin origin) {
         if (!own.isEmpty()) {
             return own;

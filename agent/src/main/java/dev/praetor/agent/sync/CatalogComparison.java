@@ -11,14 +11,17 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether a service or check in the catalog is the same as the agent's. Indexes do not count, and an absent list equals an empty one. Pure. */
+/**
+ * Compares local services and checks with catalog entries. Ignores indexes and treats a missing list as empty. Pure.
+ */
 final class CatalogComparison {
 
     private CatalogComparison() {}
 
-    /** The place is left out as the catalog leaves it out: one that alone differs would be pushed again and again. */
-    @SuppressWarnings(
-            "ReferenceEquality") // what was pushed is remembered as the same object: the common case costs nothing
+    /**
+     * Ignores locality, as the catalog does. Otherwise a service that differs only in locality would be pushed forever.
+     */
+    @SuppressWarnings("ReferenceEquality") // fast path: a pushed entry is cached as the same instance
     static boolean service(NodeService local, NodeService remote) {
         return local == remote
                 || (local.id().equals(remote.id())
@@ -47,9 +50,9 @@ final class CatalogComparison {
     }
 
     /**
-     * Compares but for the output.
+     * Compares checks, ignoring their output.
      *
-     * @param service the check's service: the catalog copies its name and tags into a check when it writes that, whatever the check says
+     * @param service the check's service, whose name and tags the catalog always copies into the check
      */
     @SuppressWarnings("ReferenceEquality") // see above
     static boolean checkButOutput(HealthCheck local, HealthCheck remote, @Nullable NodeService service) {

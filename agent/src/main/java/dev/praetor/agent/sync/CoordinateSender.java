@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the servers this node's own coordinate, every 15 to 30 s (semantics.md 7.2). State is guarded by this object's
- * lock.
+ * Sends this node's network coordinate to the servers every 15 to 30 s (semantics.md 7.2). State is guarded by this
+ * object's lock.
  */
 public final class CoordinateSender implements AutoCloseable {
 
@@ -39,10 +39,10 @@ public final class CoordinateSender implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Sends nothing yet.
+     * Creates a sender that is idle until started.
      *
-     * @param coordinate where this node is now
-     * @param random thread-safe
+     * @param coordinate supplies the current coordinate
+     * @param random must be thread-safe
      */
     public CoordinateSender(
             NodeIdentity node,
@@ -59,7 +59,7 @@ public final class CoordinateSender implements AutoCloseable {
         this.random = random;
     }
 
-    /** Sends for the first time an interval from now. */
+    /** Schedules the first update. */
     public synchronized void start() {
         if (!closed) {
             next = timers.schedule(INTERVAL.plusNanos(random.nextLong(INTERVAL.toNanos())), this::send);

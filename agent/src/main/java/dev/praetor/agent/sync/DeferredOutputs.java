@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Checks of which nothing but the output changed. Their new output goes to the catalog after minutes, or with the next other change. Guarded by the lock of
- * {@link AntiEntropy}.
+ * Defers syncing checks whose only change is their output, by several minutes or until another change. Guarded by the
+ * lock of {@link AntiEntropy}.
  */
 final class DeferredOutputs {
 
@@ -21,7 +21,9 @@ final class DeferredOutputs {
     private final Map<String, Timers.Timeout> waiting = new HashMap<>();
     private final Set<String> overdue = new HashSet<>();
 
-    /** @param due is called without a lock when the output of a check has waited long enough */
+    /**
+     * @param due called without a lock when a check's deferral expires
+     */
     DeferredOutputs(SyncSettings settings, Timers timers, RandomGenerator random, Consumer<String> due) {
         this.settings = settings;
         this.timers = timers;
@@ -45,7 +47,7 @@ final class DeferredOutputs {
         overdue.add(checkId);
     }
 
-    /** Notes that the catalog has the newest output, or no such check any more. */
+    /** Records that the catalog has the latest output, or no longer has the check. */
     void settled(String checkId) {
         overdue.remove(checkId);
         Timers.Timeout timeout = waiting.remove(checkId);

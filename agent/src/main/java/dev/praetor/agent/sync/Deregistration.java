@@ -3,14 +3,14 @@ package dev.praetor.agent.sync;
 import dev.praetor.agent.local.Done;
 import dev.praetor.base.reply.Reply;
 
-/** Takes services out of this agent's registrations that somebody removed through the servers. */
+/** Deregisters local services that were removed through the servers. */
 public interface Deregistration {
 
     /**
-     * Does it unless the service was registered after a time.
+     * Deregisters a service, unless it was registered after the given time.
      *
-     * @param nanos in this agent's monotonic time
-     * @return succeeds when it is on disk
+     * @param nanos a time on this agent's monotonic clock
+     * @return a reply that succeeds once the change is on disk
      */
     Reply<Done> deregister(String serviceId, long nanos);
 }

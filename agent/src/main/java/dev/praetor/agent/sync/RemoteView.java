@@ -27,9 +27,7 @@ final class RemoteView {
     private final Map<String, Set<String>> checkIdsByService = new HashMap<>();
 
     /**
-     * What was read.
-     *
-     * @param nodeInSync whether the node's own record is what the agent says
+     * @param nodeInSync whether the catalog's node entry matches the agent's
      */
     RemoteView(boolean nodeInSync, @Nullable List<NodeService> services, @Nullable List<HealthCheck> checks) {
         this.nodeInSync = nodeInSync;
@@ -68,7 +66,7 @@ final class RemoteView {
         return new RemoteView(nodeInSync, List.copyOf(services.values()), List.copyOf(checks.values()));
     }
 
-    /** Takes over what was written to the catalog. */
+    /** Applies a write that was made to the catalog. */
     void written(SyncStep step) {
         switch (step) {
             case SyncStep.PushNode() -> nodeInSync = true;
@@ -115,7 +113,7 @@ final class RemoteView {
         return ids.isEmpty() ? null : ids;
     }
 
-    /** Whether a node's record in the catalog says what this node says of itself, its place aside as in the catalog. */
+    /** Returns whether the catalog's node entry matches this node, ignoring locality as the catalog does. */
     static boolean sameNode(@Nullable Node remote, NodeIdentity local) {
         return remote != null
                 && remote.id().equals(local.id())

@@ -7,9 +7,10 @@ import dev.praetor.server.events.EventNames;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Hears that a service of this node was removed through the servers. Only they say which one: nobody can remove anything by gossip alone.
+ * Listens for gossip that one of this node's services was removed. Only the servers say which, so gossip alone cannot
+ * remove anything.
  *
- * @param heard runs on the pool's thread, so it must not block
+ * @param heard runs on the pool's thread and must not block
  */
 public record RemovalNews(String node, Runnable heard) implements PoolListener {
 

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes services out of this agent's registrations that somebody removed through the servers, and tells the servers once that is on disk. A service that was
- * registered anew since stays. Any thread.
+ * Deregisters services that were removed through the servers, and acknowledges each removal once it is on disk. A
+ * service that has been registered again is kept. Thread-safe.
  */
 final class RemovedServices {
 
@@ -24,10 +24,10 @@ final class RemovedServices {
     private final Deregistration deregistration;
 
     /**
-     * A removal that this agent was told of.
+     * A removal reported by the servers.
      *
-     * @param index tells it from a later one of the same service
-     * @param nanos when it was, in this agent's monotonic time, or a little earlier
+     * @param index distinguishes it from later removals of the same service
+     * @param nanos its time on this agent's monotonic clock, possibly slightly early
      */
     record Removed(String serviceId, long index, long nanos) {}
 
@@ -67,7 +67,7 @@ final class RemovedServices {
         log.atInfo().addKeyValue("service", removed.id()).log("Service was removed through the servers");
     }
 
-    /** The servers tell of the removal again with the next full synchronisation. */
+    /** On failure, the servers report the removal again in the next full sync. */
     private static void log(String id, Outcome<Nothing> answer) {
         if (answer instanceof Outcome.Failure<Nothing>(Throwable cause)) {
             log.atWarn()

@@ -6,7 +6,7 @@ import dev.praetor.gossip.UserEvent;
 import dev.praetor.server.events.EventNames;
 import dev.praetor.server.members.ServerMember;
 
-/** Says when calls that failed may succeed again: a server joined the pool of the datacenter, came back, or began to lead. */
+/** Signals that failed RPCs are worth retrying, because a server joined the LAN pool, recovered or became leader. */
 public final class ServerArrivals implements PoolListener {
 
     private final Runnable arrived;
@@ -16,7 +16,7 @@ public final class ServerArrivals implements PoolListener {
         this.arrived = arrived;
     }
 
-    /** A server that starts may show itself as one only later, by an update. */
+    /** A starting server may advertise its role later, in an update. */
     @Override
     public void member(MemberEvent event) {
         boolean appeared = event.kind() == MemberEvent.Kind.JOINED || event.kind() == MemberEvent.Kind.UPDATED;

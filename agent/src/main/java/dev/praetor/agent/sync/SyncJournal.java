@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the log what anti-entropy did, in Consul's words. Stateless.
+ * Logs anti-entropy activity with Consul's messages. Stateless.
  *
- * @param observer learns what servers refused
+ * @param observer notified when servers deny a request
  */
 record SyncJournal(String nodeId, AclObserver observer) {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    /** After a full comparison what is left alone shows at debug level. */
+    /** After a full sync, logs the entries that are already in sync at debug level. */
     void compared(SyncPlan plan, LocalSnapshot local) {
         if (!log.isDebugEnabled()) {
             return;
@@ -53,7 +53,10 @@ record SyncJournal(String nodeId, AclObserver observer) {
         };
     }
 
-    /** Whether a write settled the matter: it succeeded, or rights forbid it and trying again is no use until something changes (semantics.md 6.5). */
+    /**
+     * Logs a write and returns whether it is settled: it succeeded, or ACLs denied it and a retry is pointless
+     * (semantics.md 6.5).
+     */
     boolean written(SyncStep step, Outcome<Nothing> outcome) {
         return switch (outcome) {
             case Outcome.Success<Nothing> success -> {

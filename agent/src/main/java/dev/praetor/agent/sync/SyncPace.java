@@ -3,7 +3,7 @@ package dev.praetor.agent.sync;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** When to compare everything again (semantics.md 6.1 and 6.3). Pure but for the random numbers it is given. */
+/** Computes the delays between syncs (semantics.md 6.1 and 6.3). Pure apart from the given random generator. */
 final class SyncPace {
 
     private static final int UNSCALED_NODES = 128;
@@ -13,7 +13,7 @@ final class SyncPace {
 
     private SyncPace() {}
 
-    /** By how much the random part grows with the cluster: 1 up to 128 nodes, then one more with each doubling. */
+    /** Returns the jitter multiplier: 1 for up to 128 nodes, plus 1 for each doubling. */
     static int scale(int nodes) {
         if (nodes <= UNSCALED_NODES) {
             return 1;
@@ -29,7 +29,7 @@ final class SyncPace {
         return settings.interval().plus(upTo(settings.interval().multipliedBy(scale(nodes)), random));
     }
 
-    /** A first failure often passes at once: members had not yet heard that this agent is new, or a server was about to stop. */
+    /** A first failure is often transient: members have not yet heard of this agent, or a server is stopping. */
     static Duration untilFirstRetry(int nodes, RandomGenerator random) {
         return FIRST_RETRY.plus(untilServerAnswers(nodes, random));
     }
@@ -39,8 +39,8 @@ final class SyncPace {
     }
 
     /**
-     * How long to wait once there is a server to ask: at most 10 ms for each node, so that few come at once and many do not all come together, and never more
-     * than 3 s, scaled as above.
+     * Returns the jitter after a server becomes available: up to 10 ms per node, to avoid a thundering herd, and capped
+     * at 3 s times {@link #scale}.
      */
     static Duration untilServerAnswers(int nodes, RandomGenerator random) {
         Duration most = AFTER_SERVER.multipliedBy(scale(nodes));
@@ -48,7 +48,7 @@ final class SyncPace {
         return upTo(spread.compareTo(most) < 0 ? spread : most, random);
     }
 
-    /** Between half and one and a half of the interval. */
+    /** Returns 0.5 to 1.5 times the interval. */
     static Duration untilOutput(SyncSettings settings, RandomGenerator random) {
         Duration interval = settings.checkUpdateInterval();
         return interval.dividedBy(2).plus(upTo(interval, random));

@@ -14,24 +14,24 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What is to be written so that the catalog says of this node what the agent says (semantics.md section 6). Pure.
+ * The writes that bring the catalog in sync with the agent (semantics.md section 6). Pure.
  *
- * @param stages steps of one stage may run side by side; a stage begins when the one before succeeded
- * @param deferred checks of which nothing but the output differs: they may wait
+ * @param stages run in order, each after the previous succeeded; the steps of a stage may run in parallel
+ * @param deferred checks that differ only in output and may wait
  */
 record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
 
-    /** The servers' own service: no agent registers or removes it. */
+    /** The servers' own service, which agents never register or deregister. */
     private static final String SERVERS_SERVICE = "consul";
 
-    /** The check that the leader keeps by gossip. */
+    /** The check that the leader maintains from gossip. */
     private static final String GOSSIP_CHECK = "serfHealth";
 
     /**
-     * Questions that the plan depends on besides the two sides.
+     * Additional inputs to the plan.
      *
-     * @param mayWait whether a check whose output alone differs may wait
-     * @param isUnsure whether a service has to be written although the catalog seems to have it
+     * @param mayWait whether a check that differs only in output may be deferred
+     * @param isUnsure whether a service must be written even though it appears to be in sync
      */
     record Rules(Predicate<String> mayWait, Predicate<LocalService> isUnsure) {}
 
@@ -67,7 +67,7 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
         return new LocalChange(services, checks);
     }
 
-    /** Everything that either side has, for a comparison of all. */
+    /** Returns all local and remote IDs, for a full sync. */
     static LocalChange everything(LocalSnapshot local, RemoteView remote) {
         Set<String> services = new TreeSet<>(local.services().keySet());
         services.addAll(remote.serviceIds());
@@ -76,7 +76,7 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
         return new LocalChange(services, checks);
     }
 
-    /** Compares the two sides as far as a change goes; the rest is not looked at. */
+    /** Compares only the entries in {@code change}. */
     static SyncPlan of(LocalSnapshot local, RemoteView remote, LocalChange change, Rules rules) {
         return new Comparison(local, remote, rules).plan(change);
     }
@@ -87,7 +87,7 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
         private final LocalSnapshot local;
         private final RemoteView remote;
         private final Rules rules;
-        /** Checks that are to be written; those that go along with their service are taken out. */
+        /** The checks to write, excluding those written with their service. */
         private final Set<String> differing = new TreeSet<>();
 
         private final Set<String> deferred = new TreeSet<>();
@@ -152,7 +152,7 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
             return List.copyOf(along);
         }
 
-        /** Without a token of its own, it depends on the origin which of the agent's counts. */
+        /** Without an explicit token, the origin decides which agent token applies. */
         private static boolean hasSameToken(LocalCheck check, LocalService service) {
             return check.token().equals(service.token())
                     && (!check.token().isEmpty() || check.origin() == service.origin());
@@ -174,7 +174,7 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
             return written;
         }
 
-        /** The catalog removes checks together with their service; the servers' own ones are not ours to remove. */
+        /** The catalog removes checks with their service, and the agent must not remove the servers' own checks. */
         private boolean isToGo(HealthCheck check) {
             String service = check.serviceId();
             boolean goesWithService = remote.service(service) != null && local.service(service) == null;

@@ -3,11 +3,11 @@ package dev.praetor.agent.sync;
 import java.time.Duration;
 
 /**
- * The pace of anti-entropy (semantics.md 6.1 and 6.3).
+ * Anti-entropy intervals (semantics.md 6.1 and 6.3).
  *
- * @param interval between full comparisons, to which a random part is added; default one minute
- * @param retry after a failure, to which up to as much again is added; default 15 seconds
- * @param checkUpdateInterval about how long a change of nothing but output may wait; zero pushes it at once; default 5 minutes
+ * @param interval the time between full syncs, plus jitter; default one minute
+ * @param retry the delay after a failure, plus up to 100% jitter; default 15 seconds
+ * @param checkUpdateInterval roughly how long to defer output-only changes; zero to sync immediately; default 5 minutes
  */
 public record SyncSettings(Duration interval, Duration retry, Duration checkUpdateInterval) {
 

@@ -4,7 +4,7 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import java.util.List;
 
-/** One write to the catalog: something to add, to replace or to remove. */
+/** One catalog registration or deregistration. */
 sealed interface SyncStep {
 
     /** The node's own record. */

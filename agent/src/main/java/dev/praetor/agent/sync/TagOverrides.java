@@ -14,23 +14,23 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides whose tags count for services with {@code EnableTagOverride} (semantics.md 6.4). Tags that the agent changed go to the catalog. Once the catalog has
- * had them, other tags there were put there by somebody else, and the agent takes them over.
+ * Resolves tag conflicts for services with {@code EnableTagOverride} (semantics.md 6.4). Tags changed on the agent are
+ * synced to the catalog. After that, different tags in the catalog are an external override, which the agent adopts.
  *
  * <p>Owned by {@link AntiEntropy}, whose lock guards it.
  */
 final class TagOverrides {
 
-    /** By service ID the tags that the catalog has had. */
+    /** The synced tags by service ID. */
     private final Map<String, GivenTags> sent = new HashMap<>();
 
-    /** The same as they are persisted. */
+    /** The persisted form of the synced tags. */
     private final Map<String, SentTags> stored = new HashMap<>();
 
     /**
-     * Begins with what was persisted. Tags of which nothing is known count as sent: the catalog's win then, as in Consul.
+     * Restores the persisted state. Tags without a record are assumed synced, so the catalog wins, as in Consul.
      *
-     * @param local the services as they are defined now
+     * @param local the current service definitions
      */
     void restore(List<SentTags> persisted, LocalSnapshot local) {
         persisted.forEach(tags -> stored.put(tags.serviceId(), tags));
@@ -42,16 +42,16 @@ final class TagOverrides {
         }
     }
 
-    /** Whether the catalog is yet to be told the tags that the agent gave a service. */
+    /** Returns whether a service's defined tags still need to be synced. */
     @SuppressWarnings("ReferenceEquality") // one object for each change of the tags, see GivenTags
     boolean areUnsent(LocalService service) {
         return service.service().enableTagOverride() && sent.get(service.id()) != service.given();
     }
 
-    /** A service, and the same with the tags that somebody gave it in the catalog. */
+    /** A service before and after adopting the catalog's tags. */
     record Takeover(LocalService before, LocalService after) {}
 
-    /** Which services of the agent take other tags, now that the catalog was read. */
+    /** Returns the services that must adopt the catalog's tags. */
     List<Takeover> takeovers(LocalSnapshot local, RemoteView remote) {
         List<Takeover> takeovers = new ArrayList<>();
         for (LocalService service : local.services().values()) {
@@ -66,7 +66,7 @@ final class TagOverrides {
         return takeovers;
     }
 
-    /** Gives services their other tags, but for those that were registered anew since. */
+    /** Applies the catalog's tags, except to services that have been registered again since. */
     @SuppressWarnings("ReferenceEquality") // a service that did not change stays the same object
     static LocalSnapshot apply(List<Takeover> takeovers, LocalSnapshot local) {
         LocalSnapshot next = local;
@@ -78,7 +78,7 @@ final class TagOverrides {
         return next;
     }
 
-    /** Notes which tags the catalog has, now that it was read, and returns what is to be persisted. */
+    /** Records the catalog's tags after a read and returns the changes to persist. */
     List<StoreChange> read(LocalSnapshot local, RemoteView remote) {
         List<StoreChange> changes = new ArrayList<>();
         Set<String> gone = new HashSet<>(stored.keySet());
@@ -100,7 +100,7 @@ final class TagOverrides {
         return changes;
     }
 
-    /** Notes that the catalog has the tags that the agent gave a service, and returns what is to be persisted. */
+    /** Records that a service's tags were synced and returns the changes to persist. */
     List<StoreChange> sent(LocalService service) {
         if (!service.service().enableTagOverride()) {
             return List.of();

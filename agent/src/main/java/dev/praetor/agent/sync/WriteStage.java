@@ -6,7 +6,10 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the writes of one stage of a {@link SyncPlan}, up to 16 at a time, and says when all are done. State is guarded by this object's lock. */
+/**
+ * Runs the writes of one {@link SyncPlan} stage, up to 16 at a time, and reports completion. State is guarded by this
+ * object's lock.
+ */
 final class WriteStage {
 
     private static final int WRITES_AT_ONCE = 16;
@@ -29,7 +32,7 @@ final class WriteStage {
     /** Makes one write. */
     interface Writer {
 
-        /** Begins the write and tells once whether the matter is settled; if not, it is tried again later. */
+        /** Starts the write and reports once whether it is settled. Unsettled writes are retried later. */
         void write(SyncStep step, Consumer<Boolean> settled);
     }
 
@@ -39,7 +42,7 @@ final class WriteStage {
         this.end = end;
     }
 
-    /** Begins as many writes as may be under way. Replies that come at once do not nest: they have the loop go on. */
+    /** Starts writes up to the concurrency limit. Synchronous replies continue the loop instead of recursing. */
     void run() {
         synchronized (this) {
             runAgain = true;

@@ -1,4 +1,4 @@
-/** Writes the services and checks of this agent to the catalog whenever the two differ, which Consul calls anti-entropy. */
+/** Anti-entropy: syncs the agent's services and checks to the catalog. */
 @NullMarked
 package dev.praetor.agent.sync;
 

@@ -4,7 +4,7 @@ import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
 
-/** The metrics {@code acl.*} that every agent has (metrics.md section 2). Any thread. */
+/** The {@code acl.*} metrics of every agent (metrics.md section 2). Thread-safe. */
 public final class AclTelemetry implements AclObserver {
 
     private final Metrics metrics;

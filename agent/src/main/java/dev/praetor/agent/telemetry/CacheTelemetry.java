@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.IntSupplier;
 
 /**
- * The agent's cache: metrics {@code cache.entries_count} and, for each type, {@code hit} and {@code miss_new}; each a second time with the doubled prefix that
- * Consul has (metrics.md section 1.1). Any thread; the map is not changed after construction.
+ * Agent cache metrics: {@code cache.entries_count}, and {@code hit} and {@code miss_new} per type. Each is also emitted
+ * with Consul's doubled prefix (metrics.md section 1.1). Thread-safe; the maps do not change after construction.
  */
 public final class CacheTelemetry implements CacheObserver {
 
@@ -45,7 +45,7 @@ public final class CacheTelemetry implements CacheObserver {
         });
     }
 
-    /** Has the number of entries shown. */
+    /** Registers the gauges for the entry count. */
     public void entries(IntSupplier size) {
         Gauge once = metrics.gauge("cache.entries_count");
         Gauge again = metrics.gauge("consul.cache.entries_count");

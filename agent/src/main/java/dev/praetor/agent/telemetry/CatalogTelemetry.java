@@ -10,7 +10,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which services are asked for, and not found: metrics {@code catalog.service.*}, {@code health.connect.*} and so on (metrics.md section 2). Any thread. */
+/**
+ * Counts service queries and misses, such as {@code catalog.service.*} and {@code health.connect.*} (metrics.md section
+ * 2). Thread-safe.
+ */
 final class CatalogTelemetry {
 
     private final NamedMetrics metrics;
@@ -19,15 +22,15 @@ final class CatalogTelemetry {
         this.metrics = metrics.named();
     }
 
-    /** Whether answers to a request are to be counted here. */
+    /** Returns whether a request is a service query. */
     static boolean isAboutServices(Object request) {
         return request instanceof ServiceSpecificRequest;
     }
 
     /**
-     * Counts an answered call when it asked for a service.
+     * Counts a completed service query.
      *
-     * @param method its name
+     * @param method the RPC method name
      */
     void answered(String method, Object request, Object result) {
         if (!(request instanceof ServiceSpecificRequest asked)) {

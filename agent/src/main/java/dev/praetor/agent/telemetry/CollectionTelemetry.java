@@ -7,8 +7,9 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * Garbage collections: metrics {@code runtime.total_gc_runs}, {@code runtime.total_gc_pause_ns} and {@code runtime.gc_pause_ns}. The JVM tells sums only, so
- * collections since the last look share their pause evenly. Used by the thread that collects.
+ * GC metrics: {@code runtime.total_gc_runs}, {@code runtime.total_gc_pause_ns} and {@code runtime.gc_pause_ns}. The JVM
+ * reports only totals, so pause time is split evenly among the collections since the last sample. Used by the collector
+ * thread.
  */
 final class CollectionTelemetry {
 

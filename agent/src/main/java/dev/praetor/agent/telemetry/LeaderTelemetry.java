@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a leader's duties take, in milliseconds, and how copying from the primary datacenter goes: {@code leader.*}, {@code session_ttl.invalidate},
+ * Leader task timings in milliseconds, and replication status: {@code leader.*}, {@code session_ttl.invalidate} and
  * {@code raft.barrier} (metrics.md section 2). Thread-safe.
  */
 public final class LeaderTelemetry implements LeaderObserver {

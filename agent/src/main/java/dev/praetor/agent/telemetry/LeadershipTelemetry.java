@@ -6,8 +6,8 @@ import dev.praetor.consensus.Leadership;
 import java.util.function.Consumer;
 
 /**
- * Counts how often this server became a leader, a follower or one without a leader: metrics {@code raft.state.*} (metrics.md section 2). Told of one change at a
- * time.
+ * Counts transitions to leader, follower and candidate in {@code raft.state.*} (metrics.md section 2). Never called
+ * concurrently.
  */
 public final class LeadershipTelemetry implements Consumer<Leadership> {
 

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the log of a server does: metrics {@code raft.apply}, {@code raft.commitTime}, {@code raft.commitNumLogs}, {@code raft.fsm.apply},
- * {@code raft.thread.fsm.saturation}, those of restores by a user, and {@code fsm.*} (metrics.md section 2). Owned by the apply thread.
+ * Raft apply metrics: {@code raft.apply}, {@code raft.commitTime}, {@code raft.commitNumLogs}, {@code raft.fsm.apply},
+ * {@code raft.thread.fsm.saturation}, user restores and {@code fsm.*} (metrics.md section 2). Owned by the apply
+ * thread.
  */
 public final class LogTelemetry implements LogObserver {
 
@@ -63,7 +64,7 @@ public final class LogTelemetry implements LogObserver {
         }
     }
 
-    /** A restore by a user begins with its first step and ends with its last. */
+    /** Times a user restore from its first command to its last. */
     private void restored(RestoreRequest step) {
         switch (step.op()) {
             case RestoreRequest.BEGIN -> restoreBegan = System.nanoTime();
@@ -72,7 +73,7 @@ public final class LogTelemetry implements LogObserver {
                 restoreTime.addSince(restoreBegan);
             }
             default -> {
-                // Lies in between.
+                // An intermediate step.
             }
         }
     }
@@ -93,7 +94,7 @@ public final class LogTelemetry implements LogObserver {
         batchNanos = 0;
     }
 
-    /** The part of its time that the apply thread worked, told once a second at most. */
+    /** Reports the apply thread's utilization, at most once a second. */
     private void saturate() {
         busyNanos += batchNanos;
         long now = System.nanoTime();
@@ -106,7 +107,7 @@ public final class LogTelemetry implements LogObserver {
         reportedNanos = now;
     }
 
-    /** Operations are checked before they enter the log, so there are few. */
+    /** Operations are validated before they enter the log, so the label's cardinality is low. */
     private static String operation(Command command) {
         String operation = command.type().operation(command.request());
         return operation == null ? "" : operation;

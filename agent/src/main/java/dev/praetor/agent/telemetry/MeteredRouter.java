@@ -11,7 +11,10 @@ import dev.praetor.server.route.Router;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts the calls of this agent to its servers: metrics {@code client.*} (metrics.md). Any thread; the map is not changed after construction. */
+/**
+ * Counts the agent's RPCs to its servers in {@code client.*} (metrics.md). Thread-safe; the map does not change after
+ * construction.
+ */
 public final class MeteredRouter implements Router {
 
     private final Router router;
@@ -21,11 +24,7 @@ public final class MeteredRouter implements Router {
     /** A call that has counters of its own. */
     private record Api(Sample calls, Sample successes) {}
 
-    /**
-     * Makes it.
-     *
-     * @param nodeName of this agent
-     */
+    /** Creates a router whose metrics are labeled with this agent's node name. */
     public MeteredRouter(Router router, Metrics metrics, String nodeName) {
         this.router = router;
         Label node = new Label("node", nodeName);

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Counts the calls that this agent's own server gets from the agent, and times writes: metrics {@code rpc.*}, {@code kvs.apply} and so on (metrics.md). Any
- * thread; the map is not changed after construction.
+ * Counts the agent's RPCs to its in-process server and times writes: {@code rpc.*}, {@code kvs.apply} and others
+ * (metrics.md). Thread-safe; the map does not change after construction.
  */
 public final class MeteredServer implements Router {
 

@@ -5,7 +5,10 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.consensus.RaftObserver;
 
-/** What a durable log does, times in milliseconds: the metrics {@code raft.*} that are about disks, snapshots and elections (metrics.md section 2). Thread-safe. */
+/**
+ * The {@code raft.*} metrics for storage, snapshots and elections, with times in milliseconds (metrics.md section 2).
+ * Thread-safe.
+ */
 final class RaftTelemetry implements RaftObserver {
 
     private final Sample appends;

@@ -4,7 +4,10 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.rpc.RpcObserver;
 
-/** What comes in at the server port: metrics {@code rpc.accept_conn}, {@code rpc.raft_handoff}, {@code rpc.request}, {@code rpc.request_error} (metrics.md). */
+/**
+ * Server port metrics: {@code rpc.accept_conn}, {@code rpc.raft_handoff}, {@code rpc.request} and
+ * {@code rpc.request_error} (metrics.md).
+ */
 public final class RpcTelemetry implements RpcObserver {
 
     private final Sample accepted;

@@ -5,9 +5,9 @@ import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 
 /**
- * Gauges of the process. Names are Consul's; what Go counts and Java does not has the nearest figure: {@code sys_bytes} is the heap taken from the system,
- * {@code num_goroutines} the number of threads. Java counts no objects. Collections of garbage are looked at only once somebody looks at metrics: the JVM
- * takes megabytes for the beans that tell of them. Used by the thread that collects.
+ * Process gauges with Consul's names, mapped to the closest JVM value: {@code sys_bytes} is the committed heap and
+ * {@code num_goroutines} the thread count. There are no object counts. GC metrics are collected only once metrics are
+ * being read, because their beans cost several megabytes. Used by the collector thread.
  */
 public final class RuntimeTelemetry implements Runnable {
 

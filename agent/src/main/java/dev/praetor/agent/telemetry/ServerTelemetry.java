@@ -13,7 +13,7 @@ import dev.praetor.server.autopilot.Overview;
 import dev.praetor.server.members.ServerMember;
 import java.util.List;
 
-/** Gauges of this agent's server, its log and its state (metrics.md section 2). Used by the thread that collects. */
+/** Server, Raft and state store gauges (metrics.md section 2). Used by the collector thread. */
 public final class ServerTelemetry implements Runnable {
 
     private final Pool lan;
@@ -33,7 +33,7 @@ public final class ServerTelemetry implements Runnable {
     /**
      * Registers the gauges.
      *
-     * @param lan has the members
+     * @param lan supplies the members
      */
     public ServerTelemetry(Metrics metrics, String datacenter, Pool lan, ServerNode server) {
         this.lan = lan;

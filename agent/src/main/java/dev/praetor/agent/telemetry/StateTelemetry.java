@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How much the replicated state holds: metrics {@code state.*} (metrics.md section 2). Used by the thread that collects. */
+/** The {@code state.*} gauges for the size of the state store (metrics.md section 2). Used by the collector thread. */
 final class StateTelemetry {
 
     private static final List<String> KINDS = List.of(
@@ -25,7 +25,7 @@ final class StateTelemetry {
     private final Gauge billable;
     private final Gauge keys;
     private final Map<String, Gauge> meshInstances = new HashMap<>();
-    /** What was counted last: instances are visited again only when one changed. */
+    /** The services table's last change when it was counted. Instances are recounted only after a change. */
     private long countedChange = -1;
 
     private int billableCount;

@@ -1,4 +1,4 @@
-/** What this agent measures of itself (metrics.md section 2). */
+/** The agent's metrics (metrics.md section 2). */
 @NullMarked
 package dev.praetor.agent.telemetry;
 

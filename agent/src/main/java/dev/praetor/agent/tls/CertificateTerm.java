@@ -10,24 +10,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Until when a configured file of certificates can be used, and what to say as that time comes near. Pure.
+ * The expiry of a configured certificate file, and the warning to log as it approaches. Pure.
  *
- * @param setting the key that names the file: {@code cert_file}, {@code ca_file} or {@code ca_path}
- * @param file a file, or a folder of them
- * @param end the last moment at which it can be used
+ * @param setting {@code cert_file}, {@code ca_file} or {@code ca_path}
+ * @param file a file or directory
+ * @param end the last valid instant
  */
 public record CertificateTerm(String setting, String file, Instant end) {
 
-    /** How long before the end warnings begin. */
+    /** How long before expiry warnings start. */
     static final Duration NOTICE = Duration.ofDays(30);
 
-    /** Of the agent's own certificate and those between it and an authority: all of them are needed. */
+    /** Returns the earliest expiry in a chain, because all its certificates are needed. */
     public static CertificateTerm ofChain(String file, List<X509Certificate> chain) {
         return new CertificateTerm(
                 "cert_file", file, ends(chain).min(Comparator.naturalOrder()).orElse(Instant.MAX));
     }
 
-    /** Of authorities: files keep old ones beside those that replace them, so the last one to expire counts. */
+    /** Returns the latest expiry among CAs, because CA files keep old certificates next to their replacements. */
     public static CertificateTerm ofAuthorities(String setting, String file, List<X509Certificate> authorities) {
         return new CertificateTerm(
                 setting, file, ends(authorities).max(Comparator.naturalOrder()).orElse(Instant.MAX));
@@ -37,12 +37,11 @@ public record CertificateTerm(String setting, String file, Instant end) {
         return certificates.stream().map(each -> each.getNotAfter().toInstant());
     }
 
-    /** Whether it cannot be used any more. */
     boolean isExpired(Instant now) {
         return now.isAfter(end);
     }
 
-    /** What its owner has to be told at a time; {@code null} when there is time left. */
+    /** Returns the warning to log, or {@code null} if expiry is not near. */
     @Nullable
     String notice(Instant now) {
         if (!now.isAfter(end.minus(NOTICE))) {

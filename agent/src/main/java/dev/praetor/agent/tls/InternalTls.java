@@ -23,12 +23,12 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS of the server port in both directions, with the certificates that were read at one time ({@code tls.internal_rpc} over {@code tls.defaults}). Immutable;
- * any thread.
+ * TLS for incoming and outgoing RPC, with one set of loaded certificates ({@code tls.internal_rpc} over
+ * {@code tls.defaults}). Immutable.
  *
- * <p>Rules of {@code verify_server_hostname}: servers that are called must have a certificate for {@code server.<datacenter>.<domain>}, and so must whoever speaks
- * Raft. For that clients are asked for certificates even without {@code verify_incoming}, and may show any or none for everything but Raft; Consul looks at
- * them with {@code verify_incoming} only.
+ * <p>With {@code verify_server_hostname}, dialed servers and Raft peers must have a certificate for
+ * {@code server.<datacenter>.<domain>}. Client certificates are therefore requested even without
+ * {@code verify_incoming}, but are then required only for Raft. Consul checks them only with {@code verify_incoming}.
  */
 public final class InternalTls implements TransportSecurity {
 
@@ -38,18 +38,21 @@ public final class InternalTls implements TransportSecurity {
     private final String domain;
     private final boolean offered;
 
-    /** Believes no client but those of its authorities; {@code null} without a certificate. */
+    /** Trusts only clients signed by the configured CAs; {@code null} without a certificate. */
     private final @Nullable TlsEngines strict;
 
-    /** Believes every client; {@code null} without a certificate. */
+    /** Trusts any client; {@code null} without a certificate. */
     private final @Nullable TlsEngines lenient;
 
-    /** What connections to servers speak; {@code null} where they do not speak TLS, as making it takes a tenth of a start. */
+    /**
+     * For outgoing connections; {@code null} if they are plaintext, because creating it takes a tenth of the startup
+     * time.
+     */
     private final @Nullable TlsEngines outgoing;
 
     private final ClientTrust clients;
 
-    /** Of the certificate that is shown; {@code null} for nothing. */
+    /** The expiry of this agent's certificate; {@code null} without one. */
     private final @Nullable CertificateTerm term;
 
     private InternalTls(
@@ -74,11 +77,11 @@ public final class InternalTls implements TransportSecurity {
     }
 
     /**
-     * Makes it.
+     * Creates the RPC TLS configuration.
      *
-     * @param identity what is shown to both sides; {@code null} for nothing
-     * @param authorities whose certificates are believed
-     * @param domain of DNS, without dots at its ends
+     * @param identity the client and server certificate, or {@code null}
+     * @param authorities the trusted CAs
+     * @param domain the DNS domain, without leading or trailing dots
      */
     public static InternalTls of(
             TlsConfig config,
@@ -101,7 +104,7 @@ public final class InternalTls implements TransportSecurity {
         return TlsEngines.judging(identity, trust, config.minimumVersion().protocolsFromHere(), config.cipherSuites());
     }
 
-    /** Whether there is a certificate, which servers tell others by their tag {@code use_tls}. */
+    /** Returns whether there is a certificate, which servers advertise with the {@code use_tls} tag. */
     public boolean hasCertificate() {
         return strict != null;
     }
@@ -158,7 +161,7 @@ public final class InternalTls implements TransportSecurity {
         return outgoing.client(serverName.isEmpty() ? server.address().getHostString() : serverName, port, false);
     }
 
-    /** The other side only says that it refuses the certificate; that it has expired is known here. */
+    /** Explains a handshake failure. The peer only reports a bad certificate, so this says if it has expired. */
     @Override
     public String reason(SSLException failure) {
         String reason = TlsFailure.text(failure);

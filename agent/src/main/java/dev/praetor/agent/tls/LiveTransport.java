@@ -8,12 +8,14 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of the server port as they are now: what a reload reads holds from the next connection on, and those that are open stay. Any thread. */
+/** Delegates to the current RPC TLS configuration. A reload affects only new connections. Thread-safe. */
 public final class LiveTransport implements TransportSecurity {
 
     private final Supplier<? extends TransportSecurity> current;
 
-    /** @param current asked at each connection; answers at once */
+    /**
+     * @param current called for each connection; must not block
+     */
     public LiveTransport(Supplier<? extends TransportSecurity> current) {
         this.current = current;
     }

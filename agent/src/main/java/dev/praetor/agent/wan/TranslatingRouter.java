@@ -10,10 +10,10 @@ import dev.praetor.server.route.Router;
 import java.util.function.BooleanSupplier;
 
 /**
- * Shows clients of the HTTP API the addresses by which they reach nodes and instances of other datacenters, when {@code translate_wan_addrs} says so. Any thread.
+ * Applies {@code translate_wan_addrs} to HTTP API responses about other datacenters. Thread-safe.
  *
- * @param datacenter of this agent, whose addresses stay as they are
- * @param isOn asked at every call; a reload may change it
+ * @param datacenter the local datacenter, whose addresses are not translated
+ * @param isOn called for each request, because the setting is reloadable
  */
 public record TranslatingRouter(Router router, String datacenter, BooleanSupplier isOn) implements Router {
 
@@ -23,9 +23,9 @@ public record TranslatingRouter(Router router, String datacenter, BooleanSupplie
         return isOn.getAsBoolean() ? reply.map(answer -> translated(method, request, answer)) : reply;
     }
 
-    /** An answer as clients are shown it; for those that come from the agent's cache too. */
+    /** Translates a response, which may come from the agent cache. */
     public <Q, R> Answer<R> translated(Method<Q, R> method, Q request, Answer<R> answer) {
-        // A prepared query may have gone on to a datacenter that the request does not name.
+        // A prepared query may have failed over to another datacenter.
         String from = answer.value() instanceof PreparedQueryExecuteResponse found
                 ? found.datacenter()
                 : method.routing().datacenter().apply(request);

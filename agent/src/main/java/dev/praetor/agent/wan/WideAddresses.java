@@ -23,13 +23,13 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the addresses in answers about another datacenter by those that count between datacenters ({@code translate_wan_addrs}). Pure. */
+/** Translates addresses in other datacenters to WAN addresses ({@code translate_wan_addrs}). Pure. */
 public final class WideAddresses {
 
     private WideAddresses() {}
 
-    /** The same answer with other addresses; one without any as it is. */
-    @SuppressWarnings("unchecked") // each answer is replaced by one of its own type
+    /** Returns a translated response, or the same response if it has no addresses. */
+    @SuppressWarnings("unchecked") // each branch preserves the response type
     static <R> R in(R answer) {
         return (R)
                 switch (answer) {
@@ -81,7 +81,10 @@ public final class WideAddresses {
                 instance.checks());
     }
 
-    /** A node of another datacenter for answers by DNS, which choose among tags by the type of the question: those hold what counts between datacenters. */
+    /**
+     * Translates a remote node for DNS. DNS selects a LAN tagged address by query type, so those tags are set to the
+     * WAN addresses.
+     */
     public static Node forNames(Node node) {
         WideTags wide = ofNode(node.taggedAddresses(), node.address());
         Map<String, String> tagged = new LinkedHashMap<>();
@@ -90,7 +93,7 @@ public final class WideAddresses {
         return NodeBuilder.from(node).taggedAddresses(tagged).build();
     }
 
-    /** The same for an instance. */
+    /** Translates a remote service instance for DNS. */
     public static CheckServiceNode forNames(CheckServiceNode instance) {
         return new CheckServiceNode(
                 orNull(instance.node(), WideAddresses::forNames),

@@ -4,11 +4,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which addresses count for something in another datacenter: those with a tag for the wide network, else those for its own (semantics.md 4.10). Pure.
+ * The addresses to use from another datacenter: the WAN tagged addresses, or else the LAN addresses (semantics.md
+ * 4.10). Pure.
  *
- * @param six the one tagged as IPv6, {@code null} for none
- * @param four the one tagged as IPv4, {@code null} for none
- * @param plain the one without a version
+ * @param six the IPv6 tagged address, or {@code null}
+ * @param four the IPv4 tagged address, or {@code null}
+ * @param plain the address without an IP version tag
  */
 record WideTags(@Nullable String six, @Nullable String four, String plain) {
 
@@ -17,10 +18,10 @@ record WideTags(@Nullable String six, @Nullable String four, String plain) {
     static final String WAN = "wan";
 
     /**
-     * Chooses among tagged addresses.
+     * Selects among tagged addresses.
      *
-     * @param tagged the address with a tag, {@code null} for none
-     * @param address the one without a tag
+     * @param tagged returns the address for a tag, or {@code null}
+     * @param address the untagged address
      */
     static WideTags of(Function<String, @Nullable String> tagged, String address) {
         String plain = tagged.apply(WAN);
@@ -30,13 +31,13 @@ record WideTags(@Nullable String six, @Nullable String four, String plain) {
                 plain == null ? address : plain);
     }
 
-    /** A tag counts as soon as it is there; an empty address is none in the end. */
+    /** A WAN tag wins even if it is empty, in which case there is no address. */
     private static @Nullable String either(@Nullable String wide, @Nullable String local) {
         String chosen = wide == null ? local : wide;
         return chosen == null || chosen.isEmpty() ? null : chosen;
     }
 
-    /** The one that clients of the HTTP API are shown. */
+    /** Returns the address for HTTP API responses. */
     String first() {
         if (six != null) {
             return six;

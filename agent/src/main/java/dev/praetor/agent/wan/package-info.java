@@ -1,4 +1,4 @@
-/** How nodes and instances of other datacenters are reached from this one. */
+/** WAN address translation for nodes and services in other datacenters. */
 @NullMarked
 package dev.praetor.agent.wan;
 

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The watches of the agent's configuration while they run, each on a virtual thread. A handler that runs when its watch is stopped is left to end by itself,
- * as Consul leaves it. State is guarded by this object's lock.
+ * Runs the configured watches, each on a virtual thread. As in Consul, a running handler may finish after its watch
+ * stops. State is guarded by this object's lock.
  */
 public final class AgentWatches implements AutoCloseable {
 
@@ -29,9 +29,9 @@ public final class AgentWatches implements AutoCloseable {
     private boolean closed;
 
     /**
-     * None run yet.
+     * Creates an instance without watches.
      *
-     * @param defaultToken for watches without a token of their own; may be empty
+     * @param defaultToken for watches without a token; may be empty
      */
     public AgentWatches(InternalCalls calls, Supplier<String> defaultToken, Timers timers) {
         this.source = new LocalSource(calls, defaultToken);
@@ -39,7 +39,10 @@ public final class AgentWatches implements AutoCloseable {
         this.caller = new HttpCaller(timers, ProxySettings.of(environment));
     }
 
-    /** Stops what runs and starts these instead: at start and at each reload. Each handler is told the present state at once. */
+    /**
+     * Replaces the running watches, at startup and on reload. Each handler is invoked immediately with the current
+     * state.
+     */
     public synchronized void replace(List<ConfiguredWatch> watches) {
         running.forEach(Thread::interrupt);
         if (closed) {
@@ -56,13 +59,13 @@ public final class AgentWatches implements AutoCloseable {
         try {
             new WatchLoop(watch.plan(), source, handler(watch)).run();
         } catch (InterruptedException stopped) {
-            // replaced by another configuration, or the agent ends
+            // Stopped by a reload or shutdown.
         }
     }
 
     private WatchLoop.Handler handler(ConfiguredWatch watch) {
         String type = watch.plan().question().type();
-        // The hash that agent_service waits for is no index: its handlers are given 0.
+        // agent_service blocks on a hash instead of an index, so its handlers get 0.
         boolean indexed = !watch.plan().question().waitsForHash();
         HttpHandlerSettings settings = watch.http();
         HttpHandler http = settings == null ? null : new HttpHandler(settings, caller);
@@ -102,7 +105,7 @@ public final class AgentWatches implements AutoCloseable {
         return new ScriptHandler(arguments, arguments);
     }
 
-    /** Stops all; none is started any more. */
+    /** Stops all watches permanently. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch of the agent's configuration: exactly one of the handlers is there.
+ * A configured watch, with exactly one handler.
  *
- * @param script a command for the shell, the old {@code handler}
- * @param arguments a program with its arguments, {@code args}; may be empty, in which case nothing can be started
+ * @param script a shell command, from the deprecated {@code handler}
+ * @param arguments a program and its arguments, from {@code args}; nothing runs if it is empty
  */
 public record ConfiguredWatch(
         WatchPlan plan,
@@ -25,15 +25,15 @@ public record ConfiguredWatch(
                     + " See https://developer.hashicorp.com/docs/agent/watches";
 
     /**
-     * Reads one entry of {@code watches}. Pure: the same rules at start, at reload and where a configuration is only looked at.
+     * Parses one entry of {@code watches}. Pure; used at startup, on reload and for validation.
      *
-     * @param given as decoded from the file: texts, booleans, numbers, lists and maps
-     * @param warnings takes what the log is to say
-     * @throws WatchException with the text that Consul ends its start with
+     * @param given the decoded strings, booleans, numbers, lists and maps
+     * @param warnings receives warnings to log
+     * @throws WatchException with Consul's startup error
      */
     public static ConfiguredWatch parse(Map<String, ?> given, Consumer<String> warnings) throws WatchException {
         WatchParameters parameters = new WatchParameters(given);
-        // Consul reads configuration through HCL, where a list of one and its item are the same.
+        // Consul decodes through HCL, where a single-element list equals its element.
         parameters
                 .remaining()
                 .replaceAll(

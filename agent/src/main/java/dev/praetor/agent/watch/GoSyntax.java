@@ -9,7 +9,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Free-form values as Go's {@code %#v} prints them, which is how Consul shows the parameters of a wrong watch. */
+/** Formats free-form values like Go's {@code %#v}, which Consul uses for the parameters of an invalid watch. */
 final class GoSyntax {
 
     /** From this power of ten on Go prints the shortest form of a number with an exponent. */
@@ -32,7 +32,7 @@ final class GoSyntax {
         };
     }
 
-    /** A value as {@code %s} prints it: anything but a text says what it is. */
+    /** Formats a value like Go's {@code %s}, which shows the type of non-strings. */
     static String text(@Nullable Object value) {
         return switch (value) {
             case null -> "%!s(<nil>)";

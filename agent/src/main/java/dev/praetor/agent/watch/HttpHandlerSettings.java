@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The web address that a watch calls, {@code http_handler_config}.
+ * A watch's {@code http_handler_config}.
  *
  * @param path the URL
- * @param timeout how long one call may take, 10 s unless given
- * @param header further headers
- * @param tlsSkipVerify whether any certificate is believed
+ * @param timeout the request timeout; default 10 s
+ * @param header additional headers
+ * @param tlsSkipVerify whether to accept any certificate
  */
 public record HttpHandlerSettings(
         String path, String method, Duration timeout, Map<String, List<String>> header, boolean tlsSkipVerify) {

@@ -10,16 +10,14 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Supplier;
 
-/** Asks this process's own agent, without going through its HTTP port. Thread-safe. */
+/** Queries this agent in process, bypassing its HTTP port. Thread-safe. */
 final class LocalSource implements WatchSource {
 
     private final InternalCalls calls;
     private final Supplier<String> defaultToken;
 
     /**
-     * Asks through these calls.
-     *
-     * @param defaultToken for plans without a token of their own; may be empty
+     * @param defaultToken for plans without a token; may be empty
      */
     LocalSource(InternalCalls calls, Supplier<String> defaultToken) {
         this.calls = calls;

@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the program of a watch with each result on its standard input, and logs what it printed. The next result waits until the program has ended. Blocks;
- * owned by the watch's thread.
+ * Runs a watch's program with each result on standard input and logs its output. The next result waits until the
+ * program exits. Blocks; owned by the watch's thread.
  */
 final class ScriptHandler {
 
-    /** How many bytes of what a handler printed are logged. */
+    /** The maximum handler output that is logged, in bytes. */
     static final int OUTPUT_MAXIMUM = 4 * 1024;
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -26,17 +26,18 @@ final class ScriptHandler {
     private final List<String> command;
 
     /**
-     * Runs this command.
-     *
-     * @param shown what the log names: the shell's command line, or the program with its arguments
-     * @param command may be empty: nothing is run then
+     * @param shown the command as it appears in the log
+     * @param command nothing runs if it is empty
      */
     ScriptHandler(Object shown, List<String> command) {
         this.shown = shown;
         this.command = command;
     }
 
-    /** Returns when the program has ended. When this thread is interrupted the program goes on, and its output is logged all the same. */
+    /**
+     * Runs the program and waits for it. If this thread is interrupted, the program continues and its output is still
+     * logged.
+     */
     void tell(String index, byte[] result) throws InterruptedException {
         Thread.ofVirtual().name("watch-handler").start(() -> run(index, result)).join();
     }

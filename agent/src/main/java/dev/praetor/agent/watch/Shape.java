@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON form of one Go type of Consul's API client. Consul's handlers get an answer as that client has decoded and encoded it, not as the agent sent it. So the
- * order of fields, which are left out when empty, and which are {@code null} follow the client's structs. A value of the wrong type counts as absent. Immutable.
+ * The JSON encoding of a type in Consul's Go client. Consul's handlers get responses re-encoded by that client, so
+ * field order, {@code omitempty} and nulls follow its structs. A value of the wrong type is treated as absent.
+ * Immutable.
  */
 sealed interface Shape {
 
@@ -95,7 +96,7 @@ sealed interface Shape {
         }
     }
 
-    /** Whatever was given. */
+    /** A free-form value. */
     record Free() implements Shape {
 
         @Override
@@ -149,7 +150,7 @@ sealed interface Shape {
         }
     }
 
-    /** A map by text, sorted. */
+    /** A map with sorted string keys. */
     record Entries(Shape item) implements Shape {
 
         @Override

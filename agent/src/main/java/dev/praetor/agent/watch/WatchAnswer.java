@@ -1,9 +1,9 @@
 package dev.praetor.agent.watch;
 
 /**
- * What the HTTP API answered to a watch's question.
+ * The HTTP API's response to a watch query.
  *
- * @param index the header {@code X-Consul-Index}, empty without one
- * @param hash the header {@code X-Consul-ContentHash}, empty without one
+ * @param index the {@code X-Consul-Index} header, or empty
+ * @param hash the {@code X-Consul-ContentHash} header, or empty
  */
 public record WatchAnswer(int status, String index, String hash, byte[] body) {}

@@ -1,6 +1,6 @@
 package dev.praetor.agent.watch;
 
-/** A watch that is not allowed, in Consul's words. */
+/** A watch is invalid. The message matches Consul's. */
 public final class WatchException extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -17,7 +17,7 @@ import dev.praetor.model.wire.JsonWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the handler of a type of watch is told: the result as Consul's API client for Go has it. */
+/** The result format of each watch type, matching Consul's Go client. */
 public enum WatchForm {
     KEY,
     KEYS,
@@ -226,9 +226,9 @@ public enum WatchForm {
     }
 
     /**
-     * A result as compact JSON.
+     * Renders a result as compact JSON.
      *
-     * @param answer the parsed answer of the HTTP API; {@code null} when there is nothing
+     * @param answer the parsed HTTP response, or {@code null} if there is no result
      */
     byte[] render(@Nullable Object answer) {
         if (answer == null) {

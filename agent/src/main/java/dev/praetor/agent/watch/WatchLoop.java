@@ -3,10 +3,13 @@ package dev.praetor.agent.watch;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Runs a watch on the calling thread: asks, tells the handler of changes and waits after failures, until the thread is interrupted or the handler ends the watch. */
+/**
+ * Runs a watch on the calling thread. Queries, invokes the handler on changes and backs off after failures, until
+ * interrupted or stopped by the handler.
+ */
 public final class WatchLoop {
 
-    /** Who is told. Called on the thread of the loop. */
+    /** Receives results and errors on the loop's thread. */
     public interface Handler {
 
         /**
@@ -18,7 +21,7 @@ public final class WatchLoop {
          */
         boolean changed(String index, byte[] result) throws InterruptedException;
 
-        /** Hears why asking failed, and how long the watch pauses. */
+        /** Reports a failed query and the delay before the retry. */
         void failed(String error, Duration pause);
     }
 
@@ -40,13 +43,13 @@ public final class WatchLoop {
             try {
                 goesOn = step(ask(progress));
             } catch (RuntimeException | Error cause) {
-                // Whatever went wrong, the watch is asked again: nobody else would tell its handler of later changes.
+                // Retry after any failure, or the handler would miss all later changes.
                 goesOn = step(progress.failed(cause.toString()));
             }
         }
     }
 
-    /** Does what is to be done next; whether the watch goes on. */
+    /** Performs a step and returns whether the watch continues. */
     private boolean step(WatchProgress.Step step) throws InterruptedException {
         return switch (step) {
             case WatchProgress.Step.Tell tell -> handler.changed(tell.index(), tell.result());

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of a watch while they are read. Reading one removes it, so that those that remain in the end are unknown ones. Values are texts, booleans,
- * numbers, lists and maps. Used by one thread.
+ * Watch parameters during parsing. Reading a parameter removes it, so any that remain are unknown. Values are strings,
+ * booleans, numbers, lists and maps. Not thread-safe.
  */
 final class WatchParameters {
 
@@ -22,7 +22,7 @@ final class WatchParameters {
         return remaining.containsKey(name);
     }
 
-    /** A text, empty when it is not given. */
+    /** Returns a string, or an empty string if absent. */
     String text(String name) throws WatchException {
         if (!has(name)) {
             return "";
@@ -34,7 +34,7 @@ final class WatchParameters {
         throw new WatchException("Expecting " + name + " to be a string");
     }
 
-    /** A switch, off when it is not given. */
+    /** Returns a boolean, or false if absent. */
     boolean flag(String name) throws WatchException {
         if (!has(name)) {
             return false;
@@ -46,7 +46,7 @@ final class WatchParameters {
         throw new WatchException("Expecting " + name + " to be a boolean");
     }
 
-    /** One text or several. */
+    /** Returns a string or a list of strings as a list. */
     List<String> texts(String name) throws WatchException {
         if (!has(name)) {
             return List.of();
@@ -70,13 +70,13 @@ final class WatchParameters {
         return texts;
     }
 
-    /** Whatever was given, without taking it. */
+    /** Returns a raw value without removing it. */
     @Nullable
     Object peek(String name) {
         return remaining.get(name);
     }
 
-    /** Whatever was given. */
+    /** Removes and returns a raw value. */
     @Nullable
     Object take(String name) {
         return remaining.remove(name);
@@ -86,7 +86,7 @@ final class WatchParameters {
         remaining.put(name, value);
     }
 
-    /** What nobody took, sorted. */
+    /** Returns the unread parameters, sorted. */
     Map<String, @Nullable Object> remaining() {
         return remaining;
     }

@@ -6,12 +6,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch as its parameters describe it: what is asked, and whose handler is told. Immutable.
+ * A parsed watch: its query and handler. Immutable.
  *
- * @param datacenter asked instead of the agent's own, unless empty
- * @param token sent along, unless empty
- * @param http the web address to call, when {@code handler_type} is {@code http}
- * @param exempt the parameters that the caller named as its own, by name
+ * @param datacenter empty for the agent's datacenter
+ * @param token empty for none
+ * @param http the HTTP handler, if {@code handler_type} is {@code http}
+ * @param exempt the parameters reserved by the caller
  */
 public record WatchPlan(
         String datacenter,
@@ -21,10 +21,10 @@ public record WatchPlan(
         Map<String, @Nullable Object> exempt) {
 
     /**
-     * Reads the parameters of a watch, taking each out of them.
+     * Parses and consumes a watch's parameters.
      *
-     * @param exempt names of parameters that are not the plan's business
-     * @throws WatchException with Consul's words; what remains in the parameters then is what Consul shows of them
+     * @param exempt the names of parameters that the caller handles
+     * @throws WatchException with Consul's message; the unconsumed parameters are those that Consul shows
      */
     static WatchPlan parse(WatchParameters parameters, Set<String> exempt) throws WatchException {
         String datacenter = parameters.text("datacenter");
@@ -51,7 +51,7 @@ public record WatchPlan(
         return new WatchPlan(datacenter, token, question, http, kept);
     }
 
-    /** Reads the parameters of a watch that has none but those of plans, such as the command line's. */
+    /** Parses a watch without exempt parameters, such as one from the command line. */
     public static WatchPlan parse(Map<String, Object> parameters) throws WatchException {
         return parse(new WatchParameters(parameters), Set.of());
     }
@@ -69,7 +69,7 @@ public record WatchPlan(
         }
     }
 
-    /** Never shows the secret. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "WatchPlan[" + question.type() + "]";

@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides for each answer to a watch whether its handler is told and when to ask again. The rules are those of Consul's {@code watch} package: nobody is told of
- * an unchanged index or result; after a failure the index is forgotten, and the watch waits 5 s times the square of the failures in a row, at most 3 minutes. No
- * input or output. Owned by the thread that runs the watch.
+ * Decides after each response whether to invoke the handler and when to query again. As in Consul's {@code watch}
+ * package, an unchanged index or result is not reported. A failure resets the index and delays the retry by 5 s times
+ * the square of the consecutive failures, up to 3 minutes. Does no I/O; not thread-safe.
  */
 final class WatchProgress {
 
@@ -22,13 +22,13 @@ final class WatchProgress {
     /** What to do next. */
     sealed interface Step {
 
-        /** Tell the handler, then ask again. */
+        /** Invoke the handler, then query again. */
         record Tell(String index, byte[] result) implements Step {}
 
-        /** Ask again at once. */
+        /** Query again immediately. */
         record Again() implements Step {}
 
-        /** Say that it failed, wait, ask again. */
+        /** Report the error, wait, then query again. */
         record Retry(String error, Duration pause) implements Step {}
     }
 
@@ -41,7 +41,7 @@ final class WatchProgress {
         this.question = question;
     }
 
-    /** What to ask for: the successor of this index or hash, or the state of now when it is empty. */
+    /** Returns the index or hash to block on, or an empty string to read the current state. */
     String last() {
         return last;
     }

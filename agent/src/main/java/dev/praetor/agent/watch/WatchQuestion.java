@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The read that a watch repeats.
+ * The query that a watch repeats.
  *
- * @param type the watch's type, as the log names it
- * @param path the API's path, not escaped
- * @param parameters of the query, in order
- * @param form what a handler is told
+ * @param type the watch type, for the log
+ * @param path the unescaped API path
+ * @param parameters the query parameters, in order
+ * @param form the result format
  */
 public record WatchQuestion(String type, String path, List<Parameter> parameters, WatchForm form) {
 
@@ -23,7 +23,10 @@ public record WatchQuestion(String type, String path, List<Parameter> parameters
         return form == WatchForm.AGENT_SERVICE;
     }
 
-    /** Why it is not asked at all: Consul's client refuses states that it does not know, at each attempt. Empty when it is asked. */
+    /**
+     * Returns the error for an unknown health state, which Consul's client reports on every attempt, or an empty
+     * string.
+     */
     String refusal() {
         String states = "/v1/health/state/";
         if (!path.startsWith(states)) {
@@ -33,7 +36,7 @@ public record WatchQuestion(String type, String path, List<Parameter> parameters
         return KNOWN_STATES.contains(state) ? "" : "Unsupported state: " + state;
     }
 
-    /** Whether an answer 404 means that there is nothing now. */
+    /** Returns whether a 404 response means an empty result. */
     public boolean mayBeMissing() {
         return form == WatchForm.KEY || form == WatchForm.KEYS;
     }

@@ -4,7 +4,7 @@ import dev.praetor.agent.watch.WatchQuestion.Parameter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the question of each type of watch from its parameters, checked in the order in which Consul checks them. */
+/** Builds each watch type's query from its parameters, validating them in Consul's order. */
 final class WatchQuestions {
 
     private WatchQuestions() {}

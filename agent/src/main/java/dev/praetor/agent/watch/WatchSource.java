@@ -2,15 +2,15 @@ package dev.praetor.agent.watch;
 
 import java.io.IOException;
 
-/** Asks the HTTP API on behalf of a watch. */
+/** Queries the HTTP API for a watch. */
 public interface WatchSource {
 
     /**
-     * Asks and waits for the answer, which may take minutes.
+     * Sends the query and waits for the response, which may take minutes.
      *
-     * @param last the index or hash whose successor is waited for; empty to be answered at once
-     * @throws IOException when there was no answer, with the reason in the words of Consul's client
-     * @throws InterruptedException when the watch is stopped
+     * @param last the index or hash to block on; empty to return immediately
+     * @throws IOException with the message of Consul's client, if there was no response
+     * @throws InterruptedException if the watch is stopped
      */
     WatchAnswer ask(WatchPlan plan, String last) throws IOException, InterruptedException;
 }

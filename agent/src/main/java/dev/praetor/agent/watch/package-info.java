@@ -1,4 +1,4 @@
-/** Watches: a read asked again and again, and a program or web address that is told of each change. */
+/** Watches: repeated blocking queries that invoke a program or URL on each change. */
 @NullMarked
 package dev.praetor.agent.watch;
 

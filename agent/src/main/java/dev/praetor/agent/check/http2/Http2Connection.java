@@ -165,7 +165,7 @@ public final class Http2Connection {
 
     private static void append(ByteArrayOutputStream all, byte[] part) throws IOException {
         if (all.size() + part.length > MAX_RESPONSE) {
-            throw new IOException("the answer has more than " + MAX_RESPONSE + " bytes");
+            throw new IOException("the response exceeds " + MAX_RESPONSE + " bytes");
         }
         all.writeBytes(part);
     }

@@ -110,7 +110,7 @@ final class Parser {
     private void enter() throws TemplateException {
         depth++;
         if (depth > MAX_DEPTH) {
-            throw syntaxError("more than " + MAX_DEPTH + " blocks and parentheses in each other");
+            throw syntaxError("more than " + MAX_DEPTH + " nested blocks and parentheses");
         }
     }
 

@@ -23,7 +23,7 @@ final class Names {
     static DnsName host(String host) throws UnwritableException {
         DnsName name = DnsName.parse(host);
         if (name == null) {
-            throw new UnwritableException("no domain name: " + host);
+            throw new UnwritableException("invalid domain name: " + host);
         }
         return name;
     }
@@ -31,7 +31,7 @@ final class Names {
     private static DnsName below(DnsName domain, String labels) throws UnwritableException {
         DnsName name = domain.under(labels);
         if (name == null) {
-            throw new UnwritableException("no domain name: " + labels);
+            throw new UnwritableException("invalid domain name: " + labels);
         }
         return name;
     }

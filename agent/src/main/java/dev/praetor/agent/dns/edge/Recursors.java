@@ -100,7 +100,7 @@ final class Recursors {
     private Reply<byte[]> ask(Query query, boolean tcp) {
         if (inFlight.incrementAndGet() > MAX_IN_FLIGHT) {
             inFlight.decrementAndGet();
-            return Reply.failed(new java.io.IOException("too many queries under way"));
+            return Reply.failed(new java.io.IOException("too many concurrent recursive queries"));
         }
         List<InetSocketAddress> servers = new ArrayList<>(settings.recursion().servers());
         if (settings.recursion().random()) {
