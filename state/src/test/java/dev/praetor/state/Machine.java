@@ -44,7 +44,7 @@ public final class Machine {
         return index;
     }
 
-    /** What the last command changed. */
+    /** Returns the changes of the last command. */
     public ChangeSet changes() {
         return changes;
     }

@@ -3,9 +3,9 @@ package dev.praetor.model.txn;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * Why one operation failed.
+ * The error of one operation.
  *
- * @param opIndex its place in the transaction, from 0
+ * @param opIndex its zero-based position in the transaction
  */
 @GoStruct("TxnError")
 public record TxnError(int opIndex, String what) {}

@@ -1,6 +1,6 @@
 package dev.praetor.model.wire;
 
-/** What JSON reading does with keys that the record does not have. */
+/** Determines how JSON decoding treats unknown keys. */
 public enum JsonMode {
     /** An unknown key is an error: {@code json: unknown field "X"}. */
     STRICT,

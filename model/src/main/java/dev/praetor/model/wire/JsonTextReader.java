@@ -574,9 +574,8 @@ final class JsonTextReader implements JsonReader {
     }
 
     /**
-     * The struct that an error about a field names. A type with a decoder of its own is anonymous, and when the error
-     * passes
-     * out of such a decoder the struct around it takes its place.
+     * Returns the struct name for a field error. A type with a custom decoder is anonymous, so an error inside it is
+     * attributed to the enclosing struct.
      */
     private String structInErrors() {
         for (int index = 1; index < frames.size(); index++) {

@@ -16,7 +16,7 @@ record Place(Kind kind, Bytes row) implements Comparable<Place> {
         return kinds == 0 ? row.compareTo(other.row) : kinds;
     }
 
-    /** Whether it comes after a row. */
+    /** Returns whether this position is after the given row. */
     boolean isAfter(Kind other, byte[] key) {
         return kind == other ? Arrays.compareUnsigned(row.array(), key) > 0 : kind.compareTo(other) > 0;
     }

@@ -30,7 +30,7 @@ public final class ArtEditor<V> extends OrderedTree<V> {
         frozen = tree;
     }
 
-    /** Publishes the present version; the same object again when nothing changed since. */
+    /** Publishes the current version. Returns the same object if nothing has changed. */
     public ArtTree<V> freeze() {
         if (frozen != null) {
             return frozen;

@@ -171,7 +171,7 @@ public enum PolicyTemplate {
         return hasName() ? SCHEMA : "";
     }
 
-    /** Whether it has the variable {@code name}. */
+    /** Returns whether the template has the {@code name} variable. */
     public boolean hasName() {
         return template.contains(VARIABLE);
     }

@@ -1,6 +1,6 @@
 package dev.praetor.model.query.template;
 
-/** What a token is. Operators have their own text as their content. */
+/** The kind of a token. Operators are distinguished by their content. */
 enum TokenKind {
     /** Text outside of expressions. */
     LITERAL,
