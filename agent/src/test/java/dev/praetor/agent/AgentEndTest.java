@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
-/** What other code in the process notices of an agent that was closed: nothing. */
+/** A closed agent leaves nothing behind in the process. */
 class AgentEndTest {
 
     private static final String ID = "11111111-2222-3333-4444-555555555555";
 
-    /** Threads of the JVM for virtual threads, and one of Netty for all who use it in this process. */
+    /** The JVM's carrier threads, and Netty's process-wide thread. */
     private static final List<String> SHARED = List.of("ForkJoinPool-", "VirtualThread-", "globalEventExecutor-");
 
     private static Agent start(RuntimeConfig config) throws Exception {
@@ -65,7 +65,7 @@ class AgentEndTest {
         }
     }
 
-    /** Much is still under way then: an election, registrations, the first comparison with the catalog. */
+    /** At that point an election, registrations and the first full sync are still in progress. */
     @Test
     void endsSilentlyAndFreesItsPortsRightAfterTheStart() throws Exception {
         RuntimeConfig config = AgentTest.config(AgentTest.freePort(), "");

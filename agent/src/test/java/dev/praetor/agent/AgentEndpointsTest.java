@@ -52,7 +52,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The endpoints of services and checks over HTTP, with a server in memory behind them (http-api.md 2.2). */
+/** The service and check HTTP endpoints, backed by an in-memory server (http-api.md 2.2). */
 class AgentEndpointsTest {
 
     private static final String ID = "11111111-2222-3333-4444-555555555555";
@@ -176,7 +176,7 @@ class AgentEndpointsTest {
         assertThat(get("health/service/web").body()).isEqualTo("[]");
     }
 
-    /** What Patroni does at a fail-over. */
+    /** Patroni does this during a failover. */
     @Test
     void tagsThatTheAgentChangedAreInTheCatalogThoughOthersMayChangeThemToo() {
         for (String role : List.of("replica", "master")) {
@@ -185,7 +185,7 @@ class AgentEndpointsTest {
         }
     }
 
-    /** The agent's own default counts, whatever that of the server is: it would not know how long the answer may take. */
+    /** The agent's default wait applies instead of the server's, because the agent must know the timeout. */
     @Test
     void aBlockingReadThatNamesNoTimeWaitsAsLongAsTheAgentIsConfiguredTo() {
         HttpSettings plain = HttpSettings.defaults();
@@ -269,7 +269,7 @@ class AgentEndpointsTest {
     }
 
     @Test
-    void whatCameOverTheApiSurvivesARestart() {
+    void apiRegistrationsSurviveARestart() {
         FileStore store = new FileStore(directory);
         LocalParts first = parts(store);
         first.start();

@@ -63,7 +63,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
-/** An agent in this process, over its HTTP port. */
+/** Tests an in-process agent through its HTTP port. */
 class AgentTest {
 
     private static final String ID = "11111111-2222-3333-4444-555555555555";
@@ -211,7 +211,7 @@ class AgentTest {
     }
 
     @Test
-    void appliesWhatCanChangeOfAConfigurationThatIsLoadedAgain() throws Exception {
+    void appliesReloadableSettings() throws Exception {
         int port = freePort();
         try (Agent agent = Agent.start(config(port, "{\"service\":{\"name\":\"old\"}}"), ID, controls())) {
             send(port, "PUT", "/v1/agent/service/register", "{\"Name\":\"client\"}");
@@ -233,7 +233,7 @@ class AgentTest {
         }
     }
 
-    /** {@code dns_config} and {@code recursors}; the domain stays as it was at the start, as in a real 1.21.4. */
+    /** {@code dns_config} and {@code recursors} are reloaded but the domain is not, as in Consul 1.21.4. */
     @Test
     void answersOfDnsFollowAConfigurationThatIsLoadedAgain() throws Exception {
         int port = freePort();
@@ -298,7 +298,7 @@ class AgentTest {
     }
 
     @Test
-    void aFaultyConfigurationChangesNothing() throws Exception {
+    void invalidConfigurationChangesNothing() throws Exception {
         int port = freePort();
         try (Agent agent = Agent.start(config(port, "{\"service\":{\"name\":\"old\"}}"), ID, controls())) {
             RuntimeConfig faulty = config(port, "{\"service\":{\"name\":\"new\"},\"watches\":[{\"type\":\"zz\"}]}");
@@ -330,7 +330,7 @@ class AgentTest {
     }
 
     @Test
-    void refusesAServiceThatBreaksARule() throws Exception {
+    void rejectsAServiceThatBreaksARule() throws Exception {
         int port = freePort();
         assertThatThrownBy(() -> Agent.start(config(port, "{\"service\":{\"port\":80}}"), ID, controls()))
                 .isInstanceOf(StartException.class)

@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code endpoint-rights.txt} says for every endpoint of an agent what tokens need; {@code EndpointRightsTest} of the module {@code interop} holds the program to it. */
+/**
+ * {@code endpoint-rights.txt} lists the required permissions of every endpoint. {@code EndpointRightsTest} in
+ * {@code interop} verifies them.
+ */
 class EndpointRowsTest {
 
     private static final long NO_PORT = -1;

@@ -49,7 +49,7 @@ final class GrpcPortsTest {
         return Controls.ofMachine(() -> {}, () -> {}, () -> {}, (message, cause) -> {}, LogSystem.current());
     }
 
-    /** A DNS question for the addresses of {@code consul.service.consul}. */
+    /** A DNS query for the addresses of {@code consul.service.consul}. */
     private static byte[] question() {
         return "\0\7\1\0\0\1\0\0\0\0\0\0\6consul\7service\6consul\0\0\1\0\1".getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -114,7 +114,7 @@ final class GrpcPortsTest {
     }
 
     @Test
-    void speaksTlsWithWhoeverShowsACertificate(@TempDir Path folder) throws Exception {
+    void servesTlsToClientsWithACertificate(@TempDir Path folder) throws Exception {
         FreshAuthority authority = new FreshAuthority("authority");
         Identity identity = authority.issue("server", "127.0.0.1");
         int port = AgentTest.freePort();

@@ -6,7 +6,7 @@ import dev.praetor.consensus.Member;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code num_peers} as a Consul 1.21.4 shows it, which was asked on voters and on a server that was removed. */
+/** {@code num_peers} as observed in Consul 1.21.4, on voters and on a removed server. */
 class SelfDescriptionTest {
 
     private static final List<Member> MEMBERS =
@@ -19,7 +19,7 @@ class SelfDescriptionTest {
     }
 
     @Test
-    void countsNobodyForWhoDoesNotVote() {
+    void nonVoterHasNoPeers() {
         assertThat(SelfDescription.otherVoters(MEMBERS, "c")).isZero();
         assertThat(SelfDescription.otherVoters(MEMBERS, "removed")).isZero();
         assertThat(SelfDescription.otherVoters(List.of(), "a")).isZero();

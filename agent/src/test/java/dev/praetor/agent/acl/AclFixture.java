@@ -3,12 +3,12 @@ package dev.praetor.agent.acl;
 import dev.praetor.agent.config.AclConfig;
 import java.time.Duration;
 
-/** Configurations of access control. */
+/** ACL configurations for tests. */
 final class AclFixture {
 
     private AclFixture() {}
 
-    /** One whose tokens may be set while the agent runs. */
+    /** Returns a configuration whose tokens can be set at runtime. */
     static AclConfig acl(boolean persistence, AclConfig.Tokens tokens) {
         return new AclConfig(
                 true,

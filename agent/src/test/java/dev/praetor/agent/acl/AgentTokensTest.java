@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tokens of an agent (semantics.md 11.6); files as a real 1.21.4 writes and reads them. */
+/** Agent tokens (semantics.md 11.6), with files in the format of Consul 1.21.4. */
 class AgentTokensTest {
 
     @TempDir
@@ -33,7 +33,7 @@ class AgentTokensTest {
     }
 
     @Test
-    void whatHasNoTokenOfItsOwnUsesTheDefaultOne() throws IOException {
+    void unsetTokensFallBackToTheDefaultToken() throws IOException {
         AgentTokens tokens = loaded(false);
         assertThat(tokens.ofAgent()).isEqualTo("standard");
         assertThat(tokens.ofDns()).isEqualTo("standard");
@@ -48,7 +48,7 @@ class AgentTokensTest {
     }
 
     @Test
-    void onlyTheWholeRecoveryTokenIsThat() throws IOException {
+    void recoveryTokenMustMatchExactly() throws IOException {
         AgentTokens tokens = loaded(false);
         assertThat(tokens.isRecovery("rescue")).isTrue();
         assertThat(tokens.isRecovery("rescuE")).isFalse();
@@ -58,7 +58,7 @@ class AgentTokensTest {
     }
 
     @Test
-    void keepsWhatWasSetInAPrivateFileAndPutsItBeforeTheConfiguration() throws IOException {
+    void persistsTokensPrivatelyAndPrefersThemToConfiguredTokens() throws IOException {
         AgentTokens tokens = loaded(true);
         tokens.set(AgentToken.DNS, "names");
         tokens.set(AgentToken.DEFAULT, "set");
@@ -89,7 +89,7 @@ class AgentTokensTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{\"default\": \"s", "[]", "{\"default\": 5}", "\u0000\u0001"})
-    void aDamagedFileCostsWhatIsInItAndNotTheStart(String content) throws IOException {
+    void corruptTokenFileDoesNotPreventStartup(String content) throws IOException {
         Files.writeString(file(), content);
         AgentTokens tokens = loaded(true);
         assertThat(tokens.ofRequests()).isEqualTo("standard");
@@ -118,7 +118,7 @@ class AgentTokensTest {
     }
 
     @Test
-    void tellsWhenWhatTheAgentRegistersHasAnotherToken() throws IOException {
+    void notifiesWhenARegistrationTokenChanges() throws IOException {
         AtomicInteger told = new AtomicInteger();
         AgentTokens tokens = loaded(false);
         tokens.onChange(told::incrementAndGet);

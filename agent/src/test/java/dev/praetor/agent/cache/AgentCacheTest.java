@@ -25,7 +25,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /**
- * The agent's cache on a clock that stands still (semantics.md, end of section 1). The question answers a list of one number, which is taken for its index.
+ * The agent cache with a manual clock (semantics.md, end of section 1). The test query returns a single number, which
+ * is also its index.
  */
 class AgentCacheTest {
 
@@ -36,7 +37,7 @@ class AgentCacheTest {
     private final Asked router = new Asked();
     private final AgentCache cache = new AgentCache(router, clock, timers, new Random(1), 2);
 
-    /** A call that waits for its answer. */
+    /** A pending RPC. */
     private static final class Call {
         private final QueryOptions options;
         private boolean cancelled;
@@ -55,7 +56,7 @@ class AgentCacheTest {
         }
     }
 
-    /** Keeps the calls. */
+    /** Records RPCs. */
     private static final class Asked implements Router {
         private final List<Call> calls = new ArrayList<>();
 
@@ -145,7 +146,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void ignoresCacheControlForWhatIsKeptFresh() {
+    void ignoresCacheControlForBackgroundRefreshedEntries() {
         fill("a", 5);
         QueryOptions strict =
                 QueryOptionsBuilder.from(options()).mustRevalidate(true).build();
@@ -153,7 +154,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void tellsTokensApartExceptForSimpleQuestions() {
+    void cachesPerTokenExceptForSimpleQueries() {
         fill("a", 5);
         assertThat(read(refreshed("a"), options(), "other")).hasValue("pending");
         assertThat(router.last().options.token()).isEqualTo("other");
@@ -173,7 +174,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void answersABlockingReaderWhatThereIsWhenItsTimeIsOver() {
+    void returnsTheCurrentResultWhenABlockingQueryTimesOut() {
         fill("a", 5);
         AtomicReference<String> waiting = read(refreshed("a"), after(5, Duration.ofSeconds(9)), "");
         timers.advance(Duration.ofSeconds(8));
@@ -242,7 +243,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void makesRoomByForgettingWhatWasUnusedForLongest() {
+    void evictsTheLeastRecentlyUsedEntry() {
         fill("a", 5);
         Call background = router.last();
         fill("b", 6);

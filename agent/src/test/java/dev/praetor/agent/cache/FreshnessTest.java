@@ -7,7 +7,7 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** When a kept answer will do (http-api.md 1.2, Cache-Control; semantics.md, end of section 1). */
+/** When a cached response is fresh enough (http-api.md 1.2, Cache-Control; semantics.md, end of section 1). */
 class FreshnessTest {
 
     private static Duration seconds(long seconds) {
@@ -24,7 +24,7 @@ class FreshnessTest {
     }
 
     @Test
-    void takesWhatIsAsOldAsMaxAgeAndNothingOlder() {
+    void acceptsResponsesUpToMaxAge() {
         assertThat(Freshness.isYoung(maxAge(5), seconds(5))).isTrue();
         assertThat(Freshness.isYoung(maxAge(5), seconds(5).plusNanos(1))).isFalse();
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** config.md section 5, {@code enable_agent_tls_for_checks}; texts as a real 1.21.4 gives them. */
+/** config.md section 5, {@code enable_agent_tls_for_checks}, with the messages of Consul 1.21.4. */
 class CheckTlsTest {
 
     private static final List<String> VERSIONS = List.of("TLSv1.2", "TLSv1.3");
@@ -64,7 +64,7 @@ class CheckTlsTest {
                         .write("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nfine".getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException ignored) {
-            // the client has no certificate, or does not like this one
+            // the client has no certificate or rejects this one
         }
     }
 
@@ -86,7 +86,7 @@ class CheckTlsTest {
     }
 
     @Test
-    void showsTheCertificateOfTheAgentAndTrustsItsAuthorities() {
+    void presentsTheAgentCertificateAndTrustsItsCas() {
         CheckTls tls = CheckTls.of(own, List.of(authority.certificate()), VERSIONS);
         assertThat(http(tls, "")).isEqualTo(CheckResult.passing("HTTP GET https://" + base + "/: 200 OK Output: fine"));
         assertThat(tcp(tls, "")).isEqualTo(CheckResult.passing("TCP+TLS connect " + base + ": Success"));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** semantics.md 5.3, against an engine that answers as Docker's does. */
+/** semantics.md 5.3, against a fake Docker engine. */
 class DockerProberTest {
 
     private static final String CREATED = "HTTP/1.1 201 Created\r\nContent-Length: 13\r\n\r\n{\"Id\":\"e123\"}";
@@ -138,7 +138,7 @@ class DockerProberTest {
     }
 
     @Test
-    void tellsWhyTheCommandDidNotRun() throws IOException {
+    void reportsWhyTheCommandDidNotRun() throws IOException {
         Path socket = directory.resolve("engine");
         assertThat(probe("unix://" + socket).output())
                 .startsWith("create exec failed for container web: Post \"http://"

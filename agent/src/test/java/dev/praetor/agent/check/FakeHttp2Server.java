@@ -12,7 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import javax.net.ServerSocketFactory;
 
-/** Answers pings, and each request with the same frames, on a port of 127.0.0.1. */
+/** A loopback server that acknowledges pings and sends the same frames for each request. */
 final class FakeHttp2Server implements AutoCloseable {
 
     private static final int PREFACE = 24;
@@ -91,7 +91,7 @@ final class FakeHttp2Server implements AutoCloseable {
                 }
             }
         } catch (IOException ignored) {
-            // the client went away
+            // the client disconnected
         }
     }
 

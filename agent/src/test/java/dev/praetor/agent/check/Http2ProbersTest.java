@@ -16,7 +16,7 @@ import javax.net.ServerSocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 5.3; the texts are those of a Consul 1.21.4 asked the same. */
+/** semantics.md 5.3, with the messages of Consul 1.21.4. */
 class Http2ProbersTest {
 
     private static final int DATA = 0;
@@ -42,7 +42,7 @@ class Http2ProbersTest {
         return new H2PingProber(CheckTypes.definition(fields).probe(), timers, () -> CheckTls.PLAIN).probe();
     }
 
-    /** An answer whose message has one status, as health services send it. */
+    /** A health response with the given status. */
     private static byte[] health(int status) {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         answer.writeBytes(
@@ -69,7 +69,7 @@ class Http2ProbersTest {
     }
 
     @Test
-    void tellsWhatAServiceSaysOfItself() throws IOException {
+    void reportsTheServingStatus() throws IOException {
         try (FakeHttp2Server server = server(health(2))) {
             assertThat(grpc(server.address() + "/s"))
                     .isEqualTo(CheckResult.critical("gRPC " + server.address() + "/s serving status: NOT_SERVING"));
@@ -81,7 +81,7 @@ class Http2ProbersTest {
     }
 
     @Test
-    void tellsWhyACallFailed() throws IOException {
+    void reportsWhyACallFailed() throws IOException {
         byte[] refusal = frame(
                 HEADERS,
                 END_OF_HEADERS | END_OF_STREAM,

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a server sends, the reader answers or fails with an IOException. */
+/** For any input, the reader returns a response or throws an IOException. */
 class HttpAnswerReaderTest {
 
     private static final String[] PIECES = {

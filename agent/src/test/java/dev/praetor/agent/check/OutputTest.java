@@ -20,13 +20,13 @@ class OutputTest {
     }
 
     @Test
-    void keepsTheBeginningOfWhatWasTold() {
+    void keepsTheStartOfTtlOutput() {
         assertThat(Output.told("short", 5)).isEqualTo("short");
         assertThat(Output.told("longoutputhere", 5)).isEqualTo("longo ... (captured 5 of 14 bytes)");
     }
 
     @Test
-    void keepsTheEndOfWhatWasPrinted() {
+    void keepsTheEndOfCommandOutput() {
         assertThat(Output.printed(tail(20, "fits"))).isEqualTo("fits");
         assertThat(Output.printed(tail(4, "abc", "def"))).isEqualTo("Captured 4 of 6 bytes\n...\ncdef");
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 5.2 and 5.3; the texts are those of a Consul 1.21.4 asked the same. */
+/** semantics.md 5.2 and 5.3, with the messages of Consul 1.21.4. */
 class ProbersTest {
 
     private final SleepingTimers timers = new SleepingTimers("test-timers");
@@ -96,7 +96,7 @@ class ProbersTest {
             }
             socket.getOutputStream().write(answers.getOrDefault(path, "").getBytes(StandardCharsets.UTF_8));
         } catch (IOException ignored) {
-            // the client went away
+            // the client disconnected
         }
     }
 
@@ -127,7 +127,7 @@ class ProbersTest {
     }
 
     @Test
-    void followsRedirectsUnlessToldOtherwise() {
+    void followsRedirectsUnlessDisabled() {
         assertThat(http("/redirect")).isEqualTo(CheckResult.passing(get("/redirect") + "200 OK Output: fine"));
         assertThat(http("/redirect", ",\"DisableRedirects\":true"))
                 .isEqualTo(CheckResult.critical(get("/redirect") + "302 Found Output: moved"));
@@ -137,7 +137,7 @@ class ProbersTest {
     }
 
     @Test
-    void sendsWhatTheDefinitionSays() throws InterruptedException {
+    void sendsTheDefinedRequest() throws InterruptedException {
         http(
                 "/ok?q=1",
                 ",\"Method\":\"PUT\",\"Body\":\"hello\",\"Header\":{\"host\":[\"h.example\"],\"X-A\":[\"1\",\"2\"],",
@@ -165,7 +165,7 @@ class ProbersTest {
     }
 
     @Test
-    void tellsFailuresInGosWords() {
+    void reportsFailuresWithGoMessages() {
         assertThat(http("/hang")).isEqualTo(CheckResult.critical("Get \"http://" + base + "/hang\": EOF"));
         assertThat(http("/junk").output())
                 .endsWith("net/http: HTTP/1.x transport connection broken: malformed HTTP response \"junk\"");
@@ -282,7 +282,7 @@ class ProbersTest {
     }
 
     @Test
-    void commandsThatSignalTheirGroupOrLeaveProgramsBehindHarmNobody() throws InterruptedException {
+    void toleratesCommandsThatSignalTheirGroupOrLeaveChildren() throws InterruptedException {
         assertThat(script("\"sh\",\"-c\",\"kill 0; sleep 60\"").status()).isEqualTo(CheckResult.CRITICAL);
         assertThat(script("\"sh\",\"-c\",\"echo up; sleep 600 & exit 0\"")).isEqualTo(CheckResult.passing("up\n"));
     }

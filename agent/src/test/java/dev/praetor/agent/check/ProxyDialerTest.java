@@ -17,7 +17,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
-/** Checks through a SOCKS proxy (RFC 1928); those of HTTP are in the tests of HTTP checks. */
+/** Checks through a SOCKS proxy (RFC 1928). The HTTP check tests cover HTTP proxies. */
 class ProxyDialerTest {
 
     private final Queue<String> seen = new ConcurrentLinkedQueue<>();

@@ -44,7 +44,7 @@ class RemoteAliasTest {
     private final RemoteAlias alias = new RemoteAlias(
             check, new Catalog(), () -> "", "dc1", new Results(state, clock, false), clock, timers, new Random(1));
 
-    /** Parks reads of checks, and knows a node without services. */
+    /** Blocks check queries and returns a node without services. */
     private final class Catalog implements Router {
         @Override
         @SuppressWarnings("unchecked") // the method says which type its reply has
@@ -102,7 +102,7 @@ class RemoteAliasTest {
     }
 
     @Test
-    void beginsAnewWhenTheIndexGoesBack() {
+    void restartsWhenTheIndexGoesBackward() {
         answer(7, web("passing"));
         timers.advance(Duration.ofSeconds(1));
         answer(3, web("passing"));

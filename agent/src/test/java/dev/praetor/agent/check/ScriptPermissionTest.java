@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A check with a command that was registered over the API while that was allowed. */
+/** A script check that was registered through the API while script checks were enabled. */
 class ScriptPermissionTest {
 
     private static final ScriptPermission ON = new ScriptPermission(true, false);

@@ -52,7 +52,7 @@ class TlsProbersTest {
         Thread.ofVirtual().start(() -> serve(server));
     }
 
-    /** What a server with a new certificate of its own needs; more flags for {@code keytool} say more about the certificate. */
+    /** Creates a server context with a new self-signed certificate. Extra flags are passed to {@code keytool}. */
     private static SSLContext context(String name, String... flags) throws Exception {
         Path store = directory.resolve(name);
         List<String> command = new ArrayList<>(List.of(
@@ -111,7 +111,7 @@ class TlsProbersTest {
                         .write("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nfine".getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException ignored) {
-            // the client did not like the certificate
+            // the client rejected the certificate
         }
     }
 
@@ -139,7 +139,7 @@ class TlsProbersTest {
     }
 
     @Test
-    void takesAnyCertificateWhenToldTo() {
+    void acceptsAnyCertificateWithSkipVerify() {
         assertThat(tcp(base, ",\"TLSSkipVerify\":true"))
                 .isEqualTo(CheckResult.passing("TCP+TLS connect " + base + ": Success"));
         assertThat(http(",\"TLSSkipVerify\":true,\"TLSServerName\":\"test.example\""))
@@ -175,10 +175,10 @@ class TlsProbersTest {
         return new H2PingProber(CheckTypes.definition(fields).probe(), timers, () -> CheckTls.PLAIN).probe();
     }
 
-    /** A session that is taken up again shows no certificate, and would pass for as long as it lasts. */
+    /** A resumed session presents no certificate, so it would keep passing after the certificate expires. */
     @Test
     void noticesThatACertificateHasExpiredSinceTheLastLook() throws Exception {
-        // A busy machine may need longer for the first look than the certificate lasts; the next one lasts longer.
+        // On a busy machine the certificate may expire before the first probe, so retry with a longer lifetime.
         int seconds = 4;
         while (!passesUntilItsCertificateExpires(seconds)) {
             seconds *= 2;
@@ -186,7 +186,7 @@ class TlsProbersTest {
         }
     }
 
-    /** Whether the first look passed; the last one must not. */
+    /** Returns whether the first probe passed. The last probe must fail. */
     private boolean passesUntilItsCertificateExpires(int seconds) throws Exception {
         String name = "expires" + seconds;
         SSLContext expiring =
@@ -222,7 +222,7 @@ class TlsProbersTest {
         }
     }
 
-    /** Lets the first client through to a server that is here, and no other. */
+    /** Forwards only the first client to a local server. */
     private static void tunnel(ServerSocket proxy, BlockingQueue<String> asked) {
         for (String status : List.of("200 Connection established", "403 Forbidden")) {
             try (Socket client = proxy.accept()) {
@@ -260,7 +260,7 @@ class TlsProbersTest {
     }
 
     @Test
-    void givesUpOnAServerThatSaysNothing() throws IOException {
+    void timesOutOnASilentServer() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
             assertThat(tcp("127.0.0.1:" + silent.getLocalPort(), ",\"Timeout\":\"100ms\""))
                     .isEqualTo(CheckResult.critical("i/o timeout"));

@@ -45,7 +45,7 @@ class TtlCheckTest {
     }
 
     @Test
-    void everyUpdateBeginsTheTimeAnew() {
+    void everyUpdateResetsTheTtl() {
         TtlCheck ttl = start(null);
         timers.advance(Duration.ofSeconds(9));
         ttl.update("passing", "fine");
@@ -67,7 +67,7 @@ class TtlCheckTest {
     }
 
     @Test
-    void aResumedCheckHasWhatIsLeftOfItsTime() {
+    void resumedCheckKeepsItsRemainingTtl() {
         start(new CheckState("x", "before", "passing", 1_004));
         timers.advance(Duration.ofMillis(3_999));
         assertThat(shown()).isEqualTo("critical ");

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Joining until somebody is there (config.md section 2, {@code retry_join}; cli.md section 1.6). */
+/** Join retries (config.md section 2, {@code retry_join}; cli.md section 1.6). */
 class RetryJoinTest {
 
     private final ManualTimers timers = new ManualTimers(new ManualClock());

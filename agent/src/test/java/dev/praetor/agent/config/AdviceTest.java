@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Refusals lead to the remedy, and files as people have them are read. */
+/** Errors suggest a fix, and common real-world files are accepted. */
 class AdviceTest {
 
     @TempDir
@@ -48,7 +48,7 @@ class AdviceTest {
     }
 
     @Test
-    void refusesWhatIsNoTimerOfConsul() {
+    void rejectsUnknownConsulTimers() {
         ConfigFixture.assertRefused(
                 "consul { address = \"127.0.0.1:8500\" }",
                 "failed to parse flags-0.hcl: " + Errors.list(List.of("invalid config key consul.address")));

@@ -45,7 +45,7 @@ final class ConfigFixture {
         return ConfigLoader.load(sources(true, List.of(), fragments), HOST);
     }
 
-    /** That a dev agent with this fragment is refused, and how. */
+    /** Asserts that a dev agent rejects this fragment with the given error. */
     static void assertRefused(String fragment, String message) {
         assertThatThrownBy(() -> dev(fragment))
                 .as(fragment)
@@ -53,7 +53,7 @@ final class ConfigFixture {
                 .hasMessage(message);
     }
 
-    /** As {@link #assertRefused}, of errors that are told together. */
+    /** Like {@link #assertRefused}, for errors that are reported together. */
     static void assertCollected(String fragment, String... messages) {
         assertRefused(fragment, Errors.list(List.of(messages)));
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** config.md: defaults of sections 2 to 6, sources and errors of section 1, refusals of section 10. */
+/** config.md: defaults (sections 2 to 6), sources (section 1) and validation (section 10). */
 class ConfigLoaderTest {
 
     private static final HostAddresses HOST = ConfigFixture.HOST;
@@ -212,7 +212,7 @@ class ConfigLoaderTest {
                 "{\"a\":1,}|invalid character '}' looking for beginning of object key string (line 1, column 8)",
                 "{} x|invalid character 'x' after top-level value (line 1, column 4)",
             })
-    void refusesSourcesInConsulsWords(String text, String message) throws IOException {
+    void rejectsSourcesInConsulsWords(String text, String message) throws IOException {
         Path file = Files.writeString(directory.resolve("a.json"), text);
         assertThatThrownBy(() -> ConfigLoader.load(sources(true, List.of(file.toString())), HOST))
                 .hasMessage("failed to parse " + file + ": "
@@ -220,7 +220,7 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void refusesOtherLanguagesByTheNameOfTheSource() throws IOException {
+    void rejectsOtherLanguagesByTheNameOfTheSource() throws IOException {
         Path other = Files.writeString(directory.resolve("a.conf"), "{}");
         assertThatThrownBy(() -> ConfigLoader.load(sources(true, List.of(other.toString())), HOST))
                 .hasMessage("file " + other
@@ -252,7 +252,7 @@ class ConfigLoaderTest {
                 "{\"ui_config\":{\"content_path\":\"/a b/\"}}|ui-content-path can only contain alphanumeric, -, _, or"
                         + " /. received: \"/a b/\"",
             })
-    void refusesValuesInConsulsWords(String fragment, String message) {
+    void rejectsValuesInConsulsWords(String fragment, String message) {
         assertRefused(fragment, message);
     }
 
@@ -271,7 +271,7 @@ class ConfigLoaderTest {
                 "{\"http_config\":{\"allow_write_http_from\":[\"1.2.3.4\"]}}|allow_write_http_from: invalid cidr:"
                         + " 1.2.3.4",
             })
-    void collectsFaultsOfSingleValues(String fragment, String message) {
+    void collectsErrorsInIndividualValues(String fragment, String message) {
         assertRefused(fragment, "1 error occurred:\n\t* " + message + "\n\n");
     }
 
@@ -333,7 +333,7 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void refusesADataDirectoryBelowAFile() throws IOException {
+    void rejectsADataDirectoryBelowAFile() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
         assertRefused(
                 "{\"data_dir\":\"" + file + "/a/b\"}",

@@ -15,10 +15,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What {@code agent/self} tells of the configuration, held against the answer of a real 1.21.4 with the same file. */
+/** Compares the configuration in {@code self} with the response of Consul 1.21.4 for the same file. */
 class DebugConfigTest {
 
-    /** What differs between two agents with one configuration, or is of Consul's own make. */
+    /** Fields that differ between identically configured agents, or are specific to Consul. */
     private static final List<String> OWN = List.of("ConfigEntryBootstrap", "DataDir", "ACLTokens.DataDir", "NodeID");
 
     private static byte[] resource(String name) throws IOException {
@@ -94,7 +94,7 @@ class DebugConfigTest {
 
     @Test
     void namesOnlyFieldsThatThereAre() {
-        // Both resources are read as a whole: a row that fits none stops it.
+        // Both resources are read in full, so any invalid row fails the test.
         Map<String, Object> none = new LinkedHashMap<>();
         DebugFields.copy(new Settings(none), DebugTree.load("debug-config.json"));
     }

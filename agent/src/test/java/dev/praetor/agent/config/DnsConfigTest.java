@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** config.md section 3 and row DNS of 10.1; texts and odd cases as a real 1.21.4 gives them. */
+/** config.md section 3 and row DNS of 10.1, with the messages and edge cases of Consul 1.21.4. */
 class DnsConfigTest {
 
     @Test
@@ -79,7 +79,7 @@ class DnsConfigTest {
     }
 
     @Test
-    void refusesRecursorsThatNobodyListensAt() {
+    void rejectsUnusableRecursorAddresses() {
         assertRefused("{\"recursors\":[\"0.0.0.0\"]}", "DNS recursor address cannot be 0.0.0.0, :: or [::]");
         assertRefused("{\"recursors\":[\"[::]\"]}", "DNS recursor address cannot be 0.0.0.0, :: or [::]");
         assertRefused("{\"recursors\":[\"unix:///x\"]}", "DNS Recursors cannot be unix sockets: unix:///x");
@@ -91,7 +91,7 @@ class DnsConfigTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"service.x", "dc1.x", "query.", "addr.a.b"})
-    void refusesSecondDomainsThatBeginLikeNames(String domain) {
+    void rejectsSecondDomainsThatBeginLikeNames(String domain) {
         assertRefused(
                 "{\"alt_domain\":\"" + domain + "\"}",
                 "alt_domain cannot start with {service,connect,node,query,addr,dc1}");
@@ -104,7 +104,7 @@ class DnsConfigTest {
     }
 
     @Test
-    void refusesNegativeLimits() {
+    void rejectsNegativeLimits() {
         assertRefused(
                 "{\"dns_config\":{\"udp_answer_limit\":-1}}",
                 "dns_config.udp_answer_limit cannot be -1. Must be greater than or equal to zero");
@@ -114,14 +114,14 @@ class DnsConfigTest {
     }
 
     @Test
-    void refusesUnknownStrategies() {
+    void rejectsUnknownStrategies() {
         assertCollected(
                 "{\"dns_config\":{\"recursor_strategy\":\"RANDOM\"}}",
                 "dns_config.recursor_strategy: invalid strategy: \"RANDOM\"");
     }
 
     @Test
-    void refusesTimesToLiveThatAreNoDurations() {
+    void rejectsTimesToLiveThatAreNoDurations() {
         assertCollected(
                 "{\"dns_config\":{\"service_ttl\":{\"c\":\"\"}}}",
                 "dns_config.service_ttl[\"c\"]: invalid duration: \"\": time: invalid duration \"\"");

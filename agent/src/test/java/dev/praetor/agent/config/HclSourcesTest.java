@@ -63,7 +63,7 @@ class HclSourcesTest {
         assertThat(hcl(hcl)).isEqualTo(source("a.json", json));
     }
 
-    /** What Consul answered to {@code agent/service/web} for such a service. */
+    /** Consul's response for the service {@code web}. */
     @Test
     void unwrapsListsOfOneInFreeValues() throws ConfigException {
         assertThat(config(hcl("""
@@ -108,7 +108,7 @@ class HclSourcesTest {
                                         Map.of("w", List.of(Map.of("x", number("2"))))))));
     }
 
-    /** An object of JSON stays as it is inside; one that was in a list of one does not. */
+    /** A JSON object's content is left unchanged, unless the object was in a single-element list. */
     @Test
     void unwrapsLessInJson() throws ConfigException {
         assertThat(config(source("a.json", """
@@ -182,7 +182,7 @@ class HclSourcesTest {
     }
 
     @Test
-    void namesPlaceOfFaults() {
+    void reportsErrorPositions() {
         assertThatThrownBy(() -> hcl("server = true\nports {\n"))
                 .hasMessage("failed to parse a.hcl: At 3:2: object expected closing RBRACE got: EOF");
     }

@@ -14,10 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is accepted works, or the agent says that it does not: the resource {@code key-states.txt} has a true row for every key. */
+/**
+ * Every accepted key either works or causes a warning. {@code key-states.txt} must have an accurate row for each key.
+ */
 class KeyStatesTest {
 
-    /** A row: what becomes of a key. */
+    /** A key and its expected handling. */
     record Row(String key, String state, String value, String beside) {
 
         static Row parse(String line) {
@@ -68,7 +70,7 @@ class KeyStatesTest {
         }
     }
 
-    /** Those of services and checks are the business of {@link DefinitionKeysTest}. */
+    /** {@link DefinitionKeysTest} covers the keys of services and checks. */
     private static boolean isDefinition(String key) {
         return key.startsWith("service.")
                 || key.startsWith("services[]")
@@ -133,7 +135,7 @@ class KeyStatesTest {
                 config.autoReload());
     }
 
-    /** The text of a class file, in which its constants stand as they are. */
+    /** Returns a class file as text, in which string constants appear verbatim. */
     private static String constants(String name) throws IOException {
         String file = "/" + name.replace('.', '/') + ".class";
         try (InputStream in = Objects.requireNonNull(KeyStatesTest.class.getResourceAsStream(file), name)) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** {@code enable_syslog}, {@code syslog_facility} and {@code limits.request_limits} reach who needs them (config.md sections 3 and 6). */
+/**
+ * {@code enable_syslog}, {@code syslog_facility} and {@code limits.request_limits} reach the runtime configuration
+ * (config.md sections 3 and 6).
+ */
 class LimitsAndSyslogTest {
 
     @Test

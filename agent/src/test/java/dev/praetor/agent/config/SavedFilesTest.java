@@ -42,7 +42,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void refusesOtherEncodingsWithTheirPlace() {
+    void rejectsOtherEncodingsWithTheirPlace() {
         String place = "the byte 0xeb is not UTF-8 (in Windows-1252 it is ë); save the text as UTF-8";
         assertThatThrownBy(() -> nodeName("a.json", "{\n  \"node_name\": \"Zoë\"\n}", WINDOWS))
                 .isInstanceOf(ConfigException.class)
@@ -53,7 +53,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void tellsWhereJsonIsFaulty() {
+    void reportsThePositionOfJsonErrors() {
         assertThatThrownBy(() -> nodeName("a.json", "{\n  \"node_name\": \"a\",\n}", StandardCharsets.UTF_8))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("failed to parse " + folder.resolve("a.json")

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** config.md section 4 and row TLS of 10.1; texts and odd cases as a real 1.21.4 gives them. */
+/** config.md section 4 and row TLS of 10.1, with the messages and edge cases of Consul 1.21.4. */
 class TlsConfigTest {
 
     private static final String SUITE = "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256";
@@ -23,7 +23,7 @@ class TlsConfigTest {
     }
 
     @Test
-    void everyListenerHasWhatTheDefaultsSay() throws ConfigException {
+    void everyListenerInheritsTheDefaults() throws ConfigException {
         TlsConfig tls = dev("""
             tls {
               defaults { ca_file = "a", ca_path = "p", cert_file = "c", key_file = "k"
@@ -58,7 +58,7 @@ class TlsConfigTest {
 
     @ParameterizedTest
     @CsvSource({"defaults,tls12", "grpc,x", "https,TLSv1.2"})
-    void refusesUnknownVersions(String section, String version) {
+    void rejectsUnknownVersions(String section, String version) {
         assertCollected(
                 "{\"tls\":{\"" + section + "\":{\"tls_min_version\":\"" + version + "\"}}}",
                 "tls." + section + ".tls_min_version: invalid TLS version: no matching TLS version found for " + version
@@ -66,7 +66,7 @@ class TlsConfigTest {
     }
 
     @Test
-    void refusesUnknownSuitesTogether() {
+    void rejectsUnknownSuitesTogether() {
         assertCollected(
                 "{\"tls\":{\"https\":{\"tls_cipher_suites\":\"" + SUITE + ",x,y\"}}}",
                 "tls.https.tls_cipher_suites: invalid TLS cipher suites: no matching Consul Agent TLS cipher suite"
@@ -74,7 +74,7 @@ class TlsConfigTest {
     }
 
     @Test
-    void refusesSuitesWhereVersion13Chooses() {
+    void rejectsSuitesWhereVersion13Chooses() {
         assertCollected(
                 "{\"tls\":{\"https\":{\"tls_cipher_suites\":\"x\",\"tls_min_version\":\"TLSv1_3\"}}}",
                 "tls.https.tls_cipher_suites: TLS 1.3 cipher suites are not configurable");
@@ -102,7 +102,7 @@ class TlsConfigTest {
                 "https|use_auto_cert|use_auto_cert is only valid in the tls.grpc stanza",
                 "internal_rpc|use_auto_cert|use_auto_cert is only valid in the tls.grpc stanza",
             })
-    void refusesMisplacedKeysWhateverTheirValue(String section, String key, String message) {
+    void rejectsMisplacedKeysWithAnyValue(String section, String key, String message) {
         assertRefused("{\"tls\":{\"" + section + "\":{\"" + key + "\":false}}}", message);
     }
 

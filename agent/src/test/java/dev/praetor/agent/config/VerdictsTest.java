@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What {@code validate} of a real 1.21.4 says of some hundred configurations of a server (config.md section 10): the text of the refusal, of which
- * several faults are told, and in which order; or the warnings. Recorded in {@code verdicts.jsonl}.
+ * Compares errors, their order and warnings with Consul 1.21.4's {@code validate} for a few hundred server
+ * configurations (config.md section 10), recorded in {@code verdicts.jsonl}.
  */
 class VerdictsTest {
 
@@ -44,7 +44,7 @@ class VerdictsTest {
 
     @ParameterizedTest
     @MethodSource("verdicts")
-    void saysWhatConsulSays(Map<String, Object> verdict) throws IOException {
+    void matchesConsulValidate(Map<String, Object> verdict) throws IOException {
         Map<String, Object> config = new LinkedHashMap<>(
                 Map.of("server", true, "data_dir", directory.resolve("data").toString(), "bind_addr", "127.0.0.1"));
         config.putAll(Settings.mapOf(verdict.get("config")));

@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** config.md section 3, {@code recursors}; texts as a real 1.21.4 gives them. */
+/** config.md section 3, {@code recursors}, with the messages of Consul 1.21.4. */
 class RecursorAddressTest {
 
     @ParameterizedTest
@@ -34,7 +34,7 @@ class RecursorAddressTest {
         "127.0.0.1:x, lookup tcp/x: unknown port",
         "no_such.invalid, lookup no_such.invalid: no such host"
     })
-    void refusesWhatNobodyCanReach(String text, String reason) {
+    void rejectsInvalidAddresses(String text, String reason) {
         assertThatThrownBy(() -> RecursorAddress.parse(text)).hasMessage("Invalid recursor address: " + reason);
     }
 }

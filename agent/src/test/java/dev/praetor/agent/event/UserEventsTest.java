@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md section 8; which filter finds what was measured with a real Consul. */
+/** semantics.md section 8. Filter matching was verified against Consul. */
 class UserEventsTest {
 
     private final LocalState local = new LocalState();
@@ -52,7 +52,7 @@ class UserEventsTest {
     }
 
     @Test
-    void listsWhatConcernsThisNode() {
+    void listsEventsThatMatchThisNode() {
         deliver("all", "", "", "");
         deliver("part", "ld", "", "");
         deliver("whole", "^golden$", "", "");
@@ -62,7 +62,7 @@ class UserEventsTest {
     }
 
     @Test
-    void listsWhatConcernsAServiceOfThisAgentByIdAndTag() {
+    void listsEventsThatMatchALocalServiceIdAndTag() {
         service("w1", "web", "blue", "v1");
         service("db", "db");
         deliver("name", "", "we", "");
@@ -84,7 +84,7 @@ class UserEventsTest {
     }
 
     @Test
-    void doesNotListRemoteExecutionNorWhatIsNoUserEvent() {
+    void omitsRemoteExecAndInternalEvents() {
         deliver("_rexec", "", "", "");
         events.deliver(2, "consul:new-leader", "golden".getBytes(StandardCharsets.UTF_8));
         events.deliver(3, "consul:unknown", new byte[0]);
@@ -158,7 +158,7 @@ class UserEventsTest {
     }
 
     @Test
-    void refusesFiltersInConsulsOrder() {
+    void rejectsFiltersInConsulsOrder() {
         assertThatThrownBy(() -> EventRules.check(filters("(", "", "(")))
                 .hasMessage("Cannot provide tag filter without service filter");
         assertThatThrownBy(() -> EventRules.check(filters("(", "(", "(")))

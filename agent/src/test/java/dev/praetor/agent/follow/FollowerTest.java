@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** An answer here is its index. */
+/** In these tests, a response is its own index. */
 class FollowerTest {
 
     private final ManualClock clock = new ManualClock();
@@ -62,7 +62,7 @@ class FollowerTest {
     }
 
     @Test
-    void beginsAnewWhenTheIndexGoesBack() {
+    void restartsWhenTheIndexGoesBackward() {
         follower.begin();
         parked.succeed(5L);
         tick();

@@ -41,7 +41,7 @@ class CheckRulesTest {
     }
 
     @Test
-    void refusesWhatContradictsItself() {
+    void rejectsContradictoryDefinitions() {
         assertThat(violation("")).isEqualTo(TTL);
         assertThat(violation("\"TTL\":\"0s\"")).isEqualTo(TTL);
         assertThat(violation("\"TTL\":\"-1s\"")).isEqualTo(TTL);
@@ -61,7 +61,7 @@ class CheckRulesTest {
         assertThat(violation("\"DockerContainerID\":\"d\",\"Interval\":\"1s\"")).isEqualTo(TTL);
     }
 
-    /** Pairs of kinds in one definition, as a Consul 1.21.4 was seen to run and to show them. */
+    /** Definitions with two check types, as Consul 1.21.4 runs and reports them. */
     @ParameterizedTest
     @CsvSource({
         "HTTP,TCP,HTTP,http",

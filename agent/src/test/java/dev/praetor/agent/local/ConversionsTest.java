@@ -17,7 +17,7 @@ class ConversionsTest {
     }
 
     @Test
-    void namesWhatHasNoIdAndWeighsWhatHasNoWeights() {
+    void appliesDefaultIdAndWeights() {
         NodeService service = service("{\"Name\":\"web\"}");
         assertThat(service.id()).isEqualTo("web");
         assertThat(service.weights()).isEqualTo(new Weights(1, 1));
@@ -65,7 +65,7 @@ class ConversionsTest {
         assertThat(check.checkId()).isEqualTo("x");
     }
 
-    /** As measured on a real 1.21.4: only clients' checks say what they are. */
+    /** As in Consul 1.21.4, only checks registered through the API report a type. */
     @Test
     void aConfiguredCheckOfTheNodeNamesNoType() {
         CheckDefinition definition = CheckTypes.definition("\"TTL\":\"1h\"");

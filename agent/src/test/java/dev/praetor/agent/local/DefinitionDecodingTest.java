@@ -11,10 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * How bodies of {@code agent/service/register} and {@code agent/check/register} are refused (http-api.md 1.2), each
- * seen from a Consul.
- */
+/** Errors for invalid {@code register} bodies (http-api.md 1.2), as observed in Consul. */
 class DefinitionDecodingTest {
 
     @ParameterizedTest
@@ -60,7 +57,7 @@ class DefinitionDecodingTest {
                         + " Locality.Alias.Locality.Region of type string",
                 "{\"Namespace\":\"a\"} => json: unknown field \"Namespace\""
             })
-    void refusesServicesInTheWordsOfGo(String body, String message) {
+    void rejectsServicesInTheWordsOfGo(String body, String message) {
         assertThatThrownBy(() -> service(body))
                 .isInstanceOf(JsonException.class)
                 .hasMessage(message);
@@ -86,7 +83,7 @@ class DefinitionDecodingTest {
                         + " of type int",
                 "{\"deregister_critical_service_after\":\"x\"} => time: invalid duration \"x\""
             })
-    void refusesChecksInTheWordsOfGo(String body, String message) {
+    void rejectsChecksInTheWordsOfGo(String body, String message) {
         assertThatThrownBy(() -> JsonReader.decode(bytes(body), CheckDefinitionCodec.INSTANCE, JsonMode.STRICT))
                 .isInstanceOf(JsonException.class)
                 .hasMessage(message);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs nothing and remembers what it was told. */
+/** Records calls without running any checks. */
 public final class FakeRunners implements CheckRunners {
 
     final List<String> calls = new ArrayList<>();

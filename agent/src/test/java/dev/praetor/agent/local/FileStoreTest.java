@@ -105,7 +105,7 @@ class FileStoreTest {
     }
 
     @Test
-    void tellsWhenItCannotWrite() throws IOException {
+    void reportsWriteFailures() throws IOException {
         Files.writeString(directory.resolve("services"), "a file where a directory should be");
         try (FileStore store = new FileStore(directory)) {
             assertThat(await(store.write(List.of(new StoreChange.PutService(web())))))

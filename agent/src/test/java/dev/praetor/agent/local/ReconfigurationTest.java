@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** config.md section 9: services and checks of a configuration that is loaded again; texts as a real 1.21.4 gives them. */
+/** Reloading services and checks (config.md section 9), with the messages of Consul 1.21.4. */
 class ReconfigurationTest {
 
     private final LocalState state = new LocalState();
@@ -54,7 +54,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void whatDidNotChangeRunsOn() {
+    void unchangedChecksKeepRunning() {
         List<String> services = List.of("{\"name\":\"w\",\"checks\":[{\"id\":\"a\",\"ttl\":\"1h\"}]}");
         List<String> checks = List.of("{\"id\":\"c\",\"name\":\"c\",\"ttl\":\"1h\"}");
         reconfigure(services, checks);
@@ -67,7 +67,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void whatChangedKeepsItsStatusWhateverTheDefinitionBeginsWith() {
+    void changedCheckKeepsItsStatusDespiteTheInitialStatus() {
         reconfigure(List.of("{\"name\":\"w\",\"check\":{\"id\":\"a\",\"ttl\":\"1h\"}}"), List.of());
         show("a", "passing");
         runners.calls.clear();
@@ -82,7 +82,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void whatIsNotThereAnyMoreGoesAndWhatClientsRegisteredStays() {
+    void removesDeletedDefinitionsAndKeepsApiRegistrations() {
         registrar
                 .registerService(
                         ServiceRulesTest.service("{\"Name\":\"api\",\"Check\":{\"CheckID\":\"x\",\"TTL\":\"1h\"}}"),
@@ -101,7 +101,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void aFaultChangesNothing() {
+    void invalidDefinitionChangesNothing() {
         reconfigure(List.of("{\"name\":\"w\"}"), List.of());
         LocalSnapshot before = state.snapshot();
         assertThatThrownBy(() -> reconfigure(List.of("{\"name\":\"v\"}", "{\"port\":1}"), List.of()))
@@ -118,10 +118,13 @@ class ReconfigurationTest {
         assertThat(state.snapshot()).isSameAs(before);
     }
 
-    /** After any sequence of configurations there is exactly what the last one and the clients say, and one start for each check that changed. */
+    /**
+     * After any sequence of reloads, the state is exactly the last configuration plus the API registrations, and each
+     * changed check was started once.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void alwaysEndsWithWhatTheLastConfigurationSays(long seed) {
+    void alwaysConvergesToTheLastConfiguration(long seed) {
         Random random = new Random(seed);
         Set<String> clients = new HashSet<>();
         for (int round = 0; round < 200; round++) {

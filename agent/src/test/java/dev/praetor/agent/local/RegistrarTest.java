@@ -111,7 +111,7 @@ class RegistrarTest {
     }
 
     @Test
-    void keepsChecksThatAreNotListedUnlessToldOtherwise() {
+    void keepsUnlistedChecksUnlessReplacing() {
         register("{\"Name\":\"two\",\"Checks\":[{\"TTL\":\"1h\"},{\"TTL\":\"1h\",\"CheckID\":\"mine\"}]}");
         register("{\"Name\":\"two\",\"Checks\":[{\"TTL\":\"1h\",\"CheckID\":\"mine\"}]}");
         assertThat(state.snapshot().checks()).containsOnlyKeys("service:two:1", "mine");
@@ -124,7 +124,7 @@ class RegistrarTest {
     }
 
     @Test
-    void refusesAServiceWithACheckThatCannotRunAsAWhole() {
+    void rejectsTheWholeServiceIfACheckCannotRun() {
         runners.refusal = "Scripts are disabled";
         assertThatThrownBy(() -> register("{\"Name\":\"bad\",\"Check\":{\"Args\":[\"a\"],\"Interval\":\"1s\"}}"))
                 .isInstanceOf(RefusedException.class);
@@ -172,7 +172,7 @@ class RegistrarTest {
     }
 
     @Test
-    void persistsWhatCameOverTheApiOnly() {
+    void persistsOnlyApiRegistrations() {
         register("{\"Name\":\"api\"}");
         done(registrar.registerService(ServiceRulesTest.service("{\"Name\":\"file\"}"), "", Origin.CONFIG, false));
         assertThat(written).hasSize(2);
@@ -181,7 +181,7 @@ class RegistrarTest {
     }
 
     @Test
-    void aRemovalThroughTheServersTakesOutWhatWasRegisteredBefore() {
+    void serverSideRemovalDeregistersEarlierRegistrations() {
         register("{\"Name\":\"web\",\"Check\":{\"TTL\":\"1h\"}}");
         clock.advance(Duration.ofSeconds(1));
         long removed = clock.nanoTime();

@@ -24,7 +24,7 @@ class ServiceRulesTest {
     }
 
     @Test
-    void refusesInConsulsWords() {
+    void rejectsInConsulsWords() {
         assertThat(violation("{}")).isEqualTo("Missing service name");
         assertThat(violation("{\"ID\":\"x\"}")).isEqualTo("Missing service name");
         for (String address : new String[] {"0.0.0.0", "::", "[::]"}) {
@@ -52,7 +52,7 @@ class ServiceRulesTest {
     }
 
     @Test
-    void refusesBadChecksBeforeBadStatuses() {
+    void rejectsBadChecksBeforeBadStatuses() {
         assertThat(violation("{\"Name\":\"x\",\"Check\":{\"Status\":\"bad\"}}"))
                 .isEqualTo("Invalid check: TTL must be > 0 for TTL checks");
         assertThat(violation("{\"Name\":\"x\",\"Check\":{\"TTL\":\"1h\",\"Status\":\"bad\"}}"))
@@ -62,7 +62,7 @@ class ServiceRulesTest {
     }
 
     @Test
-    void takesWhatConsulTakes() {
+    void acceptsTheSameDefinitionsAsConsul() {
         assertThat(violation("{\"Name\":\"bad name!\",\"Tags\":[\"t t\"],\"Port\":-1}"))
                 .isNull();
         assertThat(violation("{\"Name\":\"x\",\"Port\":70000,\"Kind\":\"nope\"}"))

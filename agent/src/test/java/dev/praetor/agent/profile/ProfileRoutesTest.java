@@ -43,7 +43,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code /debug/pprof/} over HTTP; statuses, headers and texts as a real 1.21.4 gives them (http-api.md section 1.1). */
+/**
+ * {@code /debug/pprof/} over HTTP, with the statuses, headers and messages of Consul 1.21.4 (http-api.md section 1.1).
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProfileRoutesTest {
 
@@ -132,7 +134,7 @@ class ProfileRoutesTest {
         goroutine?seconds=1&debug=2 | 400 | seconds and debug params are incompatible
         threadcreate?seconds=1&debug=1 | 400 | seconds and debug params are incompatible
         """)
-    void refusesWhatThereIsNot(String path, int status, String message) throws Exception {
+    void rejectsInvalidProfileRequests(String path, int status, String message) throws Exception {
         HttpResponse<byte[]> response = get(path);
         assertThat(response.statusCode()).isEqualTo(status);
         assertThat(text(response)).isEqualTo(message + "\n");
@@ -170,10 +172,10 @@ class ProfileRoutesTest {
     }
 
     @Test
-    void recordsOverSomeTimeWhatAlsoOthersMayWatchButOneProcessorProfileAtATime() throws Exception {
+    void allowsConcurrentRecordingsButOnlyOneCpuProfile() throws Exception {
         CompletableFuture<HttpResponse<byte[]>> first =
                 client.sendAsync(request("profile?seconds=2").build(), HttpResponse.BodyHandlers.ofByteArray());
-        // The second is refused as long as the first runs; whichever comes first, one is answered and one refused.
+        // Whichever request arrives first succeeds, and the other is rejected while it runs.
         HttpResponse<byte[]> second = get("profile?seconds=2");
         assertThat(List.of(first.get().statusCode(), second.statusCode())).containsExactlyInAnyOrder(200, 500);
         HttpResponse<byte[]> refused = second.statusCode() == 500 ? second : first.get();
@@ -207,9 +209,9 @@ class ProfileRoutesTest {
         Awaitility.await().untilAsserted(() -> assertThat(ended).hasValue(1));
     }
 
-    /** As seen at a real 1.21.4: access control takes the place of {@code enable_debug}. */
+    /** As in Consul 1.21.4, ACLs take precedence over {@code enable_debug}. */
     @Test
-    void showsOnlyToOperatorsWhatAccessControlProtects() {
+    void requiresOperatorPermissionWhenAclsAreEnabled() {
         Rights operator = new Rights(Authorizer.everything(), "a");
         LocalRights rights = token -> switch (token) {
             case "operator" -> Reply.of(operator);

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** profile.proto of github.com/google/pprof, read back by the protobuf library. */
 class ProfileTest {
 
-    /** What Go's tools need of a profile: values by the names of a stack's functions. */
+    /** Parses a profile into values by the function names of each stack. */
     private static final class Reader {
         private final List<String> strings = new ArrayList<>();
         private final UnknownFieldSet profile;

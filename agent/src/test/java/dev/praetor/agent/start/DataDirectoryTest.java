@@ -92,7 +92,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void refusesWhatIsNoUuid() {
+    void rejectsInvalidUuids() {
         assertThatThrownBy(() -> NodeId.checked("12"))
                 .hasMessage("failed to setup node ID: specified NodeID is invalid: uuid string is wrong length");
         assertThatThrownBy(() -> NodeId.checked(ID.replace('-', '0')))

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When changes of configuration files count. */
+/** Change detection for config files. */
 class FileWatchTest {
 
     @TempDir
@@ -24,7 +24,7 @@ class FileWatchTest {
     }
 
     @Test
-    void tellsAChangeOnceItHasSettled() {
+    void reportsAChangeOnceItHasSettled() {
         Deque<FileMarks> looks = new ArrayDeque<>();
         for (String mark : List.of("1", "1", "2", "3", "3", "3", "1", "3", "3")) {
             looks.add(marks(mark));

@@ -15,7 +15,7 @@ class HeapRuleTest {
     }
 
     @Test
-    void isDueOnceGarbageOutweighsWhatIsAlive() {
+    void isDueOnceGarbageExceedsLiveData() {
         HeapRule rule = new HeapRule();
         rule.collected(100 * MEGABYTE);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.agent.start.HeapWatch.Verdict;
 import org.junit.jupiter.api.Test;
 
-/** A heap of 1,200 bytes, looked at every 5 seconds. */
+/** A 1,200-byte heap, sampled every 5 seconds. */
 class HeapWatchTest {
 
     private final HeapWatch watch = new HeapWatch(0);

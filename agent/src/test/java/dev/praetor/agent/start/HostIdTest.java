@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Node IDs made from the machine's own, as a Consul makes them. */
+/** Node IDs derived from the host ID, as in Consul. */
 class HostIdTest {
 
     @TempDir

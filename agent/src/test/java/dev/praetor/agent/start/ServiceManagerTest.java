@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What systemd is told (sd_notify(3); cli.md section 1.2, {@code NOTIFY_SOCKET}). */
+/** Notifications to systemd (sd_notify(3); cli.md section 1.2, {@code NOTIFY_SOCKET}). */
 class ServiceManagerTest {
 
     @TempDir

@@ -121,7 +121,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void whoPushesWaitsForTheRoundThatHasTheChange() {
+    void pushWaitsForTheRoundThatIncludesTheChange() {
         start();
         catalog.holding = true;
         service("web");
@@ -187,7 +187,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void whatIsForbiddenIsNotTriedAgainUntilItChanges() {
+    void deniedWriteIsNotRetriedUntilItChanges() {
         start();
         writes();
         catalog.failure = "Permission denied: token lacks permission";
@@ -199,7 +199,7 @@ class AntiEntropyTest {
         assertThat(writes()).containsExactly("+service web");
     }
 
-    /** Semantics.md 6.5; which token removes things was seen at a real Consul. */
+    /** semantics.md 6.5. The token used for deregistration was verified against Consul. */
     @Test
     void writesWithTheTokenOfAServiceOrWithTheAgentsOwnOnes() throws IOException {
         tokens.set(AgentToken.DEFAULT, "default");
@@ -215,7 +215,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void triesAgainAtOnceWithANewTokenWhatWasForbidden() throws IOException {
+    void retriesDeniedWritesImmediatelyWithANewToken() throws IOException {
         tokens.onChange(antiEntropy::tokensChanged);
         start();
         writes();

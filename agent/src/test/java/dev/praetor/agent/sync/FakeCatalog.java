@@ -28,7 +28,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A catalog of one node that answers at once, fails when told to, and holds answers back when told to. One thread. */
+/**
+ * A fake catalog for one node that responds immediately, and can fail or hold responses on request. Not thread-safe.
+ */
 final class FakeCatalog implements Router {
 
     final Map<String, NodeService> services = new TreeMap<>();
@@ -38,7 +40,7 @@ final class FakeCatalog implements Router {
     /** The tokens of the writes. */
     final List<String> tokens = new ArrayList<>();
 
-    /** What the answers about services tell of removals; what is done about them goes. */
+    /** The pending removals reported with services. Acknowledged removals are deleted. */
     final List<PendingRemoval> removals = new ArrayList<>();
 
     final List<Runnable> held = new ArrayList<>();
@@ -63,7 +65,7 @@ final class FakeCatalog implements Router {
         return pending;
     }
 
-    /** Answers what was held back. */
+    /** Releases the held responses. */
     void release() {
         holding = false;
         List<Runnable> now = new ArrayList<>(held);

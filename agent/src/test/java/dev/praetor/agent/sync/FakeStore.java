@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Keeps in memory which tags the catalog has had; refuses all else. One thread. */
+/** Stores synced tags in memory and rejects all other changes. Not thread-safe. */
 final class FakeStore implements DefinitionStore {
 
     final Map<String, SentTags> sentTags = new TreeMap<>();

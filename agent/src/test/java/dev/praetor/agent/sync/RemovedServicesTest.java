@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What an agent does when somebody removed its service through the servers. */
+/** The agent's handling of services removed through the servers. */
 class RemovedServicesTest {
 
     private static final NodeIdentity NODE = new NodeIdentity("id", "n", "dc1", "127.0.0.1", Map.of(), Map.of(), null);
@@ -58,7 +58,7 @@ class RemovedServicesTest {
                 .whenDone(outcome -> {});
     }
 
-    /** Somebody removes the service; its agent is not told. */
+    /** Removes the service without notifying its agent. */
     private void remove(Duration ago) {
         catalog.services.remove("web");
         catalog.removals.add(new PendingRemoval("web", ago, 7));
@@ -84,7 +84,7 @@ class RemovedServicesTest {
     }
 
     @Test
-    void itLearnsOfItWithTheNextComparisonWhenNobodyTellsIt() {
+    void detectsAnUnannouncedRemovalInTheNextFullSync() {
         start();
         register();
         timers.advance(Duration.ofSeconds(1));
@@ -127,7 +127,7 @@ class RemovedServicesTest {
     }
 
     @Test
-    void whatCannotBeToldNowIsToldLater() {
+    void retriesAFailedAcknowledgment() {
         start();
         register();
         timers.advance(Duration.ofSeconds(1));

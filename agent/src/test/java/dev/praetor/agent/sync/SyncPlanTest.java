@@ -115,7 +115,7 @@ class SyncPlanTest {
     }
 
     @Test
-    void whatTheAgentDoesNotKnowGoesButWhatServersKeep() {
+    void removesUnknownEntriesExceptThoseOwnedByServers() {
         NodeService consul =
                 new NodeServiceBuilder().id("consul").service("consul").build();
         HealthCheck gossip = new HealthCheckBuilder().checkId("serfHealth").build();
@@ -199,7 +199,7 @@ class SyncPlanTest {
     }
 
     @Test
-    void onlyWhatChangedIsLookedAt() {
+    void comparesOnlyChangedEntries() {
         NodeService other =
                 new NodeServiceBuilder().id("other").service("other").build();
         LocalSnapshot local = local(List.of(WEB, other), List.of(CHECK));

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Whose tags count for services with {@code EnableTagOverride}: those of who changed them last. */
+/** With {@code EnableTagOverride}, the most recent tag change wins. */
 class TagOverridesTest {
 
     private static final NodeIdentity NODE = new NodeIdentity("id", "n", "dc1", "127.0.0.1", Map.of(), Map.of(), null);
@@ -71,7 +71,7 @@ class TagOverridesTest {
         agent.antiEntropy.start(store.load().sentTags(), agent.registrar::deregisterService);
     }
 
-    /** Ends the agent and starts one whose configuration has the service. */
+    /** Restarts the agent with the service in its configuration. */
     private void restart(String... tags) {
         agent.antiEntropy.close();
         agent = new Agent();
@@ -135,7 +135,7 @@ class TagOverridesTest {
     }
 
     @Test
-    void aWriteThatFailedIsMadeLaterWhateverTheCatalogSaysThen() {
+    void retriesAFailedWriteRegardlessOfCatalogTags() {
         start();
         register("replica");
         catalog.failure = "No cluster leader";
@@ -194,7 +194,7 @@ class TagOverridesTest {
     }
 
     @Test
-    void aRestartTellsAChangedFileFromAChangedCatalog() {
+    void restartDistinguishesAChangedFileFromAChangedCatalog() {
         restart("replica");
         restart("master");
         assertTags("master");

@@ -43,7 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** metrics.md section 2: what this agent counts and times. */
+/** The agent's counters and timers (metrics.md section 2). */
 class TelemetryTest {
 
     private static final WriteRequest NO_TOKEN = new WriteRequest("");
@@ -99,7 +99,7 @@ class TelemetryTest {
     }
 
     @Test
-    void measuresWhatADurableLogDoes() {
+    void recordsRaftStorageMetrics() {
         RaftObserver raft = new LogTelemetry(metrics).raft();
         raft.appended(true, 3, 1_000, 2_000_000);
         raft.appended(false, 2, 500, 1_000_000);
@@ -156,7 +156,7 @@ class TelemetryTest {
     }
 
     @Test
-    void countsWhatTheCacheHasAndHasNot() {
+    void countsCacheHitsAndMisses() {
         CacheTelemetry cache = new CacheTelemetry(metrics);
         cache.entries(() -> 3);
         cache.read("Catalog.ServiceNodes", false);
@@ -226,12 +226,12 @@ class TelemetryTest {
                             .build(),
                     nothing);
         }
-        // Two counters for each: asked for, and not found.
+        // Two counters per service: queries and misses.
         assertThat(json()).contains("\"guess4999\"").doesNotContain("\"guess5000\"");
     }
 
     @Test
-    void countsWhatTheStateHoldsOnceTheServerRuns() throws Exception {
+    void reportsStateGaugesOnceTheServerRuns() throws Exception {
         ServerSettings settings = new ServerSettings(
                 "dc1",
                 PrimarySettings.here("dc1"),
@@ -271,7 +271,7 @@ class TelemetryTest {
     }
 
     @Test
-    void looksAtCollectionsOnlyOnceSomebodyLooks() {
+    void collectsGcMetricsOnlyOnceMetricsAreRead() {
         new RuntimeTelemetry(metrics, "1.21.4");
         assertThat(metrics.isWatched()).isFalse();
         assertThat(json()).contains("runtime.alloc_bytes", "runtime.total_gc_runs");

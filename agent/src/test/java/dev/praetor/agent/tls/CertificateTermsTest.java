@@ -36,7 +36,7 @@ class CertificateTermsTest {
     }
 
     @Test
-    void goesByTheFirstOfAChainAndTheLastOfAuthorities() {
+    void usesTheEarliestChainExpiryAndTheLatestCaExpiry() {
         X509Certificate brief = certificate(Duration.ofDays(1));
         X509Certificate lasting = certificate(Duration.ofDays(9));
         List<X509Certificate> both = List.of(lasting, brief);
@@ -54,7 +54,7 @@ class CertificateTermsTest {
     }
 
     @Test
-    void warnsOnceADayAndTellsTheTimeLeft() {
+    void warnsDailyAndReportsTheRemainingTime() {
         ManualClock clock = new ManualClock();
         ManualTimers timers = new ManualTimers(clock);
         Instant begin = Instant.ofEpochMilli(clock.wallMillis());

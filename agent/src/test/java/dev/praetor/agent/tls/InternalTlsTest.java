@@ -46,8 +46,8 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
 /**
- * config.md section 4, {@code tls.internal_rpc}, and wire-rpc.md section 1 at a server port of this process; log lines are those of a Consul 1.21.4 that was
- * asked the same.
+ * {@code tls.internal_rpc} on an in-process server port (config.md section 4, wire-rpc.md section 1), with the log
+ * messages of Consul 1.21.4.
  */
 class InternalTlsTest {
 
@@ -104,7 +104,10 @@ class InternalTlsTest {
         log.close();
     }
 
-    /** What the Raft handler of the server answers, or why there is no connection; empty when the server hung up. */
+    /**
+     * Returns the Raft handler's response or the connection error, or an empty string if the server closed the
+     * connection.
+     */
     private String raft(TransportSecurity security) throws Exception {
         CompletableFuture<String> outcome = new CompletableFuture<>();
         ServerAddress target = new ServerAddress("dc1", "n", address, true);
@@ -122,7 +125,7 @@ class InternalTlsTest {
         return outcome.get(30, TimeUnit.SECONDS);
     }
 
-    /** Takes the first bytes that come. */
+    /** Reads the first bytes received. */
     @SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
     private static final class Listening extends ChannelInboundHandlerAdapter {
 
@@ -168,7 +171,7 @@ class InternalTlsTest {
     }
 
     @Test
-    void refusesPlaintextAndClientsWithoutATrustedCertificate() throws Exception {
+    void rejectsPlaintextAndClientsWithoutATrustedCertificate() throws Exception {
         serving = tls("incoming", server, authority);
         assertThat(raft(TransportSecurity.PLAIN)).isEmpty();
         logged("[WARN]", "Non-TLS connection attempted with VerifyIncoming set: conn=from=127.0.0.1:");
@@ -177,7 +180,7 @@ class InternalTlsTest {
                 "[ERROR]",
                 "failed to read byte: conn=from=127.0.0.1:",
                 "error=\"tls: client didn't provide a certificate\"");
-        // An authority of the same name, so that the client takes itself for welcome.
+        // Use a CA with the same name, so that the client offers its certificate.
         raft(tls("outgoing", new FreshAuthority("authority").issue("x", "x"), authority));
         logged(
                 "[ERROR]",
@@ -185,7 +188,7 @@ class InternalTlsTest {
                 "tls: failed to verify certificate: x509: certificate signed by unknown authority");
     }
 
-    /** The other side only says that it refuses the certificate. */
+    /** The peer only reports a bad certificate. */
     @Test
     void saysOfBothSidesThatTheirOwnCertificateHasExpired() throws Exception {
         Duration before = Duration.ofDays(-9);
@@ -200,7 +203,7 @@ class InternalTlsTest {
         serving = tls("", expired, authority);
         assertThat(raft(tls("outgoing", client, authority))).contains("certificate has expired or is not yet valid");
         logged("failed to read byte", words);
-        // What a reload does.
+        // Simulate a reload.
         serving = tls("incoming", server, authority);
         assertThat(raft(tls("outgoing", client, authority))).isEqualTo("raft");
     }

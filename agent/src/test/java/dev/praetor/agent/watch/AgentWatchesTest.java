@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Configured watches against an endpoint of their own: handlers get the result and the index, once for each change. */
+/** Configured watches against a test endpoint. Handlers get the result and index once per change. */
 class AgentWatchesTest {
 
     @TempDir

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules for {@code watches} of the configuration (config.md section 10.2), each text as a running Consul 1.21.4 gives it. */
+/** Validation of {@code watches} (config.md section 10.2), with the messages of Consul 1.21.4. */
 class ConfiguredWatchTest {
 
     private final List<String> warnings = new ArrayList<>();
@@ -64,7 +64,7 @@ class ConfiguredWatchTest {
         {"Type":"key","Key":"a","args":["true"]} | Failed to parse watch (map[string]interface {}{"Key":"a", "Type":"key", "args":"true", "handler_type":"script"}): Watch type must be specified
         {"type":"key","key":"a","http_handler_config":{"path":"x"},"args":["true"]} | Failed to parse watch (map[string]interface {}{"http_handler_config":map[string]interface {}{"path":"x"}}): Invalid parameters: [http_handler_config]
         """)
-    void refusesInTheWordsOfConsul(String json, String text) {
+    void rejectsInTheWordsOfConsul(String json, String text) {
         assertThatThrownBy(() -> parse(json)).isInstanceOf(WatchException.class).hasMessage(text);
     }
 

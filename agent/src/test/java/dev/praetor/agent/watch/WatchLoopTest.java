@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What happens when a part of a watch breaks. The loop pauses after a failure, where the test ends it. */
+/** Failure handling in the watch loop. The tests stop the loop during the pause after a failure. */
 class WatchLoopTest {
 
     private final List<String> failures = new ArrayList<>();

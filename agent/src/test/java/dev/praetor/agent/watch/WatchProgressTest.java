@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** When a watch tells its handler: the rules of the {@code watch} package of Consul's API module. */
+/** When a watch invokes its handler, following the {@code watch} package of Consul's API module. */
 class WatchProgressTest {
 
     private static WatchProgress progress(Map<String, Object> parameters) throws WatchException {
@@ -29,7 +29,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void tellsTheFirstResultAndThenOnlyChanges() throws WatchException {
+    void deliversTheFirstResultAndThenOnlyChanges() throws WatchException {
         WatchProgress progress = progress(Map.of("type", "services"));
 
         assertThat(progress.last()).isEmpty();
@@ -87,7 +87,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void tellsOnlyTheEventsAfterTheLastOne() throws WatchException {
+    void deliversOnlyNewEvents() throws WatchException {
         WatchProgress progress = progress(Map.of("type", "event"));
         String first = "11111111-2222-3333-4444-555555555555";
         String second = "00000000-0000-0000-0000-0000000000ff";
@@ -107,7 +107,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void tellsInstancesAsTheClientForGoHasThem() throws WatchException {
+    void encodesInstancesLikeTheGoClient() throws WatchException {
         WatchProgress progress = progress(Map.of("type", "service", "service", "web"));
 
         Step step = progress.answered(answer(200, "9", """

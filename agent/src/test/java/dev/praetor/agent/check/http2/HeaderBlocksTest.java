@@ -55,7 +55,7 @@ class HeaderBlocksTest {
     }
 
     @Test
-    void refusesWhatIsNoBlock() {
+    void rejectsMalformedBlocks() {
         assertThatThrownBy(() -> decode("ff")).hasMessage("hpack: truncated headers");
         assertThatThrownBy(() -> decode("fe")).hasMessage("hpack: invalid indexed representation index 126");
         assertThatThrownBy(() -> decode("ffffffffffff")).hasMessage("hpack: variable integer overflow");

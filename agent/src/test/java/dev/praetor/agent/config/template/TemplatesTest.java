@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Address templates on one machine, held against the answers of the library that Consul uses. */
+/** Compares address templates with the output of go-sockaddr for one machine. */
 class TemplatesTest {
 
     private static final Set<InterfaceFlag> UP = Set.of(InterfaceFlag.UP, InterfaceFlag.BROADCAST);
@@ -52,7 +52,7 @@ class TemplatesTest {
 
     @ParameterizedTest
     @MethodSource("answers")
-    void givesWhatGoSockaddrGives(String line) {
+    void matchesGoSockaddr(String line) {
         int tab = line.indexOf('\t');
         String given;
         try {
@@ -79,7 +79,7 @@ class TemplatesTest {
                 "math \"volume\" \"+5\"; unsupported math operation: \"volume\"",
                 "math \"mask\" \"33\"; must be between 0 and 32",
             })
-    void namesWhatIsWrongWithACalculation(String operation, String message) {
+    void reportsMathErrors(String operation, String message) {
         assertThatThrownBy(() -> new Templates(HOST).expand("{{ GetPrivateInterfaces | " + operation + " }}"))
                 .hasMessageContaining("on 10.0.0.5/24: ")
                 .hasMessageEndingWith(message);
@@ -87,12 +87,12 @@ class TemplatesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{{ GetPrivateInterfaces | offset \"-2\" | limit \"1\" | Attr \"address\" }}"})
-    void takesWhatTheManualOfGoSockaddrShows(String template) throws TemplateException {
+    void acceptsTheGoSockaddrDocumentationExamples(String template) throws TemplateException {
         assertThat(new Templates(HOST).expand(template)).isEqualTo("172.17.0.1");
     }
 
     @Test
-    void refusesWhatIsNestedTooDeep() {
+    void rejectsExcessiveNesting() {
         String deep = "{{ " + "(".repeat(100_000) + " }}";
         assertThatThrownBy(() -> new Templates(HOST).expand(deep)).hasMessageContaining("more than 50 blocks");
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 10.7 and what a real Consul wrote. */
+/** semantics.md 10.7, and output recorded from Consul. */
 final class MetaTextTest {
 
     private static String text(String key, String value) {
@@ -20,7 +20,7 @@ final class MetaTextTest {
     }
 
     @Test
-    void quotesWhatWouldEndTheKeyOrBeLost() {
+    void escapesSeparatorsAndSurroundingWhitespace() {
         assertThat(text("q\"uo`te", "a")).isEqualTo("q\"uo``te=a");
         assertThat(text("sp ace ", " x ")).isEqualTo("sp ace` = x ");
     }

@@ -26,7 +26,7 @@ final class ReverseAnswersTest {
         assertThat(address("1.1.0.1.10.in-addr.arpa")).isNull();
         assertThat(address("256.0.1.10.in-addr.arpa")).isNull();
         assertThat(address("0." + "0.".repeat(23) + "8.g.d.0.1.0.0.2.ip6.arpa")).isNull();
-        // Consul has no node at an IPv4 address within IPv6.
+        // Consul finds no node for an IPv4-mapped address.
         assertThat(address("1.0.0.0.0.1.a.0.f.f.f.f." + "0.".repeat(20) + "ip6.arpa"))
                 .isNull();
         assertThat(address("x.arpa")).isNull();

@@ -12,7 +12,7 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Whatever a client sends is answered or not, never with more than it may take, and the next client is served. */
+/** No input causes an oversized response or keeps the server from serving the next client. */
 final class DnsFuzzTest {
 
     private static final int BATCH = 50;
@@ -33,10 +33,11 @@ final class DnsFuzzTest {
     }
 
     /**
-     * One record is answered whole, with all that belongs to it, whatever its size (semantics.md 10.8); more only as far as they fit.
+     * A single answer is sent in full with its related records, whatever its size (semantics.md 10.8). Further answers
+     * are sent only if they fit.
      *
-     * <p>The last of each batch is a query that has an answer; all before it were read when that comes. One of those whose answer has to be looked up may be
-     * answered a little later, so limits hold for all batches to come.
+     * <p>Each batch ends with a valid query, whose response shows that the earlier packets were read. Responses that
+     * need a lookup may arrive later, so the limits carry over to later batches.
      */
     @Test
     void answersNoDatagramWithMoreThanItsSenderTakes() throws Exception {

@@ -32,7 +32,7 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Clients that are many, slow, silent or rude. */
+/** Many, slow, silent and misbehaving clients. */
 final class DnsSocketsTest {
 
     private TestDns dns;
@@ -103,7 +103,9 @@ final class DnsSocketsTest {
         }
     }
 
-    /** Answers of some 20 KB each, which the client leaves unread: the server stops taking queries, and goes on when they are read. */
+    /**
+     * The client leaves 20 KB responses unread. The server stops reading queries and resumes once they are consumed.
+     */
     @Test
     void waitsForAClientThatDoesNotRead() throws Exception {
         try (Socket socket = dns.client().connect()) {
@@ -116,7 +118,7 @@ final class DnsSocketsTest {
                         sent.incrementAndGet();
                     }
                 } catch (IOException e) {
-                    // the assertions below tell
+                    // checked by the assertions below
                 }
             });
             assertAnswers(dns);
@@ -162,7 +164,7 @@ final class DnsSocketsTest {
         assertThat(id(dns.client().overTcp(Arrays.copyOf(query, 65535)))).isEqualTo(9);
     }
 
-    /** A client takes an answer only from where it sent its query. */
+    /** A client accepts a response only from the address it queried. */
     @Test
     void answersFromTheAddressThatWasAsked() throws Exception {
         InetSocketAddress everywhere = dns.bindUdp(new InetSocketAddress("0.0.0.0", 0));

@@ -24,10 +24,10 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Another DNS server of this machine, whose answers a test says. */
+/** A local upstream DNS server with scripted responses. */
 final class FakeRecursor implements AutoCloseable {
 
-    /** What is answered, by the query: any number of messages, of which only the first goes over TCP. */
+    /** Maps a query to any number of responses. Only the first is sent over TCP. */
     interface Behaviour {
         List<byte[]> answers(Message query, boolean tcp) throws IOException;
     }
@@ -36,7 +36,7 @@ final class FakeRecursor implements AutoCloseable {
     private final ServerSocket connections;
     private final Behaviour behaviour;
 
-    /** The queries that came, in order. */
+    /** The received queries, in order. */
     final List<Message> queries = new CopyOnWriteArrayList<>();
 
     FakeRecursor(Behaviour behaviour) throws IOException {
@@ -44,7 +44,7 @@ final class FakeRecursor implements AutoCloseable {
         InetAddress here = InetAddress.getByName("127.0.0.1");
         ServerSocket tcp = new ServerSocket(0, 50, here);
         DatagramSocket udp = at(tcp.getLocalPort(), here);
-        // The port that is free for TCP may be another program's for UDP.
+        // A port that is free for TCP may be in use for UDP.
         while (udp == null) {
             tcp.close();
             tcp = new ServerSocket(0, 50, here);
@@ -64,18 +64,18 @@ final class FakeRecursor implements AutoCloseable {
         }
     }
 
-    /** Answers every question with one address. */
+    /** Responds to every query with one address. */
     static Behaviour address(String address) {
         return (query, tcp) ->
                 List.of(answer(query, Rcode.NOERROR, "A " + address).toWire());
     }
 
-    /** Answers every question with a code. */
+    /** Responds to every query with a response code. */
     static Behaviour code(int code) {
         return (query, tcp) -> List.of(answer(query, code).toWire());
     }
 
-    /** Answers nothing. */
+    /** Never responds. */
     static Behaviour silence() {
         return (query, tcp) -> List.of();
     }
@@ -117,7 +117,7 @@ final class FakeRecursor implements AutoCloseable {
                             new DatagramPacket(answer, answer.length, (InetSocketAddress) packet.getSocketAddress()));
                 }
             } catch (IOException e) {
-                // closed, or nothing a fake could answer
+                // closed, or an unsupported query
             }
         }
     }
@@ -134,7 +134,7 @@ final class FakeRecursor implements AutoCloseable {
                     out.write(answer);
                 }
             } catch (IOException e) {
-                // closed, or nothing a fake could answer
+                // closed, or an unsupported query
             }
         }
     }

@@ -39,7 +39,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
-/** A catalog that answers at once from what tests put in, keeps encoded answers as a server does, and holds replies back when told to. Any thread. */
+/**
+ * A fake catalog that responds immediately from test data, caches encodings as a server does, and can hold replies.
+ * Thread-safe.
+ */
 final class FixedCatalog implements Router {
 
     private final ConcurrentMap<String, Answer<IndexedCheckServiceNodes>> services = new ConcurrentHashMap<>();
@@ -50,7 +53,7 @@ final class FixedCatalog implements Router {
     private boolean holding;
     private volatile boolean failing;
 
-    /** Adds an instance with an address of its own, empty for its node's. */
+    /** Adds an instance. An empty address means the node's address. */
     void add(String service, Node node, String address, int port) {
         put(node);
         NodeService instance = new NodeServiceBuilder()
@@ -75,12 +78,12 @@ final class FixedCatalog implements Router {
         return nodes == null ? List.of() : nodes;
     }
 
-    /** Says which tags a service's instances have in the list of all services. */
+    /** Sets a service's tags in the service list. */
     void tag(String service, String... all) {
         tags.put(service, List.of(all));
     }
 
-    /** A prepared query: what it finds, and how long that holds. */
+    /** A prepared query's results and TTL. */
     private record Prepared(String service, String ttl) {}
 
     /** Adds a prepared query, or replaces the one of that name. */
@@ -120,7 +123,7 @@ final class FixedCatalog implements Router {
         return held.size();
     }
 
-    /** Whether calls fail from now on. */
+    /** Sets whether subsequent calls fail. */
     void fail(boolean fails) {
         failing = fails;
     }

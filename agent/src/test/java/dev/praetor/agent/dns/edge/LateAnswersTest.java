@@ -65,7 +65,7 @@ final class LateAnswersTest {
     }
 
     @Test
-    void answersWhatIsStillInTime() throws Exception {
+    void respondsBeforeTheDeadline() throws Exception {
         try (TestDns dns = start();
                 DatagramSocket socket = dns.client().datagrams()) {
             RawDns.send(socket, query(1).toWire());

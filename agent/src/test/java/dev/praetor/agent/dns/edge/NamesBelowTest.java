@@ -16,7 +16,7 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Resolvers that ask for one label after the other (RFC 9156) find services: a name with names below it exists (RFC 8020). */
+/** Resolvers that minimize query names (RFC 9156) can find services, because empty non-terminals exist (RFC 8020). */
 final class NamesBelowTest {
 
     private final TestDns dns;

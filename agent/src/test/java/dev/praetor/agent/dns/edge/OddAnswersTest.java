@@ -12,7 +12,7 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Odd cases as a 1.21.4 answered them. */
+/** Edge cases, as observed in Consul 1.21.4. */
 final class OddAnswersTest {
 
     @Test
@@ -30,7 +30,7 @@ final class OddAnswersTest {
         }
     }
 
-    /** Whole answers say the address once for each instance, cut ones once for each target. */
+    /** Complete responses list the address once per instance, and truncated responses once per target. */
     @Test
     void instancesOfOneNodeShareItsAddressWhereTheAnswerIsCut() throws Exception {
         try (TestDns dns = TestDns.with("{}")) {
@@ -52,7 +52,7 @@ final class OddAnswersTest {
     }
 
     @Test
-    void secondDomainInCapitalsHasTheAuthorityOfTheFirst() throws Exception {
+    void uppercaseAlternateDomainUsesTheMainSoa() throws Exception {
         try (TestDns dns = TestDns.with("{\"alt_domain\":\"alt.example\"}")) {
             assertThat(authority(dns, "nosuch.service.alt.example")).startsWith("alt.example. 0 SOA ns.alt.example. ");
             assertThat(authority(dns, "nosuch.service.ALT.example")).startsWith("consul. 0 SOA ns.consul. ");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Type;
 
-/** What a prepared query finds is encoded once for all who ask, as long as it stays the same. */
+/** A prepared query's results are encoded once for all clients while they are unchanged. */
 final class PreparedQueryAnswersTest {
 
     private TestDns dns;

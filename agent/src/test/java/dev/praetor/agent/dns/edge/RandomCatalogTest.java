@@ -22,7 +22,10 @@ import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Every answer about random catalogs is read back by another program's library, and says what is in the catalog: no more, and less only where it is cut. */
+/**
+ * Parses responses for random catalogs with an independent DNS library. They must match the catalog, except for
+ * truncation.
+ */
 final class RandomCatalogTest {
 
     private static final int SPARE_BYTES = 8;
@@ -31,7 +34,7 @@ final class RandomCatalogTest {
     private final long seed = Long.getLong("praetor.seed", 1);
     private final SplittableRandom random = new SplittableRandom(seed);
 
-    /** What an instance is in answers. */
+    /** An instance as it appears in responses. */
     private record Instance(String node, String address, int port, String target) {}
 
     private final Map<String, List<Instance>> services = new TreeMap<>();
@@ -95,7 +98,7 @@ final class RandomCatalogTest {
     }
 
     @RepeatedTest(20)
-    void answersSayWhatIsThere() throws Exception {
+    void responsesMatchTheCatalog() throws Exception {
         try (TestDns dns = TestDns.with(configuration())) {
             fill(dns.catalog, random.nextInt(8) == 0 ? 700 : 30);
             for (int i = 0; i < 150; i++) {
@@ -151,7 +154,7 @@ final class RandomCatalogTest {
         boolean cut = count < chosen;
         assertThat(answer.getHeader().getFlag(Flags.TC)).as(about).isEqualTo(cut && flagged);
         if (tcp) {
-            // Cut where the next record would not fit.
+            // Truncated where the next record would not fit.
             assertThat(count == chosen || length > LONGEST - 300).as(about).isTrue();
             return;
         }
@@ -163,7 +166,7 @@ final class RandomCatalogTest {
         }
     }
 
-    /** Each target's address goes along; so does the metadata of all nodes, or none where it would be too long. */
+    /** Each target's address is included. Node metadata is included for all nodes, or for none if it does not fit. */
     private void checkAddresses(String about, Message answer, List<Instance> instances, boolean tcp) {
         Set<String> additional = new HashSet<>(TestDns.records(answer, Section.ADDITIONAL));
         Set<String> addresses = new HashSet<>();
@@ -188,7 +191,7 @@ final class RandomCatalogTest {
         assertThat(additional).as(about).isEqualTo(whole ? all : addresses);
     }
 
-    /** semantics.md 10.8: no more SRV records than 1024 over TCP, and no more of any than fit into 64 KiB. */
+    /** semantics.md 10.8: TCP responses are limited to 1024 SRV records and 64 KiB. */
     @Test
     void answersOverTcpAreLongButNotEndless() throws Exception {
         try (TestDns dns = TestDns.with("{\"dns_config\":{\"enable_truncate\":true}}")) {
@@ -208,7 +211,7 @@ final class RandomCatalogTest {
         }
     }
 
-    /** Nobody comes first more often than others. */
+    /** Every instance is equally likely to come first. */
     @Test
     void everyInstanceComesFirstSometimes() throws Exception {
         try (TestDns dns = TestDns.with("{}")) {
@@ -221,7 +224,7 @@ final class RandomCatalogTest {
                         TestDns.answers(dns.ask("web.service.consul", Type.A)).getFirst(), 1, Integer::sum);
             }
             assertThat(firsts).hasSize(5);
-            // Each has 200 to expect with a deviation of 13.
+            // The expected count is 200, with a standard deviation of 13.
             assertThat(firsts.values()).allSatisfy(count -> assertThat(count).isBetween(100, 300));
         }
     }

@@ -9,12 +9,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Arrays;
 
-/** Sends bytes to a DNS server as they are. */
+/** Sends raw bytes to a DNS server. */
 record RawDns(InetSocketAddress udp, InetSocketAddress tcp) {
 
     private static final int TIMEOUT_MILLIS = 20_000;
 
-    /** A socket on which an answer is waited for long enough. */
+    /** Returns a socket with a generous read timeout. */
     DatagramSocket datagrams() throws IOException {
         DatagramSocket socket = new DatagramSocket();
         socket.connect(udp);

@@ -18,7 +18,7 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** semantics.md 10.10, and what a 1.21.4 answered with the same servers behind it. */
+/** semantics.md 10.10, and the responses of Consul 1.21.4 with the same recursors. */
 final class RecursorsTest {
 
     private static String config(String more, FakeRecursor... recursors) {
@@ -28,7 +28,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void refusesNamesOfOthersWhenThereIsNobodyToAsk() throws Exception {
+    void refusesExternalNamesWithoutRecursors() throws Exception {
         try (TestDns dns = TestDns.with("{}")) {
             Message answer = dns.ask("www.example.org", Type.A);
             assertThat(answer.getRcode()).isEqualTo(Rcode.REFUSED);
@@ -109,7 +109,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void failsWithTheClientsEdnsWhenNobodyKnows() throws Exception {
+    void failsWithTheClientsEdnsWhenAllRecursorsFail() throws Exception {
         FakeRecursor gone = new FakeRecursor(FakeRecursor.silence());
         gone.close();
         try (FakeRecursor failing = new FakeRecursor(FakeRecursor.code(Rcode.SERVFAIL));
@@ -130,7 +130,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void asksInTheOrderOfTheConfigurationUnlessToldOtherwise() throws Exception {
+    void queriesRecursorsInConfiguredOrderByDefault() throws Exception {
         try (FakeRecursor first = new FakeRecursor(FakeRecursor.address("192.0.2.1"));
                 FakeRecursor second = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
                 TestDns dns = TestDns.with(config("", first, second))) {
@@ -223,7 +223,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void asksForTheNameOfAnAddressThatNobodyHereHas() throws Exception {
+    void forwardsReverseLookupsOfUnknownAddresses() throws Exception {
         FakeRecursor.Behaviour behaviour =
                 (query, tcp) -> List.of(FakeRecursor.answer(query, Rcode.NOERROR, "PTR host.example.org.")
                         .toWire());

@@ -62,7 +62,7 @@ final class TestDns implements AutoCloseable {
         return DnsSettingsFactory.config(config, config, "dc1", false);
     }
 
-    /** Answers by other settings. */
+    /** Applies new settings. */
     void configure(String fragment) throws ConfigException {
         server.configure(settings(fragment));
     }
@@ -80,12 +80,12 @@ final class TestDns implements AutoCloseable {
         return Message.newQuery(Record.newRecord(Name.fromString(name, Name.root), type, DClass.IN));
     }
 
-    /** What is answered over TCP. */
+    /** Sends a query over TCP. */
     Message ask(String name, int type) throws IOException {
         return new Message(client.overTcp(query(name, type).toWire()));
     }
 
-    /** What is answered over UDP. */
+    /** Sends a query over UDP. */
     Message askUdp(String name, int type) throws IOException {
         return new Message(client.overUdp(query(name, type).toWire()));
     }

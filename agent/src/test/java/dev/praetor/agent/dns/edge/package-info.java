@@ -1,4 +1,4 @@
-/** The DNS server over sockets, with a catalog that stands still. */
+/** Tests the DNS server over sockets with a fixed catalog. */
 @NullMarked
 package dev.praetor.agent.dns.edge;
 

@@ -19,7 +19,7 @@ final class DnsNameTest {
     }
 
     @Test
-    void refusesLabelsAndNamesThatAreTooLongOrEmpty() {
+    void rejectsLabelsAndNamesThatAreTooLongOrEmpty() {
         assertThat(DnsName.parse("a".repeat(63) + ".consul")).isNotNull();
         assertThat(DnsName.parse("a".repeat(64) + ".consul")).isNull();
         assertThat(DnsName.parse("bad..host")).isNull();

@@ -50,14 +50,14 @@ final class MessageWriterTest {
     }
 
     @Test
-    void refusesStringsThatAreTooLong() {
+    void rejectsStringsThatAreTooLong() {
         MessageWriter writer = begun(true, 1);
         assertThatThrownBy(() -> writer.record(ResourceRecord.text(name("a"), 0, new byte[256])))
                 .isInstanceOf(UnwritableException.class);
     }
 
     @Test
-    void writesWhatDnsjavaReadsWhateverTheNames() throws Exception {
+    void dnsjavaParsesMessagesWithArbitraryNames() throws Exception {
         long seed = Long.getLong("praetor.seed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         String[] labels = {"a", "b", "node", "dc1", "consul", "web", "x\\.y", "\\255\\192"};

@@ -81,7 +81,7 @@ public final class Packets {
         return java.util.Arrays.copyOf(query, random.nextInt(query.length + 1));
     }
 
-    /** A well-formed query, most often for a name of ours. */
+    /** A well-formed query, usually for a name in the agent's domain. */
     public static byte[] query(RandomGenerator random) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         word(out, random.nextInt(0x10000));

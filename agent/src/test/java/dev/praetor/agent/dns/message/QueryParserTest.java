@@ -8,7 +8,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Message;
 
-/** What a real Consul did with these packets: semantics.md 10.11 and raw packets sent to one. */
+/** Consul's handling of these packets, from semantics.md 10.11 and direct observation. */
 final class QueryParserTest {
 
     private static final String NAME = "03776562077365727669636506636f6e73756c00";
@@ -37,7 +37,7 @@ final class QueryParserTest {
     }
 
     @Test
-    void ignoresResponsesAndWhatHasNoHeader() {
+    void ignoresResponsesAndPacketsWithoutAHeader() {
         assertThat(parse("123401")).isInstanceOf(QueryParser.Ignored.class);
         assertThat(parse("1234 8100 0001 0000 0000 0000" + NAME + "0001 0001")).isInstanceOf(QueryParser.Ignored.class);
     }
