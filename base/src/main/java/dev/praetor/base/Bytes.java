@@ -26,7 +26,7 @@ public final class Bytes implements Comparable<Bytes> {
         return from == to ? EMPTY : new Bytes(Arrays.copyOfRange(bytes, from, to));
     }
 
-    /** The UTF-8 bytes of a text. */
+    /** Returns the UTF-8 encoding of a string. */
     public static Bytes of(String text) {
         return wrap(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -43,7 +43,7 @@ public final class Bytes implements Comparable<Bytes> {
         return bytes[index];
     }
 
-    /** The array itself, for reading only: changing it breaks every holder. */
+    /** Returns the backing array, which must not be modified. */
     public byte[] array() {
         return bytes;
     }
@@ -57,7 +57,10 @@ public final class Bytes implements Comparable<Bytes> {
                 && Arrays.equals(bytes, 0, prefix.bytes.length, prefix.bytes, 0, prefix.bytes.length);
     }
 
-    /** The place of the first occurrence of a part at or after an offset, or -1. An empty part is found at the offset. */
+    /**
+     * Returns the index of the first occurrence of {@code part} at or after {@code from}, or -1. An empty part matches
+     * at {@code from}.
+     */
     public int indexOf(Bytes part, int from) {
         for (int start = from; start + part.bytes.length <= bytes.length; start++) {
             if (Arrays.equals(bytes, start, start + part.bytes.length, part.bytes, 0, part.bytes.length)) {
@@ -87,7 +90,7 @@ public final class Bytes implements Comparable<Bytes> {
         return result;
     }
 
-    /** The text these bytes spell; what is not UTF-8 becomes U+FFFD. */
+    /** Decodes the bytes as UTF-8, replacing invalid sequences with U+FFFD. */
     public String utf8() {
         return new String(bytes, StandardCharsets.UTF_8);
     }

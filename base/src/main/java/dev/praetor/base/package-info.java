@@ -1,4 +1,4 @@
-/** What every other module needs and that belongs to no domain. */
+/** Domain-independent utilities shared by all modules. */
 @NullMarked
 package dev.praetor.base;
 

@@ -12,9 +12,9 @@ import java.net.InetAddress;
 public record AddressRange(InetAddress network, int prefixLength) {
 
     /**
-     * Reads {@code 10.0.0.0/8} or {@code ::1/128}.
+     * Parses a range such as {@code 10.0.0.0/8} or {@code ::1/128}.
      *
-     * @throws IllegalArgumentException in Go's words when the text is no range
+     * @throws IllegalArgumentException with Go's message if the text is not a valid range
      */
     public static AddressRange parse(String text) {
         int slash = text.indexOf('/');

@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer ready to be written: indented and compressed as the client may have it.
+ * A response that is ready to be written, already indented and compressed if the client asked for that.
  *
- * @param scope which of the server's own headers belong to it
- * @param body the bytes to send; shared, not to be changed
- * @param stream sends the body in place of {@code body}; {@code null} for none
+ * @param scope selects the headers that the server adds
+ * @param body the bytes to send; shared, must not be modified
+ * @param stream streams the body instead of {@code body}; {@code null} if the response is not streamed
  */
 record Answer(
         int status,
@@ -31,11 +31,11 @@ record Answer(
 
     /** Which headers the server adds. */
     enum Scope {
-        /** A registered endpoint: Vary, the default policy and the configured headers. */
+        /** For registered endpoints: Vary, the default ACL policy and the configured headers. */
         ENDPOINT,
-        /** Outside of the endpoints: the configured headers. */
+        /** For paths outside the API: only the configured headers. */
         OUTSIDE,
-        /** Redirects and refusals: none. */
+        /** For redirects and malformed requests: none. */
         BARE
     }
 

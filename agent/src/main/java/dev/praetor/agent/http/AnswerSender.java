@@ -5,20 +5,21 @@ import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending side of a connection: one answer at a time, as fast as the client takes it. Owned by the event loop of the connection.
+ * The sending side of a connection. Sends one response at a time, as fast as the client reads. Confined to the
+ * connection's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class AnswerSender {
     private final Edge edge;
     private final LoopContext loop;
     private final Channel channel;
-    /** The large body that is on its way. */
+    /** The large body being sent. */
     private @Nullable BodySender body;
-    /** The body that comes over time. */
+    /** The body being streamed. */
     private @Nullable BodyStream stream;
 
     private @Nullable Exchange streaming;
-    /** Made when bytes first had to wait for the client. */
+    /** Created the first time a write has to wait for the client. */
     private @Nullable DrainWatch drainWatch;
 
     AnswerSender(Edge edge, LoopContext loop, Channel channel) {
@@ -35,7 +36,7 @@ final class AnswerSender {
         return stream != null;
     }
 
-    /** Writes the head of an answer, and its body as far as the client takes it. */
+    /** Writes the response head and prepares to send the body as the channel becomes writable. */
     void send(RequestHead head, Answer answer, boolean keepAlive) {
         boolean withBody = !head.method().equals("HEAD");
         channel.write(
@@ -53,7 +54,7 @@ final class AnswerSender {
         }
     }
 
-    /** Sends what a source gives behind a head that was sent. */
+    /** Starts streaming the body. The head must already have been sent. */
     void stream(Exchange exchange, Streaming source, boolean chunked, Runnable wake) {
         BodyStream started = new BodyStream(channel, chunked, wake);
         stream = started;
@@ -61,12 +62,12 @@ final class AnswerSender {
         started.begin(source);
     }
 
-    /** Whether the source of the body could not complete it. */
+    /** Whether the source aborted the streamed body. */
     boolean isBroken() {
         return stream != null && stream.isBroken();
     }
 
-    /** Writes what the client takes now; true when nothing is left. */
+    /** Writes as much as the channel accepts. Returns true if nothing is left. */
     boolean proceed() {
         if (stream != null && stream.send()) {
             endStream();
@@ -77,7 +78,7 @@ final class AnswerSender {
         return !isBusy();
     }
 
-    /** Nothing more is sent: the source of a streamed body stops. */
+    /** Stops sending and stops the source of a streamed body. */
     void stop() {
         body = null;
         endStream();
@@ -107,9 +108,9 @@ final class AnswerSender {
     }
 
     /**
-     * Closes the connection when all is sent.
+     * Closes the connection once everything is sent.
      *
-     * @param unread whether the client may still be sending: the connection then ends by {@link Linger}
+     * @param unread whether the client may still be sending, in which case {@link Linger} closes the connection
      */
     void close(boolean unread) {
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Writes answers as HTTP/1.x bytes. Owned by one event loop, for it keeps the date of the second. */
+/** Serializes responses as HTTP/1.x. Confined to one event loop because it caches the Date header. */
 final class AnswerWriter {
-    /** Bodies up to this size leave in one piece with their head. */
+    /** Bodies up to this size are written in the same buffer as the head. */
     static final int INLINE_BODY = 32 * 1024;
 
-    /** Characters that the head of most answers stays below. */
+    /** The initial capacity for a response head, in characters; enough for most responses. */
     private static final int USUAL_HEAD = 384;
 
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
@@ -36,7 +36,7 @@ final class AnswerWriter {
         this.settings = settings;
     }
 
-    @SuppressWarnings("ReferenceEquality") // identity tells a reload, and costs every answer less than a comparison
+    @SuppressWarnings("ReferenceEquality") // identity detects a reload and is cheaper per response than equals
     private void prepare() {
         HttpSettings current = settings.get();
         if (current == prepared) {
@@ -55,10 +55,10 @@ final class AnswerWriter {
     }
 
     /**
-     * The head of an answer and, when it is small, its body.
+     * Serializes the response head, and the body if it is small.
      *
      * @param wallMillis the time for the Date header
-     * @param withBody false for the answer to HEAD
+     * @param withBody false for a HEAD request
      */
     ByteBuf write(
             ByteBufAllocator allocator,
@@ -70,7 +70,7 @@ final class AnswerWriter {
         prepare();
         byte[] body = answer.body();
         boolean inline = withBody && body.length <= INLINE_BODY;
-        // Put together as text: a buffer outside of the heap takes text only character by character.
+        // Build a string first, because direct buffers copy text one character at a time.
         byte[] head = head(request, answer, keepAlive, wallMillis).getBytes(StandardCharsets.ISO_8859_1);
         ByteBuf out =
                 allocator.directBuffer(head.length + (inline ? body.length : 0)).writeBytes(head);
@@ -109,7 +109,7 @@ final class AnswerWriter {
         return out.append("\r\n").toString();
     }
 
-    /** The configured headers but for those that the answer sets itself. */
+    /** Writes the configured headers, except those that the response sets itself. */
     private void writeConfigured(StringBuilder out, Answer answer) {
         for (Response.Header header : configured) {
             if (!isSet(answer, header.name())) {
@@ -126,7 +126,7 @@ final class AnswerWriter {
             return answer.scope() == Answer.Scope.ENDPOINT;
         }
         for (Response.Header own : answer.headers()) {
-            // Consul adds this one to what is there.
+            // Consul appends X-Consul-Reason instead of replacing it.
             if (own.name().equalsIgnoreCase(name) && !name.equals("X-Consul-Reason")) {
                 return true;
             }

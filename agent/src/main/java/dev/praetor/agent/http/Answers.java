@@ -2,7 +2,7 @@ package dev.praetor.agent.http;
 
 import java.nio.charset.StandardCharsets;
 
-/** Answers that many endpoints give. */
+/** Responses shared by many endpoints. */
 public final class Answers {
     public static final Response TRUE = json("true");
     public static final Response FALSE = json("false");
@@ -10,7 +10,7 @@ public final class Answers {
 
     private Answers() {}
 
-    /** {@code true} or {@code false} as JSON. */
+    /** Returns {@code true} or {@code false} as JSON. */
     public static Response of(boolean value) {
         return value ? TRUE : FALSE;
     }
@@ -19,7 +19,7 @@ public final class Answers {
         return Response.json(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** The refusal of a body that is too large, naming the setting that says so. */
+    /** Returns the 413 error for an oversized body, naming the setting that defines the limit. */
     public static HttpError tooLarge(long length, long limit, String setting) {
         return new HttpError(
                 413,

@@ -6,14 +6,14 @@ import dev.praetor.server.route.Router;
 import java.util.function.Supplier;
 
 /**
- * What endpoints need besides the request.
+ * The dependencies of HTTP endpoints.
  *
- * @param router where calls to servers go
- * @param live the settings of the HTTP API, which a reload replaces
- * @param cache what answers reads that may come from a copy
- * @param datacenter the agent's own datacenter
- * @param nodeName the agent's own node
- * @param defaultToken the token of requests that bring none; may change at run time
+ * @param router routes RPCs to the servers
+ * @param live the HTTP API settings, which a reload replaces
+ * @param cache serves cached reads
+ * @param datacenter the agent's datacenter
+ * @param nodeName the agent's node name
+ * @param defaultToken the token for requests without one; may change at run time
  */
 public record Api(
         Router router,
@@ -23,23 +23,23 @@ public record Api(
         String nodeName,
         Supplier<String> defaultToken) {
 
-    /** Where calls to servers go. What they answer about other datacenters has the addresses that count between those. */
+    /** Returns the RPC router, which translates addresses in results from other datacenters to WAN addresses. */
     @Override
     public Router router() {
         return translating();
     }
 
-    /** The same, for answers that the cache gave. */
+    /** Like {@link #router}, but the returned type can also translate cached results. */
     TranslatingRouter translating() {
         return new TranslatingRouter(router, datacenter, () -> settings().translateWanAddresses());
     }
 
-    /** The settings in force. */
+    /** Returns the current settings. */
     public HttpSettings settings() {
         return live.get();
     }
 
-    /** Reads what nearly every request may bring. */
+    /** Returns the parser for parameters common to most endpoints. */
     public CommonParameters parameters() {
         return new CommonParameters(this);
     }

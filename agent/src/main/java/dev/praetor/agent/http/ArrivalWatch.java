@@ -5,9 +5,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Notices a client that stops in the middle of a large request: memory is held for it, and others may need that. Owned by the event loop of the connection.
+ * Detects a client that stalls in the middle of a large request and so holds memory that others may need. Confined to
+ * the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a task of a loop that ends has nothing left to do
+@SuppressWarnings("FutureReturnValueIgnored") // the task is not needed once the loop shuts down
 final class ArrivalWatch {
     static final long PATIENCE_SECONDS = 30;
 
@@ -18,10 +19,10 @@ final class ArrivalWatch {
     private long received;
 
     /**
-     * Makes it.
+     * Creates a watch.
      *
-     * @param unfinished whether a large request has come in part and the connection waits for more of it
-     * @param giveUp called when so much time passed without a byte
+     * @param unfinished whether the connection is waiting for the rest of a large request
+     * @param giveUp called when no byte has arrived for {@link #PATIENCE_SECONDS}
      */
     ArrivalWatch(EventLoop loop, BooleanSupplier unfinished, Runnable giveUp) {
         this.loop = loop;
@@ -29,12 +30,11 @@ final class ArrivalWatch {
         this.giveUp = giveUp;
     }
 
-    /** Bytes came in. */
     void received(int bytes) {
         received += bytes;
     }
 
-    /** Begins to watch when a large request is unfinished. */
+    /** Starts watching if a large request is incomplete. */
     void afterRead() {
         if (!active && unfinished.getAsBoolean()) {
             active = true;

@@ -2,7 +2,7 @@ package dev.praetor.agent.http;
 
 import java.util.BitSet;
 
-/** Classes of ASCII characters that HTTP and URLs are made of. */
+/** ASCII character classes of HTTP and URLs. */
 final class Ascii {
     private static final BitSet ALPHANUMERIC = new BitSet(128);
     private static final BitSet TOKEN = new BitSet(128);
@@ -33,17 +33,17 @@ final class Ascii {
         return isAlphanumeric(c) && c > '9';
     }
 
-    /** Whether a character may stand in a method or a header's name. */
+    /** Whether a character is allowed in a method or header name. */
     static boolean isToken(int c) {
         return TOKEN.get(c);
     }
 
-    /** Whether Go takes a character in a Host header. */
+    /** Whether Go accepts a character in a Host header. */
     static boolean isHost(int c) {
         return HOST.get(c);
     }
 
-    /** Whether a character of a request target means itself in a path and needs no escape. */
+    /** Whether a character of a request target is literal and needs no escaping. */
     static boolean isPlainInTarget(int c) {
         return PLAIN_TARGET.get(c);
     }

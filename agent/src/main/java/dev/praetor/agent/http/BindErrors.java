@@ -2,12 +2,12 @@ package dev.praetor.agent.http;
 
 import java.io.IOException;
 
-/** Why a listener could not be made, as Go names it. */
+/** Translates bind failures to Go's error messages. */
 public final class BindErrors {
 
     private BindErrors() {}
 
-    /** The cause without its context: {@code address already in use}. */
+    /** Returns the cause without context, such as {@code address already in use}. */
     public static String reason(IOException e) {
         String text = String.valueOf(e.getMessage());
         if (text.contains("in use")) {

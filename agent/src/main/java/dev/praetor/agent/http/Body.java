@@ -4,35 +4,34 @@ import dev.praetor.server.route.Encodings;
 import java.util.function.Supplier;
 
 /**
- * The bytes of an answer before they are indented or compressed.
+ * A response body before indentation or compression.
  *
- * @param encodings where further forms of these bytes (indented, compressed) are kept for all who get the same answer
- * @param form names these bytes among the encodings of one result
- * @param encoder makes the bytes
+ * @param encodings caches the encodings of this body (indented, compressed) for all clients that get the same result
+ * @param form the key of these bytes in {@code encodings}
+ * @param encoder produces the bytes
  */
 public record Body(Encodings encodings, Object form, Supplier<byte[]> encoder) {
     private static final byte[] NOTHING = {};
 
-    /** Bytes that are there, and belong to one answer alone. */
+    /** The key of bytes that already exist and belong to a single response. */
     private record Own(int length) {}
 
-    /** A form of a body that the server makes itself. */
+    /** The key of an encoding that the server derives from a body. */
     private record Derived(Object form, String transformation) {}
 
-    /** No bytes. */
     public static final Body EMPTY = of(NOTHING);
 
-    /** Bytes that belong to one answer alone; never changed afterwards. */
+    /** Wraps bytes that belong to a single response. They must not be modified afterwards. */
     public static Body of(byte[] bytes) {
         return new Body(Encodings.NONE, new Own(bytes.length), () -> bytes);
     }
 
-    /** The bytes themselves; shared and not to be changed. */
+    /** Returns the bytes, which are shared and must not be modified. */
     public byte[] bytes() {
         return encodings.get(form, encoder);
     }
 
-    /** How many bytes there are; -1 when they have to be made first. */
+    /** Returns the length, or -1 if the body has not been encoded yet. */
     int knownLength() {
         if (form instanceof Own(int length)) {
             return length;
@@ -40,12 +39,12 @@ public record Body(Encodings encodings, Object form, Supplier<byte[]> encoder) {
         return encodings.holds(form) ? bytes().length : -1;
     }
 
-    /** Whether the bytes are kept for others who get the same result. */
+    /** Whether the bytes are cached for other clients that get the same result. */
     boolean isShared() {
         return !encodings.equals(Encodings.NONE);
     }
 
-    /** A form made from this one, kept beside it. */
+    /** Returns an encoding derived from this one and cached with it. */
     Body derived(String transformation, Supplier<byte[]> function) {
         return new Body(encodings, new Derived(form, transformation), function);
     }

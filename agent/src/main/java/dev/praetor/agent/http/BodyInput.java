@@ -6,12 +6,12 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a request while it comes in: the event loop puts pieces in and stops reading the socket when too many
- * wait; one other thread reads them and blocks until there is more. State is guarded by this object's lock.
+ * A request body that is still arriving. The event loop adds chunks and stops reading the socket when too many are
+ * buffered. One other thread reads them, blocking until more arrive. State is guarded by this object's lock.
  */
 final class BodyInput extends InputStream {
 
-    /** From so many bytes on the socket is not read any more. */
+    /** The socket is no longer read once this many bytes are buffered. */
     private static final int FULL = 1 << 20;
 
     private final Runnable resume;
@@ -22,12 +22,14 @@ final class BodyInput extends InputStream {
     private boolean paused;
     private @Nullable String problem;
 
-    /** @param resume called when there is room again after {@link #hasRoom} said no; on the reading thread */
+    /**
+     * @param resume called on the reading thread when there is room again after {@link #hasRoom} returned false
+     */
     BodyInput(Runnable resume) {
         this.resume = resume;
     }
 
-    /** Takes a piece. On the event loop. */
+    /** Adds a chunk. Called on the event loop. */
     synchronized void add(byte[] piece) {
         if (problem == null) {
             pieces.add(piece);
@@ -36,19 +38,19 @@ final class BodyInput extends InputStream {
         }
     }
 
-    /** Whether more may be put in; else {@code resume} is called later. */
+    /** Whether more chunks may be added. If not, {@code resume} is called later. */
     synchronized boolean hasRoom() {
         paused = waiting >= FULL;
         return !paused;
     }
 
-    /** The body is complete. */
+    /** Marks the body as complete. */
     synchronized void end() {
         ended = true;
         notifyAll();
     }
 
-    /** Nothing more comes: reading fails from now on, unless the body was complete. */
+    /** Makes all further reads fail, unless the body is already complete. */
     synchronized void fail(String why) {
         if (!ended && problem == null) {
             problem = why;
@@ -107,7 +109,7 @@ final class BodyInput extends InputStream {
         }
     }
 
-    /** Nobody reads on: what waits is dropped. */
+    /** Discards the buffered chunks. */
     @Override
     public void close() {
         fail("closed");

@@ -10,12 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds the memory of all requests that have come in part or are being answered: a quarter of the heap, and at least one body of the largest size. Any thread.
+ * Limits the memory of all requests being received or served to a quarter of the heap, but always allows one body of
+ * the maximum size. Thread-safe.
  */
 final class BodyMemory {
     private static final Logger LOG = LoggerFactory.getLogger("agent.http");
 
-    /** What a connection holds is counted in steps of so many bytes, so that small requests are not counted at all. */
+    /** A connection's memory is counted in units of this many bytes, so small requests are not counted at all. */
     private static final long STEP = 64 * 1024;
 
     private static final long LOG_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -33,7 +34,7 @@ final class BodyMemory {
         return new BodyMemory(Math.max(2 * Edge.MAX_BODY, Runtime.getRuntime().maxMemory() / 4));
     }
 
-    /** The share of one connection. Owned by its event loop. */
+    /** One connection's share of the budget. Confined to its event loop. */
     final class Share {
         private final InetSocketAddress client;
         private long taken;
@@ -42,11 +43,14 @@ final class BodyMemory {
             this.client = client;
         }
 
-        /** Says how many bytes the connection holds now; false, and the count stays as it was, when all together would hold too many. */
+        /**
+         * Sets the number of bytes that the connection holds. Returns false, and changes nothing, if that would exceed
+         * the total limit.
+         */
         boolean hold(long bytes) {
             long more = bytes / STEP * STEP - taken;
             if (more > 0 && !budget.take(more)) {
-                tell(client);
+                logRejection(client);
                 return false;
             }
             if (more < 0) {
@@ -80,7 +84,7 @@ final class BodyMemory {
                 return;
             }
             if (!budget.take(bytes)) {
-                tell(client);
+                logRejection(client);
                 throw MemoryLimitException.exhausted(refusal());
             }
             taken += bytes;
@@ -104,7 +108,7 @@ final class BodyMemory {
         return new Share(client);
     }
 
-    private void tell(InetSocketAddress client) {
+    private void logRejection(InetSocketAddress client) {
         long now = System.nanoTime();
         long before = loggedAt.get();
         if (now - before >= LOG_PAUSE_NANOS && loggedAt.compareAndSet(before, now)) {
@@ -116,7 +120,7 @@ final class BodyMemory {
         }
     }
 
-    /** What a refused client reads. */
+    /** Returns the error message for a rejected client. */
     String refusal() {
         return "Too many large requests at once: those under way take " + limit
                 + " bytes, a quarter of the agent's heap. Try again later.";

@@ -5,8 +5,9 @@ import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a large body piece by piece as the socket takes it, so that a slow client holds a few pieces and not a copy of a shared body. A copy that many
- * share is written whole, as that costs no memory. Owned by the event loop of the connection.
+ * Sends a large body in chunks as the socket becomes writable, so that a slow client holds a few chunks instead of a
+ * copy of a shared body. A buffer shared by many connections is written whole, because that costs no extra memory.
+ * Confined to the connection's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class BodySender {
@@ -16,13 +17,17 @@ final class BodySender {
     private final @Nullable ByteBuf shared;
     private int sent;
 
-    /** @param shared a copy of the body that is the caller's until the first call of {@link #send} returns */
+    /**
+     * @param shared a copy of the body, which the caller must retain until the first call of {@link #send} returns
+     */
     BodySender(byte[] body, @Nullable ByteBuf shared) {
         this.body = body;
         this.shared = shared;
     }
 
-    /** Writes what the channel takes now; true when all is written, after which it must not be called again. */
+    /**
+     * Writes as much as the channel accepts. Returns true once everything is written; do not call it again after that.
+     */
     boolean send(Channel channel) {
         if (shared != null) {
             channel.write(shared.retainedDuplicate(), channel.voidPromise());

@@ -14,18 +14,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a streamed body: pieces wait in a bounded queue until the socket takes them. {@link #offer} and {@link #end} are for any thread, all else belongs
- * to the event loop of the connection.
+ * Sends a streamed body. Chunks wait in a bounded queue until the socket is writable. {@link #offer} and {@link #end}
+ * are thread-safe; everything else is confined to the connection's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class BodyStream implements Streaming.Output {
-    /** Pieces that may wait; Consul's monitor keeps as many. */
+    /** The maximum number of queued chunks, the same as in Consul's monitor. */
     private static final int MAX_WAITING = 512;
 
-    /** Bytes that may wait, unless they are a single piece. */
+    /** The maximum number of queued bytes. A single chunk may be larger. */
     private static final int MAX_WAITING_BYTES = 512 * 1024;
 
-    /** Pieces that may wait when their source waits for the client. */
+    /** The maximum number of queued chunks when the source blocks on the client. */
     private static final int MAX_PUT = 8;
 
     private static final byte[] LINE_END = {'\r', '\n'};
@@ -46,10 +46,10 @@ final class BodyStream implements Streaming.Output {
     private boolean stopped;
 
     /**
-     * Makes it.
+     * Creates a stream.
      *
-     * @param chunked whether pieces are framed as chunks; otherwise the end of the connection ends the body
-     * @param wake has the connection call {@link #send}, on the event loop
+     * @param chunked whether to use chunked encoding; otherwise closing the connection ends the body
+     * @param wake makes the connection call {@link #send} on the event loop
      */
     BodyStream(Channel channel, boolean chunked, Runnable wake) {
         this.channel = channel;
@@ -107,7 +107,7 @@ final class BodyStream implements Streaming.Output {
         end();
     }
 
-    /** Whether the connection is to be broken off. */
+    /** Whether the connection must be aborted. */
     boolean isBroken() {
         return broken;
     }
@@ -128,12 +128,12 @@ final class BodyStream implements Streaming.Output {
                 wake.run();
             });
         } catch (RejectedExecutionException shutDown) {
-            // The loop is gone and the connection with it; who offers may be anybody who logs, and goes on.
+            // The loop and its connection are gone. The caller may be any thread that logs, so do not throw.
             ended = true;
         }
     }
 
-    /** Writes what the channel takes now, without flushing; true when the body is complete. */
+    /** Writes as much as the channel accepts, without flushing. Returns true when the body is complete. */
     boolean send() {
         while (channel.isWritable()) {
             boolean last = ended;
@@ -163,7 +163,7 @@ final class BodyStream implements Streaming.Output {
         return out.writeBytes(LINE_END).writeBytes(piece).writeBytes(LINE_END);
     }
 
-    /** Nothing is sent any more: the source stops. Idempotent. */
+    /** Stops sending and stops the source. Idempotent. */
     void stop() {
         if (stopped) {
             return;

@@ -18,14 +18,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters that nearly every endpoint understands, with their errors in the order in which Consul looks for them (http-api.md section 1.2):
- * max_stale, stale against consistent, cached against consistent, Cache-Control, wait, index.
+ * Parses the parameters common to most endpoints. Errors are reported in Consul's order (http-api.md section 1.2):
+ * max_stale, stale with consistent, cached with consistent, Cache-Control, wait, index.
  */
 public final class CommonParameters {
     private static final String NAMESPACES = " - Namespaces are a Consul Enterprise feature";
     private static final String PARTITIONS = " - Partitions are a Consul Enterprise feature";
 
-    /** Characters of path and filter. */
+    /** The maximum combined length of the path and filter of a cached request. */
     private static final int LONGEST_CACHED = 4096;
 
     private final Api api;
@@ -39,7 +39,7 @@ public final class CommonParameters {
         return api.settings().alwaysPretty() || request.parameters().has("pretty");
     }
 
-    /** The datacenter that is asked for, the agent's own by default. */
+    /** Returns the requested datacenter, or the agent's own by default. */
     public String datacenter(Request request) {
         String named = request.parameters().text("datacenter");
         if (named.isEmpty()) {
@@ -48,7 +48,7 @@ public final class CommonParameters {
         return named.isEmpty() ? api.datacenter() : named;
     }
 
-    /** The token of a request: parameter, header, bearer token, then the agent's default. */
+    /** Returns the request's token: the first of the query parameter, header, bearer token and agent default. */
     public String token(Request request) {
         String token = request.parameters().text("token");
         if (token.isEmpty()) {
@@ -57,7 +57,7 @@ public final class CommonParameters {
         return token.isEmpty() ? api.defaultToken().get() : token;
     }
 
-    /** The token that a request has in its headers; empty for none. */
+    /** Returns the token in the request headers, or an empty string. */
     public static String headerToken(Request request) {
         String token = orEmpty(request.header("X-Consul-Token"));
         return token.isEmpty() ? bearer(orEmpty(request.header("Authorization"))) : token;
@@ -79,9 +79,9 @@ public final class CommonParameters {
     }
 
     /**
-     * The options of a read.
+     * Parses the query options.
      *
-     * @throws HttpError 400 when a parameter is malformed or contradicts another one
+     * @throws HttpError 400 if a parameter is malformed or conflicts with another
      */
     public QueryOptions options(Request request) {
         Parameters parameters = request.parameters();
@@ -95,7 +95,10 @@ public final class CommonParameters {
                 options.token(token(request)).filter(parameters.text("filter")).build());
     }
 
-    /** The time that a blocking read waits is settled here: servers may have other defaults, and this agent has to know how long their answer may take. */
+    /**
+     * Fixes the wait time of a blocking query here, because servers may have different defaults and this agent must
+     * know how long the RPC can take.
+     */
     private QueryOptions bounded(QueryOptions options) {
         if (options.minQueryIndex() == 0 || options.useCache()) {
             return options;
@@ -105,24 +108,24 @@ public final class CommonParameters {
                 .build();
     }
 
-    /** How long blocking reads wait. */
+    /** Returns the wait times of blocking queries. */
     public QueryTimes queryTimes() {
         return api.settings().queryTimes();
     }
 
     /**
-     * Only the consistency that is asked for, and whether an answer kept by the agent will do.
+     * Parses only the consistency mode and the cache options.
      *
-     * @throws HttpError 400 when a parameter is malformed or contradicts another one
+     * @throws HttpError 400 if a parameter is malformed or conflicts with another
      */
     public QueryOptions consistency(Request request) {
         return readConsistency(request).build();
     }
 
     /**
-     * Only the index to wait with and the time to wait, for what no server answers.
+     * Parses only the index and wait time, for endpoints that the agent serves locally.
      *
-     * @throws HttpError 400 when one is malformed
+     * @throws HttpError 400 if either is malformed
      */
     public static QueryOptions blocking(Request request) {
         QueryOptionsBuilder options = new QueryOptionsBuilder();
@@ -156,7 +159,7 @@ public final class CommonParameters {
         return options.allowStale(stale).requireConsistent(consistent).useCache(cached && isShort(request));
     }
 
-    /** Whether the agent may keep an answer: each takes the memory of its question, too. */
+    /** Whether the request is short enough to cache. Each cache entry also holds its request. */
     private static boolean isShort(Request request) {
         return request.path().length() + request.parameters().text("filter").length() <= LONGEST_CACHED;
     }
@@ -216,13 +219,13 @@ public final class CommonParameters {
         }
     }
 
-    /** Refuses namespaces and partitions, which only Consul Enterprise has. */
+    /** Rejects namespaces and partitions, which are Consul Enterprise features. */
     public void refuseEnterprise(Request request) {
         refuse(request, "X-Consul-Namespace", "ns", NAMESPACES);
         refusePartition(request);
     }
 
-    /** Refuses partitions where a namespace is ignored. */
+    /** Rejects partitions, for endpoints that ignore namespaces. */
     public void refusePartition(Request request) {
         refuse(request, "X-Consul-Partition", "partition", PARTITIONS);
     }
@@ -236,14 +239,14 @@ public final class CommonParameters {
         }
     }
 
-    /** Where the answer is to be sorted from, for the parameter {@code near}. */
+    /** Returns the origin for sorting by round-trip time, from the {@code near} parameter. */
     public QuerySource source(Request request) {
         String near = request.parameters().text("near");
         String node = near.equals("_agent") ? api.nodeName() : near;
         return new QuerySource(datacenter(request), "", node, "", false, "");
     }
 
-    /** The node metadata that instances must have; {@code null} when none is asked for. */
+    /** Returns the node metadata to filter by, or {@code null} if none is given. */
     public static @Nullable Map<String, String> nodeMeta(Request request) {
         List<String> pairs = request.parameters().all("node-meta");
         if (pairs.isEmpty()) {
@@ -258,9 +261,9 @@ public final class CommonParameters {
     }
 
     /**
-     * The filter expression of a request that this agent answers itself; lets everything through when there is none.
+     * Compiles the filter of a request that the agent serves locally. A missing filter matches everything.
      *
-     * @throws HttpError when it is no expression over these fields
+     * @throws HttpError if the expression is not valid for these fields
      */
     public static <T> Filter<T> filter(Request request, Selectors<T> selectors) {
         try {

@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Configured headers as Go's server writes them: canonical names, values on one line, names that are none left out. Pure. */
+/**
+ * Normalizes configured headers as Go's server does: canonicalizes names, puts values on one line and drops invalid
+ * names. Pure.
+ */
 final class ConfiguredHeaders {
 
-    /** What would contradict the message that it stands on. */
+    /** Headers that would conflict with the framing of the message. */
     private static final Set<String> FRAMING = Set.of("Content-Length", "Transfer-Encoding", "Connection", "Trailer");
 
     private static final String TOKEN = "!#$%&'*+-.^_`|~";
@@ -33,7 +36,7 @@ final class ConfiguredHeaders {
                 && name.chars().allMatch(c -> c < 0x80 && (Character.isLetterOrDigit(c) || TOKEN.indexOf(c) >= 0));
     }
 
-    /** Words between dashes begin with a capital, the rest is small. */
+    /** Capitalizes each dash-separated word and lowercases the rest. */
     private static String canonical(String name) {
         StringBuilder out = new StringBuilder(name.toLowerCase(Locale.ROOT));
         for (int i = 0; i < out.length(); i++) {

@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Counts the connections of each client address ({@code limits.http_max_conns_per_client}); clients of Unix sockets count as one address, as in Consul. Any
- * thread.
+ * Counts connections per client address ({@code limits.http_max_conns_per_client}). As in Consul, all Unix socket
+ * clients count as one address. Thread-safe.
  */
 final class ConnectionLimits {
     private final LiveSettings settings;
@@ -16,7 +16,9 @@ final class ConnectionLimits {
         this.settings = settings;
     }
 
-    /** Counts a new connection in; false when the address has too many. A counted connection is to be released. */
+    /**
+     * Counts a new connection, or returns false if the address is at its limit. A counted connection must be released.
+     */
     boolean acquire(InetSocketAddress remote) {
         int limit = settings.get().maxConnectionsPerClient();
         boolean[] accepted = new boolean[1];

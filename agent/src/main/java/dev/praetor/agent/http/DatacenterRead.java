@@ -8,9 +8,10 @@ import dev.praetor.server.route.Method;
 import java.util.function.Function;
 
 /**
- * A read that asks a datacenter for the one thing that it has of a kind, as about its servers: nothing is named and nothing watched, and no header tells of an index.
+ * Reads a datacenter-wide value, such as the status of its servers. The request names no object and does not block, and
+ * the response has no index header.
  *
- * @param form makes the answer
+ * @param form builds the response
  */
 public record DatacenterRead<R>(
         Api api, CommonParameters common, Method<DCSpecificRequest, R> method, Function<R, Response> form)

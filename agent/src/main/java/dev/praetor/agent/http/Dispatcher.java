@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a request leads to, by the rules of http-api.md section 1.1 and in their order, and makes answers of what endpoints say. Stateless; any
- * thread.
+ * Routes requests by the rules of http-api.md section 1.1, in their order, and encodes the endpoints' responses.
+ * Stateless and thread-safe.
  */
 final class Dispatcher {
     private static final String NO_ENDPOINT = "Invalid URL path: not a recognized HTTP API endpoint\n";
@@ -23,7 +23,7 @@ final class Dispatcher {
     private static final String UI_DISABLED =
             "Consul Agent: UI disabled. To enable, set ui_config.enabled=true in the agent configuration and restart.";
 
-    /** So many bytes are indented or compressed on an event loop. */
+    /** The most bytes to indent or compress on an event loop. */
     private static final int QUICK_BYTES = 16 * 1024;
 
     private static final byte[] EMPTY_OBJECT = {'{', '}'};
@@ -38,7 +38,7 @@ final class Dispatcher {
         this.observer = observer;
     }
 
-    /** A request's answer is ready. */
+    /** Reports a completed request to the observer. */
     void answered(HttpRequest request, long nanoseconds) {
         if (request.route().scope() != Answer.Scope.OUTSIDE) {
             RequestTarget target = request.head().target();
@@ -57,7 +57,7 @@ final class Dispatcher {
         }
         String restricted = SiteGuard.refusal(head, remote, settings.get());
         if (restricted != null) {
-            return refused(Response.text(403, restricted));
+            return rejected(Response.text(403, restricted));
         }
         if (settings.get().unprintableFilter() && !PathRules.isPrintable(target.pathText())) {
             return bare(400);
@@ -77,7 +77,7 @@ final class Dispatcher {
         return new Verdict.Answered(new Answer(status, null, List.of(), new byte[0], false, Answer.Scope.BARE));
     }
 
-    /** Where a path is redirected to, without the query; {@code null} when it stays. */
+    /** Returns the redirect target without the query, or {@code null} if there is no redirect. */
     private @Nullable String redirect(RequestTarget target, String match, String cleaned, boolean hasEndpoint) {
         boolean clean = cleaned.equals(target.escapedPath());
         if (clean && hasEndpoint) {
@@ -95,7 +95,7 @@ final class Dispatcher {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    /** A path that is no endpoint. */
+    /** Handles a path that matches no endpoint. */
     private Verdict outside(RequestHead head, String path) {
         if (path.equals("/")) {
             String home = routes.home();
@@ -112,40 +112,41 @@ final class Dispatcher {
 
     private Verdict endpoint(RequestHead head, Route route, InetSocketAddress remote) {
         if (QueryString.hasTooManyParameters(head.target().query())) {
-            return refused(Response.text(400, "Too many query parameters: the limit is " + QueryString.MAX_PARAMETERS));
+            return rejected(
+                    Response.text(400, "Too many query parameters: the limit is " + QueryString.MAX_PARAMETERS));
         }
         QueryString parameters = QueryString.parse(head.target().query());
         if (!route.isApi()) {
             return new Verdict.Served(route, parameters == null ? QueryString.NONE : parameters);
         }
         if (parameters == null) {
-            return refused(new Response(500, Response.TEXT, List.of(), Body.EMPTY));
+            return rejected(new Response(500, Response.TEXT, List.of(), Body.EMPTY));
         }
         String method = head.method();
         if (isBlocked(head.target().pathText())) {
-            return refused(Response.text(403, "Endpoint is blocked by agent configuration"));
+            return rejected(Response.text(403, "Endpoint is blocked by agent configuration"));
         }
         if (method.equals("OPTIONS")) {
             Response allowed = route.ending() == null ? Response.empty() : Response.json(EMPTY_OBJECT);
-            return refused(allowed.with("Allow", route.allow()));
+            return rejected(allowed.with("Allow", route.allow()));
         }
         if (!route.methods().contains(method)) {
-            return refused(
+            return rejected(
                     Response.text(405, "method " + method + " not allowed").with("Allow", route.allowInstead()));
         }
         boolean writes = !method.equals("GET") && !method.equals("HEAD");
         if (writes && !settings.get().allowWriteFrom().isEmpty()) {
             if (remote.getAddress() == null) {
-                return refused(Response.text(500, "unable to parse remote addr: address @: missing port in address"));
+                return rejected(Response.text(500, "unable to parse remote addr: address @: missing port in address"));
             }
             if (!mayWrite(remote)) {
-                return refused(Response.text(403, "Access is restricted"));
+                return rejected(Response.text(403, "Access is restricted"));
             }
         }
         return new Verdict.Served(route, parameters);
     }
 
-    private static Verdict refused(Response response) {
+    private static Verdict rejected(Response response) {
         return new Verdict.Answered(Answer.of(response, Answer.Scope.ENDPOINT));
     }
 
@@ -163,7 +164,7 @@ final class Dispatcher {
         return address != null && settings.get().allowWriteFrom().stream().anyMatch(range -> range.contains(address));
     }
 
-    /** Asks the endpoint. Whatever it throws becomes a failed reply: a client must not wait for an answer that never comes. */
+    /** Calls the handler. Anything it throws becomes a failed reply, so that the client always gets a response. */
     static Reply<Response> ask(HttpRequest request) {
         try {
             return request.route().handler().handle(request);
@@ -172,10 +173,10 @@ final class Dispatcher {
         }
     }
 
-    /** What an endpoint's outcome is answered with, indented and compressed as the client may have it. */
+    /** Converts a handler's outcome to a response, indented and compressed if the client asked for that. */
     Answer answer(HttpRequest request, Outcome<Response> outcome) {
         try {
-            return dressed(
+            return encode(
                     request,
                     switch (outcome) {
                         case Outcome.Success<Response> success -> success.value();
@@ -197,9 +198,10 @@ final class Dispatcher {
     }
 
     /**
-     * Whether making the answer would hold an event loop for long: bytes that many share have to be made, or many bytes to be indented or compressed.
+     * Whether encoding the response would block an event loop for too long, because a shared body must be encoded or a
+     * large body must be indented or compressed.
      *
-     * @param own whether the present loop is that of the connection, whose own endpoints make long results elsewhere
+     * @param own whether the current loop is the connection's, whose handlers already encode large results elsewhere
      */
     boolean isLong(HttpRequest request, Outcome<Response> outcome, boolean own) {
         if (!(outcome instanceof Outcome.Success<Response>(Response response)) || response.stream() != null) {
@@ -208,23 +210,23 @@ final class Dispatcher {
         if (request.route().scope() == Answer.Scope.OUTSIDE) {
             return false;
         }
-        Body shown = shown(request, response);
-        int length = shown.knownLength();
+        Body formatted = formatted(request, response);
+        int length = formatted.knownLength();
         if (length >= 0) {
             return length > QUICK_BYTES
                     && isCompressed(request, length)
-                    && compressed(shown).knownLength() < 0;
+                    && compressed(formatted).knownLength() < 0;
         }
         int compact = response.body().knownLength();
-        return compact < 0 ? shown.isShared() || !own : compact > QUICK_BYTES;
+        return compact < 0 ? formatted.isShared() || !own : compact > QUICK_BYTES;
     }
 
-    private Answer dressed(HttpRequest request, Response response) {
+    private Answer encode(HttpRequest request, Response response) {
         Answer.Scope scope = request.route().scope();
         if (response.stream() != null || scope == Answer.Scope.OUTSIDE) {
             return Answer.of(response, scope);
         }
-        Body body = shown(request, response);
+        Body body = formatted(request, response);
         byte[] plain = body.bytes();
         boolean compressed = isCompressed(request, plain.length);
         byte[] bytes = compressed ? compressed(body).bytes() : plain;
@@ -239,15 +241,17 @@ final class Dispatcher {
         return body.derived("gzip", () -> Gzip.compress(body.bytes()));
     }
 
-    /** The body as the client reads it. */
-    private Body shown(HttpRequest request, Response response) {
+    /** Returns the body, indented if required. */
+    private Body formatted(HttpRequest request, Response response) {
         boolean asked = request.parameters().has("pretty");
         boolean indented = Response.JSON.equals(response.contentType())
                 && (asked || settings.get().alwaysPretty());
         return indented ? indented(response.body(), asked) : response.body();
     }
 
-    /** With a line feed at the end for who asks for it, none where indenting is the rule (measured with a real Consul). */
+    /**
+     * Indents a body. Like Consul, adds a trailing newline for {@code ?pretty} but not when indentation is the default.
+     */
     private static Body indented(Body compact, boolean newline) {
         return compact.derived(newline ? "indented+newline" : "indented", () -> {
             byte[] json = compact.encoder().get();

@@ -8,18 +8,18 @@ import io.netty.channel.ChannelPromise;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Closes a connection whose client takes no byte for half a minute although some wait for it. A client that takes them slowly keeps its connection,
- * however long the answer lasts.
+ * Closes a connection whose client has read none of the pending bytes for 30 seconds. A slow client keeps its
+ * connection however long the response takes.
  *
- * <p>Made when bytes first wait for the client. It stands next to the socket, behind TLS, so that it counts the bytes as they are sent. Owned by the event
- * loop of the connection.
+ * <p>Created the first time a write has to wait. It sits between TLS and the socket, so it counts the bytes on the
+ * wire. Confined to the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the channel to be closed
+@SuppressWarnings("FutureReturnValueIgnored") // nothing waits for the channel to close
 final class DrainWatch extends ChannelOutboundHandlerAdapter {
     static final long PATIENCE_SECONDS = 30;
 
     private final Channel channel;
-    /** All that has waited for the socket since this watch was made, whether or not it was sent meanwhile. */
+    /** The total bytes queued for the socket since this watch was created, sent or not. */
     private long queued;
 
     private boolean active;
@@ -29,12 +29,12 @@ final class DrainWatch extends ChannelOutboundHandlerAdapter {
         this.queued = waiting(channel);
     }
 
-    /** Whether bytes wait for the client. */
+    /** Whether the channel has pending writes. */
     static boolean isNeeded(Channel channel) {
         return waiting(channel) > 0;
     }
 
-    /** Makes the watch of a channel. */
+    /** Creates a watch and adds it to the channel's pipeline. */
     static DrainWatch of(Channel channel) {
         DrainWatch watch = new DrainWatch(channel);
         channel.pipeline().addFirst(watch);
@@ -48,7 +48,7 @@ final class DrainWatch extends ChannelOutboundHandlerAdapter {
         queued += waiting(channel) - before;
     }
 
-    /** Begins to watch when bytes are left after a flush. */
+    /** Starts watching if bytes are still pending after a flush. */
     void afterFlush() {
         if (!active && waiting(channel) > 0) {
             active = true;
@@ -70,7 +70,7 @@ final class DrainWatch extends ChannelOutboundHandlerAdapter {
         }
     }
 
-    /** Grows with every byte that the socket takes. */
+    /** Returns a counter that grows with every byte written to the socket. */
     private long sent() {
         ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
         return queued - waiting(channel) + (buffer == null ? 0 : buffer.currentProgress());

@@ -2,7 +2,7 @@ package dev.praetor.agent.http;
 
 import dev.praetor.base.time.Clock;
 
-/** What all connections of a server share. */
+/** The state shared by all connections of a server. */
 record Edge(
         Dispatcher dispatcher,
         LiveSettings settings,
@@ -10,7 +10,7 @@ record Edge(
         BodyMemory memory,
         Workers workers,
         Clock clock) {
-    /** The largest body of endpoints that name no limit of their own, in bytes. */
+    /** The body size limit for endpoints without their own, in bytes. */
     static final long MAX_BODY = 8 * 1024 * 1024;
 
     long bodyLimit(Route route) {

@@ -6,8 +6,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that an endpoint is answering. The answer is made ready on the thread that completes the reply, or on a worker when that would hold up an event
- * loop, and handed to the connection's loop through {@link LoopContext#post}, which publishes it. All else belongs to that loop.
+ * A request in progress. The response is encoded on the thread that completes the reply, or on a worker if that would
+ * block an event loop. {@link LoopContext#post} then publishes it to the connection's loop. Everything else is confined
+ * to that loop.
  */
 final class Exchange implements Consumer<Outcome<Response>> {
     private final HttpConnection connection;
@@ -38,7 +39,7 @@ final class Exchange implements Consumer<Outcome<Response>> {
         started.whenDone(this);
     }
 
-    /** The client is gone. */
+    /** Cancels the request because the client disconnected. */
     void cancel() {
         if (reply != null) {
             reply.cancel();
@@ -66,12 +67,12 @@ final class Exchange implements Consumer<Outcome<Response>> {
         }
     }
 
-    /** The whole answer is there, or its client is gone. */
+    /** Called when the response is complete or the client has disconnected. */
     void ended() {
         dispatcher.answered(request, System.nanoTime() - startNanos);
     }
 
-    /** On the event loop. */
+    /** Called on the event loop. */
     void deliver() {
         if (answer != null) {
             connection.answered(this, answer);

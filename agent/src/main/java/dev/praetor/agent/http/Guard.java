@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Keeps from the endpoints that this agent serves itself whoever may not use them. Every such endpoint is registered with what one of these methods makes, so that
- * none is open by omission. Immutable; any thread.
+ * Enforces ACLs on the endpoints that the agent serves locally. Every such endpoint must be registered through one of
+ * these methods, so none is left open by accident. Immutable.
  */
 public final class Guard {
 
@@ -21,10 +21,10 @@ public final class Guard {
     private final String nodeName;
 
     /**
-     * Makes it.
+     * Creates a guard.
      *
-     * @param token finds the token of a request; empty for none
-     * @param nodeName of this agent
+     * @param token returns the token of a request, or an empty string
+     * @param nodeName this agent's node name
      */
     public Guard(LocalRights rights, Function<Request, String> token, String nodeName) {
         this.rights = rights;
@@ -32,12 +32,12 @@ public final class Guard {
         this.nodeName = nodeName;
     }
 
-    /** The same for requests whose token is found in another way. */
+    /** Returns a guard that gets the token in a different way. */
     public Guard withToken(Function<Request, String> other) {
         return new Guard(rights, other, nodeName);
     }
 
-    /** An endpoint behind a guard. */
+    /** Marks a handler as guarded. */
     record Guarded(Handler handler) implements Handler {
 
         @Override
@@ -46,12 +46,12 @@ public final class Guard {
         }
     }
 
-    /** For everybody. */
+    /** Requires no permission. */
     public static Handler open(Handler handler) {
         return new Guarded(handler);
     }
 
-    /** For what there is only with access control. */
+    /** Responds with 401 if ACLs are disabled. */
     public Handler unlessOff(Handler handler) {
         return isOff()
                 ? open(_ -> {
@@ -60,7 +60,7 @@ public final class Guard {
                 : handler;
     }
 
-    /** For those who may see this agent. */
+    /** Requires {@code agent:read} on this agent. */
     public Handler agentRead(Handler handler) {
         return requiring(own -> own.require(Resource.AGENT, Access.READ, nodeName), handler);
     }
@@ -88,12 +88,12 @@ public final class Guard {
                 new GuardedStream(source, authorize, timers));
     }
 
-    /** For those who may change this agent. */
+    /** Requires {@code agent:write} on this agent. */
     public Handler agentWrite(Handler handler) {
         return requiring(own -> own.require(Resource.AGENT, Access.WRITE, nodeName), handler);
     }
 
-    /** For those who may find the service that the path names; a path without one is the endpoint's to refuse. */
+    /** Requires {@code service:read} on the service in the path. The handler must reject a path without a service. */
     public Handler serviceRead(Handler handler) {
         return by(request -> own -> {
             String service = request.argumentText();
@@ -104,17 +104,17 @@ public final class Guard {
         });
     }
 
-    /** For those who may see the objects of access control. */
+    /** Requires {@code acl:read}. */
     public Handler aclRead(Handler handler) {
         return requiring(own -> own.require(Resource.ACL, Access.READ), handler);
     }
 
-    /** For those who may see how the cluster is run. */
+    /** Requires {@code operator:read}. */
     public Handler operatorRead(Handler handler) {
         return requiring(own -> own.require(Resource.OPERATOR, Access.READ), handler);
     }
 
-    /** For those who may change how the cluster is run. */
+    /** Requires {@code operator:write}. */
     public Handler operatorWrite(Handler handler) {
         return requiring(own -> own.require(Resource.OPERATOR, Access.WRITE), handler);
     }
@@ -126,7 +126,7 @@ public final class Guard {
         });
     }
 
-    /** For those whom the endpoint itself lets through, by what a request is about. */
+    /** Passes the permissions to a handler that checks them itself, based on the request. */
     public Handler by(LocalHandler handler) {
         return new Guarded(request -> {
             Function<Rights, Reply<Response>> answer = handler.handle(request);
@@ -134,18 +134,18 @@ public final class Guard {
         });
     }
 
-    /** What the token of a request allows now; fails when there is no such token. For an endpoint that waited. */
+    /** Resolves the request's token again, for a handler that has blocked. Fails if the token does not exist. */
     public Reply<Rights> rights(Request request) {
         return rights.of(token.apply(request));
     }
 
-    /** Whether the token of a request allows something on a resource without names; an unknown token allows nothing. */
+    /** Whether the request's token has the given access to an unnamed resource. An unknown token has none. */
     public Reply<Boolean> permits(Request request, Resource resource, Access access) {
         return rights(request).map(own -> own.allows(resource, access, "")).otherwise(_ -> Reply.of(false));
     }
 
-    /** Whether there is no access control, so that everybody may do everything. */
-    @SuppressWarnings("ReferenceEquality") // the constant stands for that
+    /** Whether ACLs are disabled. */
+    @SuppressWarnings("ReferenceEquality") // the constant is a sentinel
     public boolean isOff() {
         return rights == LocalRights.OFF;
     }

@@ -8,14 +8,14 @@ import java.util.Locale;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Compression of answers (http-api.md section 1.3, row Vary). */
+/** Response compression (http-api.md section 1.3, row Vary). */
 public final class Gzip {
-    /** Smaller bodies fit a packet anyway. */
+    /** Smaller bodies fit in one packet anyway. */
     static final int MIN_BYTES = 1400;
 
     private Gzip() {}
 
-    /** Whether the value of an Accept-Encoding header lists gzip with a weight above 0. A star does not count. */
+    /** Whether an Accept-Encoding value lists gzip with a weight above 0. A wildcard is ignored. */
     public static boolean isAccepted(@Nullable String acceptEncoding) {
         if (acceptEncoding == null) {
             return false;
@@ -48,7 +48,7 @@ public final class Gzip {
         }
     }
 
-    /** Blocks for as long as the processor needs. */
+    /** Compresses on the calling thread, which can take long for large inputs. */
     public static byte[] compress(byte[] bytes) {
         // Data that compresses badly makes the buffer grow to the input size, and it is then copied.
         Headroom.PROCESS.require(bytes.length * 3L / 2, "the compressed response");

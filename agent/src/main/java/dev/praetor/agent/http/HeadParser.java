@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one request head, which is there as a whole, by the rules of Go's HTTP server: which malformed heads it refuses, and with which words. Used
- * once; owned by the thread of the connection.
+ * Parses one complete request head. Rejects the same malformed heads as Go's HTTP server, with the same messages.
+ * Single use; confined to the connection's thread.
  */
 final class HeadParser {
     private static final int NO_LENGTH = -2;
@@ -26,14 +26,15 @@ final class HeadParser {
     private boolean connectionKeepAlive;
     private @Nullable String expect;
 
-    /** What a head turned out to be. */
     sealed interface Result {
         record Accepted(RequestHead head) implements Result {}
 
         record Refused(Refusal refusal) implements Result {}
     }
 
-    /** Reads a head from bytes that end with its empty line and that nobody changes any more. */
+    /**
+     * @param bytes the head including its final empty line; the caller must not modify it afterwards
+     */
     HeadParser(byte[] bytes) {
         this.bytes = bytes;
         this.headers = new Headers(bytes);
@@ -46,18 +47,18 @@ final class HeadParser {
         int first = line.indexOf(' ');
         int second = first < 0 ? -1 : line.indexOf(' ', first + 1);
         if (second < 0) {
-            return refused(Refusal.BAD_REQUEST);
+            return rejected(Refusal.BAD_REQUEST);
         }
         String method = method(line.substring(0, first));
         String version = line.substring(second + 1);
         if (method == null || !isVersion(version)) {
-            return refused(Refusal.BAD_REQUEST);
+            return rejected(Refusal.BAD_REQUEST);
         }
         String rawTarget = line.substring(first + 1, second);
         boolean authorityOnly = method.equals("CONNECT") && !rawTarget.startsWith("/");
         RequestTarget target = RequestTarget.parse(authorityOnly ? "http://" + rawTarget : rawTarget);
         if (target == null || !readHeaders()) {
-            return refused(Refusal.BAD_REQUEST);
+            return rejected(Refusal.BAD_REQUEST);
         }
         return accept(method, target, version);
     }
@@ -65,7 +66,7 @@ final class HeadParser {
     private Result accept(String method, RequestTarget target, String version) {
         boolean http10 = version.equals("HTTP/1.0");
         if (version.charAt(HTTP.length()) != '1') {
-            return refused(
+            return rejected(
                     method.equals("PRI") && version.equals("HTTP/2.0")
                             ? Refusal.BARE_BAD_REQUEST
                             : Refusal.BAD_VERSION);
@@ -73,25 +74,25 @@ final class HeadParser {
         if (!http10
                 && transferEncoding != null
                 && (transferEncodings > 1 || !transferEncoding.equalsIgnoreCase("chunked"))) {
-            return refused(Refusal.BAD_TRANSFER_ENCODING);
+            return rejected(Refusal.BAD_TRANSFER_ENCODING);
         }
         if (hosts == 0 && !http10 && !method.equals("CONNECT")) {
-            return refused(Refusal.NO_HOST);
+            return rejected(Refusal.NO_HOST);
         }
         if (hosts > 1) {
-            return refused(Refusal.BAD_REQUEST);
+            return rejected(Refusal.BAD_REQUEST);
         }
         if (badHost) {
-            return refused(Refusal.BAD_HOST);
+            return rejected(Refusal.BAD_HOST);
         }
         if (badHeaderName) {
-            return refused(Refusal.BAD_HEADER_NAME);
+            return rejected(Refusal.BAD_HEADER_NAME);
         }
         if (target.escapedPath().equals("*") && !method.equals("OPTIONS")) {
-            return refused(Refusal.BARE_BAD_REQUEST);
+            return rejected(Refusal.BARE_BAD_REQUEST);
         }
         if (expect != null && !expect.equalsIgnoreCase("100-continue")) {
-            return refused(Refusal.EXPECTATION_FAILED);
+            return rejected(Refusal.EXPECTATION_FAILED);
         }
         boolean chunked = transferEncoding != null && !http10;
         long length = chunked ? CHUNKED : transferEncoding != null ? 0 : Math.max(contentLength, 0);
@@ -101,11 +102,11 @@ final class HeadParser {
                 new RequestHead(method, target, headers.trimmed(), length, http10, keepAlive, expect != null));
     }
 
-    private static Result refused(Refusal refusal) {
+    private static Result rejected(Refusal refusal) {
         return new Result.Refused(refusal);
     }
 
-    /** Reads the header lines; false when one is malformed. */
+    /** Parses the header lines. Returns false if any is malformed. */
     private boolean readHeaders() {
         if (isBlank(position)) {
             return false;
@@ -126,7 +127,7 @@ final class HeadParser {
         }
     }
 
-    /** Blanks out the line break before a continuation line; the joined line ends where that line ends. */
+    /** Replaces the line break before a continuation line with spaces and returns the end of the joined line. */
     private int unfold(int lineEnd) {
         Arrays.fill(bytes, lineEnd, position, (byte) ' ');
         int end = lineEnd();
@@ -170,7 +171,7 @@ final class HeadParser {
         return note(start, colon, valueStart, valueEnd);
     }
 
-    /** Keeps what decides about the message itself; false when that is malformed. */
+    /** Records the headers that affect message handling. Returns false if the value is malformed. */
     private boolean note(int start, int end, int valueStart, int valueEnd) {
         switch (end - start) {
             case 4 -> {
@@ -268,7 +269,7 @@ final class HeadParser {
                 && Character.digit(text.charAt(7), 10) >= 0;
     }
 
-    /** Where the line at the position ends, without its line break. */
+    /** Returns the end of the current line, excluding the line break. */
     private int lineEnd() {
         int feed = position;
         while (bytes[feed] != '\n') {

@@ -5,45 +5,47 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers of a request: the bytes as they came, with the places of names and values. Small, because every parked request keeps one. Filled by the
- * parser, only read afterwards.
+ * The headers of a request, stored as the raw bytes plus the offsets of names and values. This is compact because every
+ * blocked request retains it. Filled by the parser and read-only afterwards.
  */
 final class Headers {
     private static final int FIELDS = 4;
 
     private final byte[] bytes;
-    private int[] places = new int[8 * FIELDS];
+    private int[] offsets = new int[8 * FIELDS];
     private int count;
 
-    /** Headers within a block of bytes that nobody changes any more. */
+    /**
+     * @param bytes the raw head; must not be modified afterwards
+     */
     Headers(byte[] bytes) {
         this.bytes = bytes;
     }
 
     void add(int nameStart, int nameEnd, int valueStart, int valueEnd) {
         int at = count * FIELDS;
-        if (at == places.length) {
-            places = Arrays.copyOf(places, at * 2);
+        if (at == offsets.length) {
+            offsets = Arrays.copyOf(offsets, at * 2);
         }
-        places[at] = nameStart;
-        places[at + 1] = nameEnd;
-        places[at + 2] = valueStart;
-        places[at + 3] = valueEnd;
+        offsets[at] = nameStart;
+        offsets[at + 1] = nameEnd;
+        offsets[at + 2] = valueStart;
+        offsets[at + 3] = valueEnd;
         count++;
     }
 
-    /** Gives back room that was kept for further headers. */
+    /** Releases unused capacity. */
     Headers trimmed() {
-        places = Arrays.copyOf(places, count * FIELDS);
+        offsets = Arrays.copyOf(offsets, count * FIELDS);
         return this;
     }
 
     /** The memory that the headers use, in bytes. */
     long size() {
-        return bytes.length + (long) places.length * Integer.BYTES;
+        return bytes.length + (long) offsets.length * Integer.BYTES;
     }
 
-    /** The first value of a header, one character for each byte. */
+    /** Returns the first value of a header, decoded as ISO 8859-1. */
     @Nullable
     String first(String name) {
         for (int i = 0; i < count; i++) {
@@ -55,8 +57,8 @@ final class Headers {
     }
 
     private boolean isNamed(int header, String name) {
-        int start = places[header * FIELDS];
-        if (places[header * FIELDS + 1] - start != name.length()) {
+        int start = offsets[header * FIELDS];
+        if (offsets[header * FIELDS + 1] - start != name.length()) {
             return false;
         }
         for (int i = 0; i < name.length(); i++) {
@@ -72,8 +74,8 @@ final class Headers {
     }
 
     private String value(int header) {
-        int start = places[header * FIELDS + 2];
-        int end = places[header * FIELDS + 3];
+        int start = offsets[header * FIELDS + 2];
+        int end = offsets[header * FIELDS + 3];
         return new String(bytes, start, end - start, StandardCharsets.ISO_8859_1);
     }
 }

@@ -15,24 +15,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One HTTP connection: the only handler of its channel, owned by the channel's event loop.
+ * One HTTP connection. It is the only handler of its channel and is confined to the channel's event loop.
  *
- * <p>Requests are answered one after the other; what a client sends ahead stays unparsed until its turn and is no longer read beyond a bound. While an
- * endpoint has not answered, the connection keeps reading so that it notices when the client hangs up. After an answer that leaves a part of the request
- * unread, the connection ends by {@link Linger}, so that the client gets to see the answer.
+ * <p>Requests are served in order. Pipelined input stays unparsed until its turn, and reading pauses when too much is
+ * buffered. The connection keeps reading while a handler runs, to notice a disconnect. If a response leaves part of the
+ * request unread, {@link Linger} closes the connection so that the client still receives the response.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class HttpConnection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger("agent.http");
 
-    /** What a client may send ahead before it is not read any more. */
+    /** Reading pauses when more pipelined bytes than this are buffered. */
     private static final int MAX_AHEAD = 64 * 1024;
 
-    /** Unread body that is worth reading over to keep a connection. */
+    /** The largest unread body that is discarded to keep the connection open. */
     private static final int MAX_DROPPED_BODY = 256 * 1024;
 
-    /** Steps that are taken before other connections get their turn; a small request takes one or two. */
-    private static final int STEPS_A_TURN = 64;
+    /** The number of parser steps before yielding to other connections. A small request takes one or two. */
+    private static final int STEPS_PER_TURN = 64;
 
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NOTHING = {};
@@ -48,25 +48,27 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private final ArrivalWatch arrivals;
     /** The endpoint of the request whose body is being read. */
     private Verdict.@Nullable Served served;
-    /** The request that an endpoint is answering. */
+    /** The request in progress. */
     private @Nullable Exchange exchange;
-    /** The estimated size of the head of the request that is being answered or streamed, in bytes. */
+    /** The estimated size of the head of the request being served or streamed, in bytes. */
     private long headSize;
 
     /** The memory of that request's decoded body; {@code null} if it has no body. */
     private BodyMemory.@Nullable Reservation decoded;
 
-    /** The body that an endpoint reads while it comes. */
+    /** The request body being streamed to a handler. */
     private @Nullable BodyInput feeding;
-    /** Whether such a body was not sent as it should be: the connection ends with the answer. */
+    /**
+     * Whether the streamed request body was incomplete or malformed. If so, the connection closes after the response.
+     */
     private boolean bodyBroken;
     /** Whether the client has closed its side. */
     private boolean ended;
-    /** Whether what comes in is read over, because the connection is about to close. */
+    /** Whether input is discarded because the connection is about to close. */
     private boolean finished;
 
     private boolean processing;
-    /** Whether it has used up its turn and goes on after other connections. */
+    /** Whether this connection has yielded to others and is scheduled to resume. */
     private boolean yielded;
 
     private boolean reading;
@@ -80,7 +82,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         this.input = new ReceivedBytes(channel.alloc());
         this.sender = new AnswerSender(edge, loop, channel);
         this.memory = edge.memory().share(remote);
-        this.arrivals = new ArrivalWatch(channel.eventLoop(), this::waitsForMore, this::giveUp);
+        this.arrivals = new ArrivalWatch(channel.eventLoop(), this::waitsForMore, this::timeOut);
     }
 
     @Override
@@ -150,7 +152,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         channel.close();
     }
 
-    /** Reads and begins requests until one is under way, the input is used up or it is the turn of other connections. */
+    /** Parses and starts requests until one is in progress, the input runs out or the connection must yield. */
     private void process() {
         if (processing) {
             return;
@@ -172,7 +174,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
         input.tidy();
         if (!memory.hold(held()) && exchange == null && !finished) {
-            refuseUnfinished(503, edge.memory().refusal());
+            rejectIncomplete(503, edge.memory().refusal());
         }
         arrivals.afterRead();
         boolean inTurn = isFree() && !yielded;
@@ -184,16 +186,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         ByteBuf bytes = input.unread();
         while (bytes != null && !yielded && (isFree() || isFeeding()) && step(bytes)) {
             steps++;
-            if (steps == STEPS_A_TURN) {
+            if (steps == STEPS_PER_TURN) {
                 yielded = true;
-                // Scheduled, as tasks that are due at once run before the loop turns to its sockets again.
-                channel.eventLoop().schedule(this::goOn, 0, TimeUnit.NANOSECONDS);
+                // Use schedule, because tasks passed to execute run before the loop polls its sockets again.
+                channel.eventLoop().schedule(this::resume, 0, TimeUnit.NANOSECONDS);
             }
             bytes = input.unread();
         }
     }
 
-    private void goOn() {
+    private void resume() {
         yielded = false;
         process();
         sender.flush();
@@ -215,18 +217,18 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Whether a large request has come in part. */
+    /** Whether a large request is partly received. */
     private boolean waitsForMore() {
         return memory.isLarge() && exchange == null && !sender.isStreaming() && !finished;
     }
 
-    private void giveUp() {
-        refuseUnfinished(408, "No more of the request came for " + ArrivalWatch.PATIENCE_SECONDS + " seconds.");
+    private void timeOut() {
+        rejectIncomplete(408, "No more of the request came for " + ArrivalWatch.PATIENCE_SECONDS + " seconds.");
         sender.flush();
     }
 
-    /** Answers a request that has come in part, and gives its memory back. */
-    private void refuseUnfinished(int status, String text) {
+    /** Rejects a partly received request and releases its memory. */
+    private void rejectIncomplete(int status, String text) {
         served = null;
         Response response = Response.text(status, text);
         if (parser.isInBody()) {
@@ -247,7 +249,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         return feeding != null && feeding.hasRoom();
     }
 
-    /** There is room again for the body that an endpoint reads; any thread. */
+    /** Resumes reading once the streamed request body has room again. Thread-safe. */
     private void resumeFeeding() {
         channel.eventLoop().execute(() -> {
             process();
@@ -263,10 +265,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The client sends nothing more and nothing is left to answer. */
+    /** Handles the end of input when no request is in progress. */
     private void endInput() {
         if (parser.isInBody()) {
-            breakOff("unexpected EOF");
+            abort("unexpected EOF");
         } else if (input.unread() != null) {
             refuse(Refusal.BAD_REQUEST);
         } else {
@@ -291,7 +293,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             case REFUSED -> refuse(parser.refusal());
             case BROKEN -> {
                 if (feeding == null) {
-                    breakOff(parser.problem());
+                    abort(parser.problem());
                 }
                 breakFeeding(parser.problem());
             }
@@ -301,7 +303,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void begin(RequestHead head) {
         switch (edge.dispatcher().decide(head, remote)) {
-            case Verdict.Answered answered -> answerEarly(head, answered.answer());
+            case Verdict.Answered answered -> respondEarly(head, answered.answer());
             case Verdict.Served endpoint -> {
                 served = endpoint;
                 expectBody(head, edge.bodyLimit(endpoint.route()));
@@ -309,8 +311,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Answers without the body; a small body is read over, a larger one costs the connection. */
-    private void answerEarly(RequestHead head, Answer answer) {
+    /** Responds without reading the body. A small body is discarded; a larger one closes the connection. */
+    private void respondEarly(RequestHead head, Answer answer) {
         boolean dropped =
                 !head.expectContinue() && head.contentLength() >= 0 && head.contentLength() <= MAX_DROPPED_BODY;
         boolean keepAlive = head.keepAlive() && (!head.hasBody() || dropped);
@@ -324,7 +326,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (!head.hasBody()) {
             serve(NOTHING, 0);
         } else if (served().route().streamsBody()) {
-            serveWhileItComes(head);
+            serveStreaming(head);
         } else if (head.contentLength() > limit) {
             serveTooLarge(head.contentLength());
         } else {
@@ -339,7 +341,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void serveWhileItComes(RequestHead head) {
+    private void serveStreaming(RequestHead head) {
         sendContinue(head);
         Verdict.Served endpoint = served();
         served = null;
@@ -349,7 +351,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         start(new HttpRequest(head, endpoint.route(), endpoint.parameters(), NOTHING, 0, remote, body, _ -> {}));
     }
 
-    /** A body is complete: an endpoint waits for it, or it was read over. */
+    /** Handles the end of a body, which either goes to a handler or was discarded. */
     private void complete() {
         BodyInput fed = feeding;
         if (fed != null) {
@@ -364,7 +366,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         serve(body, body.length);
     }
 
-    /** The body is larger than the endpoint takes: it refuses it itself, or the server does. */
+    /** Handles a body over the limit. A route with its own limit rejects it; otherwise the server does. */
     private void serveTooLarge(long length) {
         Route route = served().route();
         if (route.bodyLimit() != Route.NO_LIMIT) {
@@ -382,7 +384,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         return served;
     }
 
-    /** Asks the endpoint. Its answer may come at once or later. */
+    /** Calls the handler, which may respond immediately or later. */
     private void serve(byte[] body, long length) {
         Verdict.Served endpoint = served();
         served = null;
@@ -417,7 +419,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         started.start();
     }
 
-    /** The endpoint has answered. */
+    /** Sends the handler's response. */
     void answered(Exchange answered, Answer answer) {
         if (exchange != answered) {
             return;
@@ -455,7 +457,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Pieces wait, or the stream has ended. */
+    /** Called when the stream has queued chunks or has ended. */
     private void wakeStream() {
         if (sender.isBroken()) {
             channel.close();
@@ -478,7 +480,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         closeAfterSending();
     }
 
-    private void breakOff(String problem) {
+    private void abort(String problem) {
         served = null;
         send(parser.head(), Answer.of(Response.text(500, problem), Answer.Scope.ENDPOINT), false);
     }

@@ -1,6 +1,6 @@
 package dev.praetor.agent.http;
 
-/** A request refused with a status and Consul's text. */
+/** Rejects a request with an HTTP status and Consul's error message. */
 public final class HttpError extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -9,9 +9,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request as its endpoint sees it.
+ * The request passed to a handler.
  *
- * @param stream the body when it comes while the endpoint works, else null
+ * @param stream the body if it is streamed to the handler, otherwise null
  * @param reserve reserves memory for the decoded body, or throws {@link dev.praetor.base.memory.MemoryLimitException}
  */
 record HttpRequest(
@@ -88,7 +88,7 @@ record HttpRequest(
         return head.headers().first(name);
     }
 
-    /** Whether reading the request, or choosing from results by it, may take longer than an event loop may be held. */
+    /** Whether parsing the request, or filtering or sorting its result, may take too long for an event loop. */
     boolean isLong() {
         RequestTarget target = head.target();
         return route.isLong()
@@ -97,7 +97,7 @@ record HttpRequest(
                 || parameters.has("near");
     }
 
-    /** Whether the request may wait for a change: its answer is of no use to a client that hung up. */
+    /** Whether the request may be a blocking query, whose response is useless once the client has closed its side. */
     boolean mayWait() {
         return parameters.has("index") || parameters.has("hash") || parameters.has("wait");
     }

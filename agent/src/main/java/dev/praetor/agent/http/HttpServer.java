@@ -33,19 +33,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP API's listeners with their event loops, one for each core: plain and TLS, on addresses and on Unix sockets. Routes are complete when the server
- * is made.
+ * The HTTP API's listeners and event loops, one loop per core. Serves plain HTTP and TLS on TCP addresses and Unix
+ * sockets. All routes must be registered before the server is created.
  */
 public final class HttpServer implements AutoCloseable {
-    /** Connections above the limit of their client that may {@link Linger} at a time. Further ones are closed at once, so that the limit bounds the open files. */
+    /**
+     * The most over-limit connections that may {@link Linger} at a time. Further ones are closed immediately, so that
+     * the connection limit still bounds open files.
+     */
     static final int MOST_TURNED_AWAY = 64;
 
     private static final int BACKLOG = 4096;
     private static final long CLOSE_MILLIS = 2000;
 
     /**
-     * Bytes that the system takes for a client beyond those on their way to it. It would otherwise take megabytes at a time, and then none for so long that
-     * a slow client looks like one that takes nothing ({@link DrainWatch}).
+     * The most unsent bytes that the kernel buffers per client. Without a limit it accepts megabytes at once and then
+     * nothing for so long that a slow client looks stalled ({@link DrainWatch}).
      */
     private static final long MAX_UNSENT = 128 * 1024;
 
@@ -53,11 +56,11 @@ public final class HttpServer implements AutoCloseable {
     private final EventLoopGroup group;
     private final Map<EventLoop, LoopContext> loops = new HashMap<>();
     private final ListeningSockets listeners;
-    private final Semaphore turnedAway = new Semaphore(MOST_TURNED_AWAY);
-    /** Closes what is added after it was closed itself. */
+    private final Semaphore lingerPermits = new Semaphore(MOST_TURNED_AWAY);
+    /** Once closed, this group also closes any channel added later. */
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
-    /** Makes a server that nobody measures, on the clock of the machine. */
+    /** Creates a server with no request observer and the system clock. */
     public HttpServer(Routes routes, LiveSettings settings) {
         this(routes, settings, RequestObserver.NONE, Clock.SYSTEM);
     }
@@ -89,16 +92,16 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    /** Its event loops, which end with it: for ports that other protocols are served on. */
+    /** Returns the event loops, for listeners of other protocols. They shut down with this server. */
     public EventLoopGroup loops() {
         return group;
     }
 
     /**
-     * Listens on an address, without TLS.
+     * Listens on an address without TLS.
      *
-     * @return the address, with the port that was chosen when 0 was asked for
-     * @throws IOException when the address cannot be had
+     * @return the bound address, with the actual port if 0 was requested
+     * @throws IOException if the address cannot be bound
      */
     public InetSocketAddress bind(InetSocketAddress address) throws IOException {
         return bind(address, null);
@@ -107,9 +110,9 @@ public final class HttpServer implements AutoCloseable {
     /**
      * Listens on an address.
      *
-     * @param tls asked at every connection; {@code null} for plain HTTP
-     * @return the address, with the port that was chosen when 0 was asked for
-     * @throws IOException when the address cannot be had
+     * @param tls called for each connection; {@code null} for plain HTTP
+     * @return the bound address, with the actual port if 0 was requested
+     * @throws IOException if the address cannot be bound
      */
     public InetSocketAddress bind(InetSocketAddress address, @Nullable Supplier<ServerTls> tls) throws IOException {
         ServerBootstrap bootstrap = bootstrap(tls);
@@ -124,10 +127,10 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Listens on a Unix socket, in place of a file that stands there.
+     * Listens on a Unix socket, replacing any existing file.
      *
-     * @param tls asked at every connection; {@code null} for plain HTTP
-     * @throws IOException with Go's text, when the socket cannot be made or given to whom it should belong
+     * @param tls called for each connection; {@code null} for plain HTTP
+     * @throws IOException with Go's message if the socket cannot be created or its ownership cannot be set
      */
     public void bind(Path socket, UnixSocketFile owner, @Nullable Supplier<ServerTls> tls) throws IOException {
         listeners.bind(socket, owner, bootstrap(tls));
@@ -140,27 +143,25 @@ public final class HttpServer implements AutoCloseable {
                 .childHandler(new Acceptor(tls));
     }
 
-    /** Refuses new connections from now on; those that there are stay until {@link #close}. Returns at once. */
+    /** Stops accepting connections. Existing connections stay open until {@link #close}. Does not block. */
     @SuppressWarnings("FutureReturnValueIgnored") // close() waits for it
     public void stopListening() {
         listeners.close();
     }
 
-    /** Closes the listeners and, with the event loops, all connections; what they wait for is cancelled. */
+    /** Closes the listeners, all connections and the event loops. Pending requests are canceled. */
     @Override
     public void close() {
         listeners.close().awaitUninterruptibly();
-        // A loop that is told to end may do so before it has closed its connections, whose clients would then wait for
-        // ever.
+        // A loop may shut down before it closes its connections, which would leave their clients waiting forever.
         connections.close().awaitUninterruptibly(CLOSE_MILLIS);
         group.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
         edge.workers().close();
         loops.values().forEach(loop -> loop.sharedBody().release());
     }
 
-    /** Makes a connection of each accepted channel, or turns the client away. */
-    @SuppressWarnings(
-            "FutureReturnValueIgnored") // closing a channel that serves nobody has no outcome worth waiting for
+    /** Sets up each accepted channel, or rejects a client that is over its connection limit. */
+    @SuppressWarnings("FutureReturnValueIgnored") // nothing waits for a rejected channel to close
     private final class Acceptor extends ChannelInitializer<Channel> {
         private final @Nullable Supplier<ServerTls> tls;
 
@@ -177,7 +178,7 @@ public final class HttpServer implements AutoCloseable {
             }
             InetSocketAddress remote = ListeningSockets.client(channel);
             if (!edge.limits().acquire(remote)) {
-                turnAway(channel);
+                reject(channel);
                 return;
             }
             if (tls != null) {
@@ -188,15 +189,15 @@ public final class HttpServer implements AutoCloseable {
             connections.add(channel);
         }
 
-        /** A client of an HTTPS port gets no answer, as in Consul: there was no handshake yet. */
-        private void turnAway(Channel channel) {
+        /** Rejects a connection. As in Consul, an HTTPS client gets no response because there has been no handshake. */
+        private void reject(Channel channel) {
             if (tls != null) {
                 channel.close();
                 return;
             }
             byte[] answer = Refusal.TOO_MANY_CONNECTIONS.bytes();
-            if (turnedAway.tryAcquire()) {
-                channel.closeFuture().addListener(_ -> turnedAway.release());
+            if (lingerPermits.tryAcquire()) {
+                channel.closeFuture().addListener(_ -> lingerPermits.release());
                 Linger.afterAnswer(channel, answer);
             } else {
                 channel.writeAndFlush(Unpooled.wrappedBuffer(answer)).addListener(ChannelFutureListener.CLOSE);

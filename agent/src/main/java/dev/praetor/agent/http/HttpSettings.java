@@ -6,25 +6,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of the HTTP API (config.md, {@code http_config}, {@code limits}). Immutable.
+ * The HTTP API settings (config.md, {@code http_config}, {@code limits}). Immutable.
  *
- * @param responseHeaders {@code http_config.response_headers}, added to every answer but redirects, profiles and 400s of the parser; names in Go's
- *     canonical form. Those that frame a message, and names that are none, are left out
- * @param blockEndpoints {@code http_config.block_endpoints}: path prefixes that answer 403
- * @param allowWriteFrom {@code http_config.allow_write_http_from}: who may use other methods than GET, HEAD and OPTIONS; empty for everybody
- * @param maxHeaderBytes {@code http_config.max_header_bytes}: bytes of request line and headers; 0 for 1 MB
- * @param useCache {@code http_config.use_cache}: whether {@code ?cached} is looked at
- * @param discoveryMaxStale {@code http_config.discovery_max_stale}; zero for off
- * @param kvMaxValueSize largest value of a key in bytes
- * @param txnMaxRequestLength largest body of a transaction in bytes
- * @param maxConnectionsPerClient connections one address may hold; 0 for no limit
- * @param handshakeTimeout {@code limits.https_handshake_timeout}: how long a client may take for a TLS handshake; zero for no limit
- * @param alwaysPretty whether JSON is always indented, as {@code -dev} does
- * @param unprintableFilter whether paths with unprintable characters are refused
- * @param defaultAclPolicy {@code allow} or {@code deny}, shown on every answer
+ * @param responseHeaders {@code http_config.response_headers}, added to every response except redirects, profiles and
+ *     parser 400s. Names are in Go's canonical form; framing headers and invalid names are dropped
+ * @param blockEndpoints {@code http_config.block_endpoints}: path prefixes that return 403
+ * @param allowWriteFrom {@code http_config.allow_write_http_from}: the clients that may use methods other than GET,
+ *     HEAD and OPTIONS; empty allows all
+ * @param maxHeaderBytes {@code http_config.max_header_bytes}: the limit for the request line and headers; 0 means 1 MB
+ * @param useCache {@code http_config.use_cache}: whether {@code ?cached} is honored
+ * @param discoveryMaxStale {@code http_config.discovery_max_stale}; zero disables it
+ * @param kvMaxValueSize the maximum size of a KV value in bytes
+ * @param txnMaxRequestLength the maximum size of a transaction body in bytes
+ * @param maxConnectionsPerClient the connection limit per address; 0 for no limit
+ * @param handshakeTimeout {@code limits.https_handshake_timeout}; zero for no limit
+ * @param alwaysPretty whether JSON is always indented, as with {@code -dev}
+ * @param unprintableFilter whether paths with unprintable characters are rejected
+ * @param defaultAclPolicy {@code allow} or {@code deny}, sent in every response
  * @param translateWanAddresses whether {@code X-Consul-Translate-Addresses} is sent
- * @param queryTimes how long blocking reads wait
- * @param hosts names that requests may have in their {@code Host} beside this machine's, with all names below them; {@code null} when any will do
+ * @param queryTimes the wait times of blocking queries
+ * @param hosts the domains, including subdomains, allowed in {@code Host} besides this machine's names; {@code null}
+ *     allows any
  */
 public record HttpSettings(
         List<Response.Header> responseHeaders,

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Asks the endpoints from inside of the agent, as a client on this machine would over the HTTP port, which need not be open. What the configuration keeps from
- * clients ({@code http_config}) is not kept from the agent itself. Thread-safe.
+ * Calls endpoints from inside the agent, like a local HTTP client but without needing an open port. The restrictions in
+ * {@code http_config} do not apply. Thread-safe.
  */
 public final class InternalCalls {
 
@@ -23,15 +23,15 @@ public final class InternalCalls {
         this.routes = routes;
     }
 
-    /** One parameter of the query. */
+    /** A query parameter. */
     public record Parameter(String name, String value) {}
 
     /**
-     * Reads.
+     * Performs a GET request.
      *
-     * @param path not escaped
-     * @param token sent along, unless empty
-     * @return never fails: an error is an answer, as for any client
+     * @param path the unescaped path
+     * @param token the ACL token, or an empty string for none
+     * @return a reply that never fails; errors are HTTP responses, as for any client
      */
     public Reply<Response> get(String path, List<Parameter> parameters, String token) {
         byte[] decoded = path.getBytes(StandardCharsets.UTF_8);

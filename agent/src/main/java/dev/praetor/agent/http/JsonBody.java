@@ -5,34 +5,34 @@ import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 
-/** Reads bodies that are JSON. */
+/** Decodes JSON request bodies. */
 public final class JsonBody {
     public static final String DECODE_FAILED = "Request decode failed: ";
 
     private JsonBody() {}
 
     /**
-     * The value of a body; an unknown key is an error.
+     * Decodes the body, rejecting unknown keys.
      *
-     * @throws HttpError 400 with the prefix and Go's words
+     * @throws HttpError 400 with {@code prefix} and Go's error message
      */
     public static <T> T strict(Request request, Codec<T> codec, String prefix) {
         return strict(request, codec, prefix, codec.zero());
     }
 
     /**
-     * The value of a body over what holds for keys that it does not give; an unknown key is an error.
+     * Decodes the body, taking missing keys from {@code onto} and rejecting unknown keys.
      *
-     * @throws HttpError 400 with the prefix and Go's words
+     * @throws HttpError 400 with {@code prefix} and Go's error message
      */
     public static <T> T strict(Request request, Codec<T> codec, String prefix, T onto) {
         return read(request, codec, JsonMode.STRICT, prefix, onto);
     }
 
     /**
-     * The value of a body over what holds for keys that it does not give; unknown keys are skipped.
+     * Decodes the body, taking missing keys from {@code onto} and skipping unknown keys.
      *
-     * @throws HttpError 400 with Go's words
+     * @throws HttpError 400 with Go's error message
      */
     public static <T> T lenient(Request request, Codec<T> codec, T onto) {
         return read(request, codec, JsonMode.LENIENT, DECODE_FAILED, onto);

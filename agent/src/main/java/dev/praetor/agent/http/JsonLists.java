@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** How lists print in catalog and health answers: never null, their tags neither. */
+/** Encodes the lists in catalog and health responses, where neither the list nor its tags are ever null. */
 public final class JsonLists {
     private JsonLists() {}
 
-    /** A list as JSON; an empty one for none. */
+    /** Encodes a list as JSON, treating {@code null} as empty. */
     public static <T> byte[] encode(@Nullable List<T> values, Codec<T> codec) {
         return encode(values, codec, value -> value);
     }
 
-    /** A list as JSON, each value changed before; an empty one for none. */
+    /** Encodes a list as JSON after applying {@code change} to each value, treating {@code null} as empty. */
     public static <T> byte[] encode(@Nullable List<T> values, Codec<T> codec, UnaryOperator<T> change) {
         int count = values == null ? 0 : values.size();
         JsonWriter out = new JsonWriter(64 + count * 256);

@@ -13,25 +13,29 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends a connection whose client may still be sending. The system resets a closed socket when more bytes come for it, and the client then reports the reset
- * in place of the answer. So only the sending side is closed, and the socket stays until the client closes its side or the time is over.
+ * Closes a connection whose client may still be sending. The kernel resets a closed socket that receives more data, and
+ * the client then reports the reset instead of the response. This class therefore shuts down only the output and keeps
+ * the socket until the client closes its side or a timeout expires.
  *
- * <p>Call it on the event loop of the connection.
+ * <p>Call it on the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
+@SuppressWarnings("FutureReturnValueIgnored") // nothing waits for the channel to close
 final class Linger {
-    /** How long a client has to send the rest of its request and to read the answer. */
+    /** The time a client has to finish sending its request and read the response. */
     static final Duration LONGEST = Duration.ofSeconds(5);
 
     private Linger() {}
 
-    /** Sends an answer as it is and ends the connection. The handlers of the connection see no more bytes. */
+    /** Sends a raw response and closes the connection. The connection's handlers receive no more input. */
     static void afterAnswer(Channel channel, byte[] answer) {
         channel.pipeline().addFirst(new Discard());
         channel.writeAndFlush(Unpooled.wrappedBuffer(answer)).addListener(_ -> begin(channel));
     }
 
-    /** Ends a connection whose answer is sent. Its handler drops what still comes, and closes when the client does. */
+    /**
+     * Starts closing a connection whose response has been sent. Its handler must discard further input and close when
+     * the client does.
+     */
     static void begin(Channel channel) {
         if (!channel.isActive() || !(channel instanceof DuplexChannel duplex)) {
             channel.close();
@@ -48,7 +52,7 @@ final class Linger {
         channel.closeFuture().addListener(_ -> deadline.cancel(false));
     }
 
-    /** Drops what the client sends, and closes when the client does. */
+    /** Discards input and closes the channel when the client does. */
     private static final class Discard extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {

@@ -22,24 +22,26 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 
 /**
- * The sockets that a server listens on, at addresses and as files. The bootstrap that is given with each of them says what happens to its clients. Owned by the
- * server.
+ * A server's listening TCP and Unix sockets. The bootstrap passed with each socket configures its connections. Owned by
+ * the server.
  */
 public final class ListeningSockets {
 
-    /** What a client of a Unix socket is shown as. */
+    /** The address reported for Unix socket clients. */
     private static final InetSocketAddress UNIX_CLIENT = InetSocketAddress.createUnresolved("@", 0);
 
     private final boolean epoll = Epoll.isAvailable();
     private final EventLoopGroup group;
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
-    /** @param group the event loops: of epoll where that is available, else of NIO */
+    /**
+     * @param group the event loops: epoll if available, otherwise NIO
+     */
     public ListeningSockets(EventLoopGroup group) {
         this.group = group;
     }
 
-    /** Who is at the other end of an accepted connection. */
+    /** Returns the remote address of an accepted connection. */
     public static InetSocketAddress client(Channel connection) {
         return connection.remoteAddress() instanceof InetSocketAddress address ? address : UNIX_CLIENT;
     }
@@ -47,8 +49,8 @@ public final class ListeningSockets {
     /**
      * Listens on an address.
      *
-     * @return the address, with the port that was chosen when 0 was asked for
-     * @throws IOException with the system's text, when it cannot be had
+     * @return the bound address, with the actual port if 0 was requested
+     * @throws IOException with the system's message if the address cannot be bound
      */
     public InetSocketAddress bind(InetSocketAddress address, ServerBootstrap server) throws IOException {
         server.channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
@@ -59,9 +61,9 @@ public final class ListeningSockets {
     }
 
     /**
-     * Listens on a Unix socket, in place of a file that stands there.
+     * Listens on a Unix socket, replacing any existing file.
      *
-     * @throws IOException with Go's text, when the socket cannot be made or given to whom it should belong
+     * @throws IOException with Go's message if the socket cannot be created or its ownership cannot be set
      */
     public void bind(Path socket, UnixSocketFile owner, ServerBootstrap server) throws IOException {
         UnixSocketFile.clear(socket);
@@ -89,7 +91,7 @@ public final class ListeningSockets {
         }
     }
 
-    /** Refuses new connections from now on; those that there are stay. Returns at once. */
+    /** Stops accepting connections and leaves existing ones open. Does not block. */
     public ChannelGroupFuture close() {
         return open.close();
     }

@@ -1,6 +1,6 @@
 package dev.praetor.agent.http;
 
-/** The settings in force, which a reload replaces as a whole. Any thread. */
+/** Holds the current settings, which a reload replaces atomically. Thread-safe. */
 public final class LiveSettings {
     private volatile HttpSettings current;
 
@@ -12,7 +12,7 @@ public final class LiveSettings {
         return current;
     }
 
-    /** Puts settings in force for requests that come from now on. Limits of sizes are those of the start until the next one. */
+    /** Applies new settings to later requests. Size limits keep their startup values until a restart. */
     public void replace(HttpSettings settings) {
         current = settings;
     }

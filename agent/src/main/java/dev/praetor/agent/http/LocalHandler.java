@@ -4,15 +4,18 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.server.auth.Rights;
 import java.util.function.Function;
 
-/** Answers an endpoint that this agent serves itself, by what the client's token allows. {@link Guard#by} makes a {@link Handler} of it. */
+/**
+ * Handles an endpoint that the agent serves locally, subject to the permissions of the client's token. {@link Guard#by}
+ * adapts it to a {@link Handler}.
+ */
 @FunctionalInterface
 public interface LocalHandler {
 
     /**
-     * Looks at a request as far as Consul does before it looks at the token.
+     * Performs the validation that Consul does before it resolves the token.
      *
-     * @return answers the request for whoever has the rights that it is given
-     * @throws HttpError when the request is refused whoever sent it
+     * @return a function that serves the request with the given permissions
+     * @throws HttpError if the request is invalid regardless of the token
      */
     Function<Rights, Reply<Response>> handle(Request request);
 }

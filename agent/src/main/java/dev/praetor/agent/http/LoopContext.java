@@ -6,11 +6,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * What all connections of one event loop share. Answers that other threads complete are posted here: however many complete together, the loop gets one
- * task and writes them all. Owned by the loop; only {@link #post} may be called from any thread.
+ * The state shared by the connections of one event loop. Other threads post completed responses here, and a single task
+ * on the loop writes them in a batch. Confined to the loop, except that {@link #post} is thread-safe.
  */
 final class LoopContext {
-    /** Answers written before the loop turns to its sockets again. */
+    /** The most responses to write before the loop polls its sockets again. */
     private static final int BATCH = 512;
 
     private final EventLoop loop;
@@ -36,7 +36,7 @@ final class LoopContext {
         return loop.inEventLoop();
     }
 
-    /** Hands over an exchange whose answer is there. */
+    /** Queues an exchange whose response is ready. */
     void post(Exchange exchange) {
         completed.add(exchange);
         schedule();

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The headers that tell about a read (http-api.md section 1.3, set M). */
+/** Builds the query metadata headers (http-api.md section 1.3, set M). */
 public final class Meta {
     private static final Response.Header BACKEND = new Response.Header("X-Consul-Query-Backend", "blocking-query");
     private static final Response.Header STREAMING = new Response.Header("X-Consul-Query-Backend", "streaming");
@@ -27,7 +27,7 @@ public final class Meta {
 
     private Meta() {}
 
-    /** Set M of an answer. */
+    /** Returns the metadata headers. */
     public static List<Response.Header> headers(QueryMeta meta) {
         List<Response.Header> headers = new ArrayList<>(6);
         headers.add(index(meta));
@@ -39,14 +39,17 @@ public final class Meta {
         return headers;
     }
 
-    /** Set M with the consistency that the read had. */
+    /** Returns the metadata headers plus the effective consistency mode. */
     public static List<Response.Header> headers(QueryMeta meta, QueryOptions options) {
         List<Response.Header> headers = headers(meta);
         headers.add(consistency(options));
         return headers;
     }
 
-    /** The 404 of reads whose status Consul sends before it knows set M: only answers that it may compress wait for these headers. */
+    /**
+     * Returns a 404 for reads where Consul writes the status before the metadata headers. Those headers then reach the
+     * client only if it accepts gzip, which delays the status line.
+     */
     public static Response missing(Request request, QueryMeta meta) {
         Response answer = new Response(404, null, List.of(), new byte[0]);
         return Gzip.isAccepted(request.header("Accept-Encoding")) ? answer.with(headers(meta)) : answer;
@@ -59,15 +62,18 @@ public final class Meta {
         return options.allowStale() ? STALE : DEFAULT;
     }
 
-    /** Set M of an answer from a view that follows changes, which knows neither leader nor filtered rows (semantics.md 1.12). */
+    /**
+     * Returns the metadata headers for a result from a streaming view, which reports neither the leader nor ACL
+     * filtering (semantics.md 1.12).
+     */
     public static List<Response.Header> streaming(QueryMeta meta, QueryOptions options) {
         return List.of(index(meta), LEADER_UNKNOWN, NO_CONTACT, STREAMING, consistency(options));
     }
 
     /**
-     * An answer of this agent itself, which says when it leaves something out; nothing is said to who named no token.
+     * Adds the ACL filter header to a locally served response, unless the request had no token.
      *
-     * @param hidden whether it does
+     * @param hidden whether ACLs filtered out any results
      */
     public static Response filtered(Response answer, Rights rights, boolean hidden) {
         return hidden && rights.isNamed() ? answer.with(List.of(FILTERED)) : answer;
@@ -77,7 +83,7 @@ public final class Meta {
         return new Response.Header("X-Consul-Index", meta.index() == 0 ? "1" : Long.toUnsignedString(meta.index()));
     }
 
-    /** Only whether there is a leader and when it was heard. */
+    /** Returns only the known-leader and last-contact headers. */
     public static List<Response.Header> contact(QueryMeta meta) {
         Response.Header leader = meta.knownLeader() ? LEADER_KNOWN : LEADER_UNKNOWN;
         if (meta.lastContact().isZero()) {
@@ -89,7 +95,7 @@ public final class Meta {
                         "X-Consul-Lastcontact", Long.toString(meta.lastContact().toMillis())));
     }
 
-    /** The same reply, but that a call that fails is answered with set M of no result. */
+    /** Converts a failed RPC to an error response with the metadata headers of an empty result. */
     public static Reply<Response> onFailure(Reply<Response> reply) {
         return new FailedWithMeta(reply);
     }
@@ -97,10 +103,10 @@ public final class Meta {
     private record FailedWithMeta(Reply<Response> reply) implements Reply<Response> {
         @Override
         public void whenDone(Consumer<Outcome<Response>> consumer) {
-            reply.whenDone(outcome -> consumer.accept(dressed(outcome)));
+            reply.whenDone(outcome -> consumer.accept(withMeta(outcome)));
         }
 
-        private static Outcome<Response> dressed(Outcome<Response> outcome) {
+        private static Outcome<Response> withMeta(Outcome<Response> outcome) {
             if (outcome instanceof Outcome.Failure<Response>(RpcException cause)) {
                 return new Outcome.Success<>(StatusMapping.answer(cause).with(FAILED));
             }

@@ -8,10 +8,10 @@ import dev.praetor.server.route.Method;
 import java.util.function.BiFunction;
 
 /**
- * A read of what belongs to one node, which the path names: its services, its checks.
+ * Reads the services or checks of the node named in the path.
  *
- * @param method whom to ask
- * @param response how to show what it answers
+ * @param method the RPC method to call
+ * @param response builds the response from the result
  */
 public record NodeRead<R>(
         Api api, Method<NodeSpecificRequest, R> method, BiFunction<Answer<R>, QueryOptions, Response> response)

@@ -3,7 +3,7 @@ package dev.praetor.agent.http;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Which paths are refused and which are redirected before any endpoint is looked for (http-api.md section 1.1). */
+/** The rules that reject or redirect a path before routing (http-api.md section 1.1). */
 final class PathRules {
     private PathRules() {}
 
@@ -33,7 +33,9 @@ final class PathRules {
         };
     }
 
-    /** The path without empty and dot segments; the same object when there is nothing to clean. A slash at the end is kept. */
+    /**
+     * Removes empty and dot segments, keeping a trailing slash. Returns the same instance if the path is already clean.
+     */
     static String clean(String path) {
         if (path.startsWith("/") && !path.contains("//") && !path.contains("/.")) {
             return path;

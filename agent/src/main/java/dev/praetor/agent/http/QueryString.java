@@ -6,15 +6,13 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters of a query string, read as Go's {@code url.ParseQuery} does. Immutable. */
+/** Query parameters, parsed like Go's {@code url.ParseQuery}. Immutable. */
 final class QueryString implements Parameters {
-    /** No parameters. */
     static final QueryString NONE = new QueryString(List.of());
 
     /** The maximum number of parameters in a request. */
     static final int MAX_PARAMETERS = 10_000;
 
-    /** One parameter, decoded. */
     private record Parameter(String name, byte[] value) {
         String text() {
             return new String(value, StandardCharsets.UTF_8);
@@ -28,9 +26,9 @@ final class QueryString implements Parameters {
     }
 
     /**
-     * Reads a query string.
+     * Parses a query string.
      *
-     * @return {@code null} when it holds a malformed escape or a semicolon
+     * @return {@code null} if it contains a malformed escape or a semicolon
      */
     static @Nullable QueryString parse(String query) {
         if (query.isEmpty()) {

@@ -9,14 +9,14 @@ import dev.praetor.server.route.Caller;
 import java.util.List;
 import java.util.function.Function;
 
-/** Reads that the agent's cache may answer, when the client says so with {@code cached}. */
+/** Serves reads from the agent cache if the request has {@code ?cached}. */
 public final class Reads {
     private static final Response.Header HIT = new Response.Header("X-Cache", "HIT");
     private static final Response.Header MISS = new Response.Header("X-Cache", "MISS");
 
     private Reads() {}
 
-    /** Asks the cache or a server; an answer that went through the cache says so in its headers. */
+    /** Queries the cache or a server. Responses that go through the cache get an {@code X-Cache} header. */
     public static <Q, R> Reply<Response> answer(
             Api api,
             Question<Q, R> question,

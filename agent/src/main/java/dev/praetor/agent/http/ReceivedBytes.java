@@ -6,8 +6,8 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client has sent and nobody has read yet. Adding a piece costs no more than its length, on average: room grows by doubling. Owned by the event loop
- * of the connection.
+ * Input that has been received but not yet parsed. The buffer doubles as it grows, so appending takes amortized linear
+ * time. Confined to the connection's event loop.
  */
 final class ReceivedBytes {
     private final ByteBufAllocator allocator;
@@ -17,30 +17,30 @@ final class ReceivedBytes {
         this.allocator = allocator;
     }
 
-    /** Takes over a piece. */
+    /** Appends a buffer and takes ownership of it. */
     void add(ByteBuf piece) {
         bytes = bytes == null ? piece : ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, bytes, piece);
     }
 
-    /** The bytes, to be read from their beginning; {@code null} when there are none. */
+    /** Returns the unread bytes, or {@code null} if there are none. */
     @Nullable
     ByteBuf unread() {
         return bytes != null && bytes.isReadable() ? bytes : null;
     }
 
-    /** How many there are. */
+    /** Returns the number of unread bytes. */
     int count() {
         return bytes == null ? 0 : bytes.readableBytes();
     }
 
-    /** Gives memory back that holds nothing to read any more. */
+    /** Releases the buffer if it has been fully read. */
     void tidy() {
         if (bytes != null && !bytes.isReadable()) {
             release();
         }
     }
 
-    /** Drops everything. */
+    /** Discards all input. */
     void release() {
         if (bytes != null) {
             bytes.release();

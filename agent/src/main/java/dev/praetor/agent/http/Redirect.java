@@ -3,7 +3,7 @@ package dev.praetor.agent.http;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** A redirect as Go's HTTP server writes it: with a line of HTML for GET and HEAD. */
+/** Builds redirects as Go's HTTP server does, with a line of HTML for GET and HEAD. */
 final class Redirect {
     private Redirect() {}
 

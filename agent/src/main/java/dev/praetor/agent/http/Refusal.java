@@ -3,9 +3,10 @@ package dev.praetor.agent.http;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The answer to what is no request that could be served: written as it is, then the connection closes. The texts are those of Go's HTTP server.
+ * A raw error response to a request that cannot be served, after which the connection closes. The messages are those of
+ * Go's HTTP server.
  *
- * @param bytes the whole answer
+ * @param bytes the complete response
  */
 record Refusal(byte[] bytes) {
     static final Refusal BAD_REQUEST = of("400 Bad Request");
@@ -28,7 +29,7 @@ record Refusal(byte[] bytes) {
     static final Refusal BARE_BAD_REQUEST =
             ofBytes("HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
 
-    /** An error for a client whose request has no complete head. */
+    /** Builds the error for a request whose head is incomplete. */
     static Refusal of(Response response) {
         return of(
                 StatusLine.of(response.status()).strip(),

@@ -7,24 +7,27 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** One HTTP request, complete with its body. Immutable. */
+/** An HTTP request, including its body. Immutable. */
 public interface Request {
 
     String method();
 
-    /** The decoded path, without the query; bytes that are not UTF-8 show as U+FFFD. */
+    /** Returns the decoded path without the query. Invalid UTF-8 becomes U+FFFD. */
     String path();
 
-    /** What follows the registered prefix, decoded, as bytes (a key may be any bytes); empty on an exact pattern. */
+    /**
+     * Returns the decoded path after the route's prefix, as bytes because a key may be binary. Empty for an exact
+     * route.
+     */
     Bytes argument();
 
-    /** {@link #argument()} as text. */
+    /** Returns {@link #argument()} as a string. */
     String argumentText();
 
     /**
-     * {@link #argument()} as text, where there must be one.
+     * Returns {@link #argument()} as a string.
      *
-     * @throws HttpError 400 with the given text when it is empty
+     * @throws HttpError 400 with the given message if it is empty
      */
     default String requiredArgument(String missing) {
         String argument = argumentText();
@@ -36,27 +39,33 @@ public interface Request {
 
     Parameters parameters();
 
-    /** A header's first value, by case-insensitive name. */
+    /** Returns the first value of a header. The name is case-insensitive. */
     @Nullable
     String header(String name);
 
-    /** The body; empty when there is none. Not to be changed. */
+    /** Returns the body, which is empty if there is none. Do not modify the array. */
     byte[] body();
 
     /**
-     * The body as it comes, on an endpoint that asked for that; reading blocks until there is more, and fails when the
-     * client breaks off. On others the whole body.
+     * Returns the body as a stream. On a streaming route, reads block until data arrives and fail if the client
+     * disconnects. On other routes the body is already complete.
      */
     default InputStream bodyStream() {
         return new ByteArrayInputStream(body());
     }
 
-    /** The length of the body that the client announced or sent; larger than {@code body().length} only above the route's own limit. */
+    /**
+     * Returns the declared or received body length. It exceeds {@code body().length} only if the body is over the
+     * route's limit.
+     */
     long bodyLength();
 
-    /** A budget for decoding the body. The memory counts against the agent's limit for requests until this request is answered. */
+    /**
+     * Returns a budget for decoding the body. The memory counts against the agent's request memory limit until the
+     * response is ready.
+     */
     DecodeBudget decodeBudget();
 
-    /** Where the request comes from; an unresolved {@code @} for a Unix socket. */
+    /** Returns the client's address, or an unresolved {@code @} for a Unix socket. */
     InetSocketAddress remoteAddress();
 }

@@ -1,13 +1,12 @@
 package dev.praetor.agent.http;
 
 /**
- * A request up to its body.
+ * The request line and headers.
  *
- * @param headers all headers
- * @param contentLength bytes of the body; 0 when there is none, -1 when it comes in chunks
- * @param http10 whether the client speaks HTTP/1.0
+ * @param contentLength the body length in bytes; 0 without a body, -1 if chunked
+ * @param http10 whether the client uses HTTP/1.0
  * @param keepAlive whether the connection may serve another request
- * @param expectContinue whether the client waits for leave to send the body
+ * @param expectContinue whether the client waits for {@code 100 Continue} before sending the body
  */
 record RequestHead(
         String method,

@@ -1,22 +1,22 @@
 package dev.praetor.agent.http;
 
-/** Learns of each answered request of an endpoint, on the thread that made the answer. Must be quick and must not throw. */
+/** Observes each completed API request, on the thread that produced the response. Must be fast and must not throw. */
 public interface RequestObserver {
 
     /**
-     * A request was answered.
+     * Called when a request has completed.
      *
-     * @param pattern the endpoint's, as registered
-     * @param escapedPath the path as it was sent
-     * @param query the query as it was sent, empty when there was none; may hold a token
-     * @param nanoseconds from its whole arrival to its answer being ready, waiting included
+     * @param pattern the route's registered pattern
+     * @param escapedPath the raw path
+     * @param query the raw query, or an empty string; may contain a token
+     * @param nanoseconds the time from receiving the whole request until the response was ready, including blocking
      */
     void answered(Request request, String pattern, String escapedPath, String query, long nanoseconds);
 
     /**
-     * A request of an endpoint is answered with an error; {@link #answered} follows.
+     * Called before {@link #answered} if the request failed.
      *
-     * @param error the text of the answer
+     * @param error the response body
      */
     default void failed(Request request, String escapedPath, String query, String error) {}
 

@@ -8,37 +8,38 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a stream of bytes apart into requests, one at a time. Does no I/O: whoever feeds it says after each head what is to become of the body. Owned by
- * the event loop of the connection.
+ * Splits a byte stream into requests, one at a time. Does no I/O. After each head, the caller decides how to handle the
+ * body. Confined to the connection's event loop.
  *
- * <p>After {@link Step#HEAD} call {@link #collectBody} or {@link #dropBody}; after {@link Step#COMPLETE} the next call of {@link #advance} begins the
- * next request. {@link Step#REFUSED}, {@link Step#BROKEN} and {@link Step#TOO_LARGE} end the connection's requests.
+ * <p>After {@link Step#HEAD}, call {@link #collectBody} or {@link #dropBody}. After {@link Step#COMPLETE}, the next
+ * call of {@link #advance} starts the next request. No request can follow {@link Step#REFUSED}, {@link Step#BROKEN} or
+ * {@link Step#TOO_LARGE}.
  */
 final class RequestParser {
-    /** Room that Go's server gives a head beyond its configured limit. */
+    /** The bytes that Go's server allows beyond the configured header limit. */
     private static final int SLACK = 4096;
 
     private static final int MAX_CHUNK_LINE = 4096;
     private static final int EAGER_BODY = 64 * 1024;
 
-    /** The first byte of what a client of TLS says first, RFC 8446 section 5.1; no method begins with it. */
+    /** The first byte of a TLS handshake (RFC 8446 section 5.1). No HTTP method starts with it. */
     private static final byte TLS_HANDSHAKE = 0x16;
 
     private static final byte[] NOTHING = {};
 
-    /** What the bytes so far amount to. */
+    /** The result of parsing the input so far. */
     enum Step {
         /** More bytes are needed. */
         MORE,
-        /** A head is there: {@link #head}. */
+        /** A head is available from {@link #head}. */
         HEAD,
-        /** The body is there, or dropped: {@link #body}. */
+        /** The body is available from {@link #body}, or has been discarded. */
         COMPLETE,
         /** The body is larger than the given limit. */
         TOO_LARGE,
-        /** The head is no good: {@link #refusal}. */
+        /** The head is invalid; see {@link #refusal}. */
         REFUSED,
-        /** The body's chunks are no good: {@link #problem}. */
+        /** The chunked encoding is invalid; see {@link #problem}. */
         BROKEN
     }
 
@@ -62,7 +63,7 @@ final class RequestParser {
     private long received;
     private long limit;
     private boolean keep;
-    /** Takes the body that is not kept; {@code null} when it is read over. */
+    /** Receives a body that is not collected; {@code null} to discard it. */
     private @Nullable Consumer<byte[]> passed;
 
     private byte[] body = NOTHING;
@@ -83,22 +84,22 @@ final class RequestParser {
         return refusal;
     }
 
-    /** What is wrong with the body, in Go's words. */
+    /** Returns Go's error message for the malformed body. */
     String problem() {
         return problem;
     }
 
-    /** The collected body. */
+    /** Returns the collected body. */
     byte[] body() {
         return filled == body.length ? body : Arrays.copyOf(body, filled);
     }
 
-    /** Bytes of the body seen so far. */
+    /** Returns the number of body bytes seen so far. */
     long received() {
         return received;
     }
 
-    /** The size of the memory that a body is collected in. */
+    /** Returns the size of the body buffer. */
     int held() {
         return body.length;
     }
@@ -108,23 +109,23 @@ final class RequestParser {
         return state != State.IN_HEAD;
     }
 
-    /** Whether a part of the last request may be missing: its head was refused, or it has a body that was not read to its end. */
+    /** Whether part of the last request may be unread, because its head was rejected or its body is incomplete. */
     boolean isWithinRequest() {
         return withinRequest;
     }
 
-    /** Keeps the body of the request whose head was just read, up to a limit in bytes. */
+    /** Collects the current request's body, up to {@code maxBytes}. */
     void collectBody(long maxBytes) {
         expectBody(maxBytes, true);
     }
 
-    /** Passes the body of the request whose head was just read on, piece by piece, whatever its size. */
+    /** Streams the current request's body to a receiver, without a size limit. */
     void passBody(Consumer<byte[]> receiver) {
         expectBody(Long.MAX_VALUE, false);
         passed = receiver;
     }
 
-    /** Reads over the body of the request whose head was just read, up to a limit in bytes. */
+    /** Discards the current request's body, up to {@code maxBytes}. */
     void dropBody(long maxBytes) {
         expectBody(maxBytes, false);
     }
@@ -144,7 +145,7 @@ final class RequestParser {
         }
     }
 
-    /** Gives up what it holds of a request that is answered. */
+    /** Releases the head and body of the current request. */
     void forget() {
         head = null;
         body = NOTHING;
@@ -173,7 +174,8 @@ final class RequestParser {
         int end = headEnd(in, start);
         if (end < 0) {
             if (in.isReadable() && in.getByte(start) == TLS_HANDSHAKE) {
-                // Its sender would wait for a handshake until it gives up; the refusal tells it that this is not TLS.
+                // The client would wait for a handshake until it times out. The error tells it that this port is not
+                // TLS.
                 return refused(Refusal.BAD_REQUEST);
             }
             scanned = in.readableBytes();
@@ -201,7 +203,7 @@ final class RequestParser {
         return Step.REFUSED;
     }
 
-    /** The place after the empty line that ends a head, or -1. A head that begins with an empty line ends with it. */
+    /** Returns the index after the empty line that ends the head, or -1. A leading empty line also ends the head. */
     private int headEnd(ByteBuf in, int start) {
         int limitIndex = in.writerIndex();
         int from = Math.max(start, start + scanned - 2);
@@ -232,7 +234,7 @@ final class RequestParser {
         return Step.COMPLETE;
     }
 
-    /** Moves what is there of the remaining bytes of the body or chunk. */
+    /** Consumes the available bytes of the current body or chunk. */
     private void take(ByteBuf in) {
         int count = (int) Math.min(remaining, in.readableBytes());
         if (keep && count > 0) {
@@ -323,7 +325,7 @@ final class RequestParser {
         return Step.BROKEN;
     }
 
-    /** A line without its line break; {@code null} when it is not complete. */
+    /** Reads a line without its line break, or returns {@code null} if it is incomplete. */
     private static @Nullable String readLine(ByteBuf in) {
         int feed = in.indexOf(in.readerIndex(), in.writerIndex(), (byte) '\n');
         if (feed < 0) {

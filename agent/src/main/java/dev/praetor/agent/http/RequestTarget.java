@@ -6,11 +6,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The target of a request line, taken apart as Go's {@code net/url} does.
+ * The target of a request line, parsed like Go's {@code net/url}.
  *
- * @param path the decoded path as bytes; empty for a target without one
- * @param escapedPath the path in the form that is matched and cleaned: as the client wrote it when that is well escaped, else escaped anew
- * @param query the query as it was written, without the question mark
+ * @param path the decoded path; empty if the target has none
+ * @param escapedPath the path used for matching and cleaning: as sent if it is validly escaped, otherwise re-escaped
+ * @param query the raw query without the question mark
  */
 record RequestTarget(byte[] path, String escapedPath, String query) {
     private static final String HEX = "0123456789ABCDEF";
@@ -19,10 +19,10 @@ record RequestTarget(byte[] path, String escapedPath, String query) {
     private static final String VALID_IN_PATH = "!$&'()*+,;=:@[]";
 
     /**
-     * Reads a request target.
+     * Parses a request target.
      *
-     * @param target its bytes, one character each
-     * @return {@code null} when Go refuses it
+     * @param target the raw bytes, decoded as ISO 8859-1
+     * @return {@code null} if Go would reject it
      */
     static @Nullable RequestTarget parse(String target) {
         if (target.isEmpty()) {
@@ -152,7 +152,7 @@ record RequestTarget(byte[] path, String escapedPath, String query) {
         out.append('%').append(HEX.charAt(c >> 4)).append(HEX.charAt(c & 15));
     }
 
-    /** The path with every escape decoded but that of a slash: what route patterns are held against. */
+    /** Returns the path that routes are matched against, with every escape decoded except {@code %2F}. */
     String matchPath() {
         if (escapedPath.indexOf('%') < 0) {
             return escapedPath;
@@ -171,7 +171,7 @@ record RequestTarget(byte[] path, String escapedPath, String query) {
         return out.toString(StandardCharsets.ISO_8859_1);
     }
 
-    /** The decoded path as text; what is not UTF-8 shows as U+FFFD. */
+    /** Returns the decoded path as a string. Invalid UTF-8 becomes U+FFFD. */
     String pathText() {
         return new String(path, StandardCharsets.UTF_8);
     }

@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a request, before what the server adds to every answer (Vary, default policy, configured headers, indentation, gzip). JSON is given
- * compact: the server indents it when asked to.
+ * A handler's response, before the server adds its headers (Vary, default ACL policy, configured headers), indentation
+ * and gzip. JSON bodies must be compact; the server indents them on request.
  *
  * @param contentType {@code null} for none
- * @param headers further headers, in order
- * @param body shared between answers: never changed
- * @param stream gives the body over time, in place of {@code body}; {@code null} for an ordinary answer
+ * @param headers additional headers, in order
+ * @param body may be shared between responses and must not be modified
+ * @param stream streams the body instead of {@code body}; {@code null} if the response is not streamed
  */
 public record Response(
         int status,
@@ -26,7 +26,7 @@ public record Response(
     public static final String JSON = "application/json";
     public static final String TEXT = "text/plain; charset=utf-8";
 
-    /** A header to send; the name is written as it stands here. */
+    /** A response header. The name is written exactly as given. */
     public record Header(String name, String value) {}
 
     public Response(int status, @Nullable String contentType, List<Header> headers, Body body) {
@@ -41,12 +41,12 @@ public record Response(
         return new Response(200, JSON, List.of(), Body.of(body));
     }
 
-    /** A JSON answer whose bytes are shared by all who get the same result. */
+    /** Returns a JSON response whose bytes are shared by all clients that get the same result. */
     public static Response json(Encodings encodings, Object form, Supplier<byte[]> encoder) {
         return new Response(200, JSON, List.of(), new Body(encodings, form, encoder));
     }
 
-    /** What was written, by its ID alone: {@code {"ID":"…"}}. */
+    /** Returns the ID of a written object as {@code {"ID":"…"}}. */
     public static Response id(String id) {
         JsonWriter out = new JsonWriter(64);
         out.beginObject();
@@ -56,17 +56,17 @@ public record Response(
         return json(out.toByteArray());
     }
 
-    /** An empty success; Consul marks it as JSON too. */
+    /** Returns an empty 200 response. As in Consul, its content type is JSON. */
     public static Response empty() {
         return new Response(200, JSON, List.of(), Body.EMPTY);
     }
 
-    /** An error: its text as it is. */
+    /** Returns a plain text response. */
     public static Response text(int status, String text) {
         return new Response(status, TEXT, List.of(), Body.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** A success whose body comes over time; neither indented nor compressed. */
+    /** Returns a 200 response with a streamed body, which is neither indented nor compressed. */
     public static Response streaming(Streaming stream) {
         return new Response(200, null, List.of(), Body.EMPTY, stream);
     }

@@ -4,15 +4,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An endpoint: a path pattern with its methods and its handler.
+ * A path pattern with its methods and handler.
  *
- * @param pattern a path; a prefix when it ends with a slash
- * @param methods allowed methods in the order of the Allow header, without OPTIONS
- * @param scope which headers the server adds. Outside the API ({@code OUTSIDE}, {@code BARE}) every method is allowed, and a query that cannot be read is none
- * @param bodyLimit the largest body in bytes that the handler takes; {@link #NO_LIMIT} leaves it to the server's own limit
- * @param streamsBody whether the handler is called before the body is there, and reads it as it comes
- * @param isLong whether the handler itself makes results of any length, so that it is not called on an event loop
- * @param ending what paths end with that lead here, behind the name of a thing; {@code null} for endpoints that do not tell things and what is done with them apart
+ * @param pattern an exact path, or a prefix if it ends with a slash
+ * @param methods the allowed methods in the order of the Allow header, without OPTIONS
+ * @param scope selects the headers that the server adds. Outside the API ({@code OUTSIDE}, {@code BARE}), every method
+ *     is allowed and a malformed query is treated as empty
+ * @param bodyLimit the maximum body size in bytes, or {@link #NO_LIMIT} for the server's limit
+ * @param streamsBody whether the handler is called before the body arrives and reads it as a stream
+ * @param isLong whether the handler builds results of unbounded size and so must not run on an event loop
+ * @param ending the path suffix after an object's name that selects this route; {@code null} for endpoints without such
+ *     actions
  */
 record Route(
         String pattern,
@@ -44,22 +46,22 @@ record Route(
         return pattern.endsWith("/");
     }
 
-    /** Whether it belongs to the API, with its methods and headers. */
+    /** Whether the route is part of the API, with its method checks and headers. */
     boolean isApi() {
         return scope == Answer.Scope.ENDPOINT;
     }
 
-    /** Whether a path that begins with the pattern leads here rather than to the thing itself. */
+    /** Whether a path that matches the prefix selects this action instead of the object itself. */
     boolean isEndOf(String path) {
         return ending != null && !ending.isEmpty() && path.endsWith(ending);
     }
 
-    /** The value of the Allow header when the method is a wrong one: Consul leaves OPTIONS out where things are told apart. */
+    /** Returns the Allow header of a 405 response. Consul omits OPTIONS for endpoints with action suffixes. */
     String allowInstead() {
         return ending == null ? allow() : String.join(",", methods);
     }
 
-    /** The value of the Allow header. */
+    /** Returns the Allow header of an OPTIONS response. */
     String allow() {
         return "OPTIONS," + String.join(",", methods);
     }

@@ -8,9 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registered endpoints. Filled while the agent is wired, only read afterwards.
+ * The route table. Filled at agent startup and read-only afterwards.
  *
- * <p>A pattern is a path that must match exactly or, when it ends with a slash, a prefix. The longest prefix wins; an exact pattern wins over any prefix.
+ * <p>A pattern is an exact path, or a prefix if it ends with a slash. An exact match wins over any prefix, and the
+ * longest prefix wins over shorter ones.
  */
 public final class Routes {
     private final Map<String, Route> byPattern = new HashMap<>();
@@ -19,19 +20,20 @@ public final class Routes {
     private @Nullable String home;
 
     /**
-     * Registers an endpoint whose body may have any size that the server takes at all.
+     * Registers an endpoint with the server's default body limit.
      *
-     * @param methods allowed methods in the order of the Allow header, without OPTIONS
+     * @param methods the allowed methods in the order of the Allow header, without OPTIONS
      */
     public Routes route(String pattern, List<String> methods, Handler handler) {
         return add(new Route(pattern, methods, handler, Route.NO_LIMIT, Answer.Scope.ENDPOINT, false, false));
     }
 
     /**
-     * Registers what is done with one of several things at {@code <pattern><name><ending>}. The one without an ending comes first.
+     * Registers an action on a named object at {@code <pattern><name><ending>}. Register the route without an ending
+     * first.
      *
      * @param pattern a prefix
-     * @param ending such as {@code /execute}; empty for the thing itself
+     * @param ending a suffix such as {@code /execute}; empty for the object itself
      */
     public Routes named(String pattern, String ending, List<String> methods, Handler handler) {
         Route route = new Route(pattern, methods, handler, Route.NO_LIMIT, Answer.Scope.ENDPOINT, false, false, ending);
@@ -42,51 +44,51 @@ public final class Routes {
         return this;
     }
 
-    /** Registers an endpoint that makes results of any length itself: it is called on a worker rather than on an event loop. */
+    /** Registers an endpoint that builds results of unbounded size. It runs on a worker instead of an event loop. */
     public Routes listing(String pattern, List<String> methods, Handler handler) {
         return add(new Route(pattern, methods, handler, Route.NO_LIMIT, Answer.Scope.ENDPOINT, false, true));
     }
 
-    /** Registers such an endpoint that refuses large bodies itself. */
+    /** Registers an endpoint that runs on a worker and rejects oversized bodies itself. */
     public Routes listing(String pattern, List<String> methods, long bodyLimit, Handler handler) {
         return add(new Route(pattern, methods, handler, bodyLimit, Answer.Scope.ENDPOINT, false, true));
     }
 
     /**
-     * Registers an endpoint that refuses large bodies itself: the handler is called with an empty body as soon as the body is known to be larger than
-     * the limit, and reads {@link Request#bodyLength()}.
+     * Registers an endpoint that rejects oversized bodies itself. As soon as a body is known to exceed the limit, the
+     * handler is called with an empty body and must check {@link Request#bodyLength()}.
      */
     public Routes route(String pattern, List<String> methods, long bodyLimit, Handler handler) {
         return add(new Route(pattern, methods, handler, bodyLimit, Answer.Scope.ENDPOINT, false, false));
     }
 
     /**
-     * Registers an endpoint that takes a body of any size as it comes: the handler is called once the head is read, and
-     * reads {@link Request#bodyStream()} on a thread that may block.
+     * Registers an endpoint that streams a request body of any size. The handler is called after the head is parsed,
+     * and must read {@link Request#bodyStream()} on a thread that may block.
      */
     public Routes streamed(String pattern, List<String> methods, Handler handler) {
         return add(new Route(pattern, methods, handler, Route.NO_LIMIT, Answer.Scope.ENDPOINT, true, false));
     }
 
-    /** Registers a path that shows the inside of this process: for every method, and without the headers of the API. */
+    /** Registers a debug endpoint, which accepts every method and gets none of the API headers. */
     public Routes debug(String pattern, Handler handler) {
         return add(new Route(pattern, List.of(), handler, Route.NO_LIMIT, Answer.Scope.BARE, false, true));
     }
 
     /**
-     * Registers a path of the web page: for every method, with none of the headers of the API but the configured ones, neither timed nor logged. The handler
-     * gets no body, and compresses by itself.
+     * Registers a web UI path. It accepts every method, gets only the configured headers, and is neither timed nor
+     * logged. The handler receives no body and does its own compression.
      */
     public Routes page(String pattern, Handler handler) {
         return add(new Route(pattern, List.of(), handler, 0, Answer.Scope.OUTSIDE, false, false));
     }
 
-    /** Says where {@code /} leads: to a path that is registered. */
+    /** Redirects {@code /} to a registered path. */
     public void home(String path) {
         home = path;
     }
 
-    /** Where {@code /} leads; {@code null} for nowhere. */
+    /** Returns the redirect target of {@code /}, or {@code null} if there is none. */
     @Nullable
     String home() {
         return home;
@@ -103,7 +105,7 @@ public final class Routes {
         return this;
     }
 
-    /** The endpoint of a path; {@code null} when there is none. */
+    /** Returns the route for a path, or {@code null} if none matches. */
     @Nullable
     Route find(String path) {
         Route route = byPattern.get(path);
@@ -130,12 +132,15 @@ public final class Routes {
         return thing;
     }
 
-    /** All that is registered, by its pattern. */
+    /** Returns one route per registered pattern. */
     Collection<Route> all() {
         return byPattern.values();
     }
 
-    /** The names of all that is registered, such as {@code GET /v1/kv/}: one for each method, and one with {@code GET} for a path that shows the inside of this process. */
+    /**
+     * Returns a name such as {@code GET /v1/kv/} for each method of each route. Debug endpoints are listed with
+     * {@code GET}.
+     */
     public List<String> names() {
         List<String> names = new ArrayList<>();
         for (Route route : byPattern.values()) {

@@ -6,19 +6,23 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The large body that the connections of one event loop are sending just now, in memory that the socket takes without a further copy: when hundreds wait
- * for a result, the first answer is copied for itself, the second one for all that follow. Keeps the newest one only, of at most {@link #MAX_BYTES}.
- * Owned by the loop.
+ * Caches the large body that an event loop's connections are currently sending, in a direct buffer that sockets write
+ * without copying. When hundreds of clients wait for one result, the first response gets its own copy and all later
+ * ones share a second copy. Holds only the latest body, of at most {@link #MAX_BYTES}. Confined to the loop.
  */
 final class SharedBody {
-    /** Larger bodies are sent piece by piece, so that a client that takes them slowly holds a piece of them. */
+    /** Larger bodies are sent in chunks, so that a slow client retains only a chunk. */
     static final int MAX_BYTES = 1024 * 1024;
 
     private WeakReference<byte[]> newest = new WeakReference<>(null);
     private @Nullable ByteBuf copy;
 
-    /** The shared copy of a body, owned by this object; {@code null} for one that is large or was not sent before. */
-    @SuppressWarnings("ReferenceEquality") // The same array is meant: comparing contents would cost more than copying.
+    /**
+     * Returns the shared copy of a body, which this object owns, or {@code null} if the body is too large or is being
+     * sent for the first time.
+     */
+    @SuppressWarnings(
+            "ReferenceEquality") // Compare by identity, because comparing contents would cost more than copying.
     @Nullable
     ByteBuf of(byte[] body, ByteBufAllocator allocator) {
         if (newest.get() != body) {
@@ -32,7 +36,7 @@ final class SharedBody {
         return copy;
     }
 
-    /** Gives the memory back, once those that are still sending it are done. */
+    /** Releases the buffer. It is freed once all pending writes finish. */
     void release() {
         ByteBuf outdated = copy;
         copy = null;

@@ -6,14 +6,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps pages of other sites, which a browser on this machine shows, from using the agent. Programs that are no browsers send none of the headers that it
- * looks at. Pure; any thread.
+ * Protects the agent from cross-site requests by a browser on this machine. Other clients send none of the headers
+ * checked here. Pure and thread-safe.
  *
  * <ul>
- *   <li>A write whose {@code Origin} is another site than its {@code Host} is refused. The browser's own word that the page is the agent's
- *       ({@code Sec-Fetch-Site}) and the host that a proxy was asked for ({@code X-Forwarded-Host}) count too: no page can set them.
- *   <li>Where the settings list hosts, every request must name one of them, this machine or an address. A name that its owner made to point here
- *       (DNS rebinding) is neither.
+ *   <li>A write is rejected if its {@code Origin} and {@code Host} are different sites. {@code Sec-Fetch-Site} and
+ *       {@code X-Forwarded-Host} can also show that the sites match, because a page cannot set them.
+ *   <li>If the settings list hosts, every request must name one of them, this machine or an IP address. This prevents
+ *       DNS rebinding.
  * </ul>
  */
 final class SiteGuard {
@@ -22,7 +22,7 @@ final class SiteGuard {
 
     private SiteGuard() {}
 
-    /** Why a request is refused; {@code null} when it is not. */
+    /** Returns the reason to reject a request, or {@code null} to allow it. */
     static @Nullable String refusal(RequestHead head, InetSocketAddress remote, HttpSettings settings) {
         List<String> hosts = settings.hosts();
         String origin = isRead(head.method()) ? "" : orEmpty(head.headers().first("Origin"));
@@ -73,7 +73,7 @@ final class SiteGuard {
     }
 
     private static boolean isKnown(String name, List<String> hosts, String allowed) {
-        // Nobody can make a name without a dot point here but this machine's owner.
+        // Only this machine's owner can make a name without a dot resolve here.
         if (name.indexOf('.') < 0 || isLoopback(name) || isAddress(name) || allowed.equals("*")) {
             return true;
         }
@@ -92,13 +92,13 @@ final class SiteGuard {
                 || name.startsWith("127.") && isAddress(name);
     }
 
-    /** Whether it is written as an address, which nobody can make point elsewhere. */
+    /** Whether the name is an IP literal, which cannot be rebound. */
     private static boolean isAddress(String name) {
         return name.startsWith("[")
                 || name.indexOf('.') > 0 && name.chars().allMatch(c -> c == '.' || c >= '0' && c <= '9');
     }
 
-    /** A host without its port, in small letters. */
+    /** Returns the host in lowercase, without its port. */
     private static String name(String host) {
         int end = host.startsWith("[") ? host.indexOf(']') + 1 : host.indexOf(':');
         String name = end <= 0 ? host : host.substring(0, end);

@@ -33,7 +33,7 @@ final class StatusLine {
 
     private StatusLine() {}
 
-    /** The rest of a status line after the version, with its line break. */
+    /** Returns the status line after the version, including the line break. */
     static String of(int status) {
         return status == 200 ? OK : line(status);
     }

@@ -6,11 +6,11 @@ import dev.praetor.server.route.RpcException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which answer a failure becomes (http-api.md section 1.4). */
+/** Maps failures to HTTP responses (http-api.md section 1.4). */
 final class StatusMapping {
     private static final Logger LOG = LoggerFactory.getLogger("agent.http");
 
-    /** Characters of an error message, which may quote the request. */
+    /** The maximum length of an error message, which may quote the request. */
     private static final int MAX_MESSAGE = 128 * 1024;
 
     private StatusMapping() {}

@@ -1,38 +1,41 @@
 package dev.praetor.agent.http;
 
-/** The body of an answer that comes piece by piece for as long as the client listens, or until its source ends it. */
+/** A response body that is streamed until the client disconnects or the source ends it. */
 public interface Streaming {
 
     /**
-     * Begins. Called once, on an event loop, when the head of the answer is on its way; must not block. Pieces may be offered before this returns.
+     * Starts the stream. Called once on an event loop, after the response head is written; must not block. Chunks may
+     * be offered before this method returns.
      *
-     * @return stops the source; called once when the client is gone or the output was ended, on the event loop
+     * @return a callback that stops the source; called once on the event loop when the client disconnects or the output
+     *     ends
      */
     Runnable begin(Output output);
 
-    /** Where pieces go. Any thread. */
+    /** Receives the chunks. Thread-safe. */
     interface Output {
 
         /**
-         * Sends a piece. Never waits.
+         * Sends a chunk without blocking.
          *
-         * @param piece not to be changed afterwards
-         * @return false when the piece was dropped, because the client takes them too slowly or is gone
+         * @param piece must not be modified afterwards
+         * @return false if the chunk was dropped because the client is too slow or has disconnected
          */
         boolean offer(byte[] piece);
 
         /**
-         * Sends a piece, and waits until the client has taken enough of those before it; for answers of which nothing may be missing.
+         * Sends a chunk, blocking until the client has read enough of the earlier ones. Use it when no data may be
+         * dropped.
          *
-         * @param piece not to be changed afterwards
-         * @return false when the client is gone
+         * @param piece must not be modified afterwards
+         * @return false if the client has disconnected
          */
         boolean put(byte[] piece) throws InterruptedException;
 
-        /** Ends the answer after what was offered. */
+        /** Ends the response after the queued chunks. */
         void end();
 
-        /** Breaks the connection off, so that the client does not take what it got for the whole. */
+        /** Aborts the connection, so that the client does not mistake a partial body for a complete one. */
         void breakOff();
     }
 }

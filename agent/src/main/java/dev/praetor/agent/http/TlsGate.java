@@ -16,15 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first handler of a connection to an HTTPS port. It looks at the first bytes: a TLS handshake goes on to a TLS handler, which takes this one's place;
- * plain HTTP gets Go's text; anything else is hung up on. From the first moment on a client has a limited time until its handshake is done. Owned by the
- * connection's event loop.
+ * The first handler of an HTTPS connection. It inspects the first bytes: for a TLS handshake it replaces itself with a
+ * TLS handler, for plain HTTP it sends Go's error message, and otherwise it closes the connection. The handshake
+ * timeout starts when the client connects. Confined to the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
+@SuppressWarnings("FutureReturnValueIgnored") // nothing waits for the channel to close
 final class TlsGate extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger("agent.http");
 
-    /** The header of a TLS record, which Go reads before it decides. */
+    /** The length of a TLS record header, which Go reads before it decides. */
     private static final int RECORD_HEADER = 5;
 
     private static final int HANDSHAKE = 0x16;
@@ -32,24 +32,24 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
     private static final byte[] PLAIN_HTTP =
             "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"
                     .getBytes(StandardCharsets.US_ASCII);
-    /** The alert {@code internal_error}, which Go sends when it has no certificate to show. */
+    /** The {@code internal_error} alert, which Go sends when it has no certificate. */
     private static final byte[] NO_CERTIFICATE = {0x15, 3, 1, 0, 2, 2, 80};
 
     private final ServerTls tls;
-    private final Duration patience;
+    private final Duration timeout;
     private @Nullable ByteBuf first;
     private java.util.concurrent.@Nullable Future<?> deadline;
 
-    TlsGate(ServerTls tls, Duration patience) {
+    TlsGate(ServerTls tls, Duration timeout) {
         this.tls = tls;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        if (patience.isPositive()) {
+        if (timeout.isPositive()) {
             deadline = context.executor()
-                    .schedule(() -> context.channel().close(), patience.toMillis(), TimeUnit.MILLISECONDS);
+                    .schedule(() -> context.channel().close(), timeout.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -74,7 +74,7 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
         }
         String start = bytes.toString(bytes.readerIndex(), RECORD_HEADER, StandardCharsets.ISO_8859_1);
         if (HTTP.contains(start)) {
-            turnAway(context, PLAIN_HTTP);
+            reject(context, PLAIN_HTTP);
         } else {
             release();
             context.close();
@@ -84,19 +84,19 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
     private void open(ChannelHandlerContext context) {
         SslHandler handler = tls.handler(context.alloc());
         if (handler == null) {
-            turnAway(context, NO_CERTIFICATE);
+            reject(context, NO_CERTIFICATE);
             return;
         }
         // The deadline of this gate covers the handshake too.
         handler.setHandshakeTimeoutMillis(0);
         java.util.concurrent.Future<?> pending = deadline;
         deadline = null;
-        handler.handshakeFuture().addListener(done -> handshaken(context, done, pending));
+        handler.handshakeFuture().addListener(done -> handshakeDone(context, done, pending));
         context.pipeline().addAfter(context.name(), "tls", handler);
         context.pipeline().remove(this);
     }
 
-    private static void handshaken(
+    private static void handshakeDone(
             ChannelHandlerContext context, Future<?> done, java.util.concurrent.@Nullable Future<?> deadline) {
         if (deadline != null) {
             deadline.cancel(false);
@@ -109,12 +109,12 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void turnAway(ChannelHandlerContext context, byte[] answer) {
+    private void reject(ChannelHandlerContext context, byte[] answer) {
         release();
         Linger.afterAnswer(context.channel(), answer);
     }
 
-    /** Hands over what was read so far to the handler that comes next. */
+    /** Passes the buffered bytes to the next handler. */
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
         cancel();

@@ -8,20 +8,20 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
 /**
- * Whose a Unix socket is ({@code unix_sockets}). The file of an agent that is gone is replaced. Stateless.
+ * The ownership and mode of a Unix socket ({@code unix_sockets}). A stale socket file is replaced. Immutable.
  *
- * @param user name or number of the owner; empty to leave it
- * @param group number of the group; empty to leave it
- * @param mode octal; empty to leave it
+ * @param user the owner's name or ID; empty to leave it unchanged
+ * @param group the group ID; empty to leave it unchanged
+ * @param mode the octal mode; empty to leave it unchanged
  */
 public record UnixSocketFile(String user, String group, String mode) {
 
     private static final String FAILED = "Failed setting up socket: ";
 
-    /** Nothing but the process' own user, group and mask. */
+    /** Keeps the process's user, group and umask. */
     public static final UnixSocketFile PLAIN = new UnixSocketFile("", "", "");
 
-    /** Removes what stands in the way of a new socket. */
+    /** Removes any existing file at the socket's path. */
     public static void clear(Path file) throws IOException {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             try {

@@ -5,11 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads decimal numbers of 64 bits without sign, as Go's {@code strconv.ParseUint} does. */
+/** Parses unsigned 64-bit decimal numbers like Go's {@code strconv.ParseUint}. */
 public final class Unsigned64 {
     private Unsigned64() {}
 
-    /** The number in all 64 bits of a {@code long}. Throws the given error when the text is none. */
+    /** Parses the text as an unsigned {@code long}, or throws the supplied error. */
     public static long parse(String text, Supplier<? extends RuntimeException> error) {
         Long number = parse(text);
         if (number == null) {
@@ -19,10 +19,10 @@ public final class Unsigned64 {
     }
 
     /**
-     * The number in all 64 bits of a {@code long}.
+     * Parses the text as an unsigned {@code long}.
      *
-     * @param text its bytes need not be UTF-8
-     * @throws HttpError 500 in Go's words when the text is no number
+     * @param text need not be valid UTF-8
+     * @throws HttpError 500 with Go's message if the text is not a number
      */
     public static long parseOrFail(byte[] text) {
         String digits = new String(text, StandardCharsets.ISO_8859_1);

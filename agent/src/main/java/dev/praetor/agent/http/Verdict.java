@@ -1,10 +1,10 @@
 package dev.praetor.agent.http;
 
-/** What a request head leads to. */
+/** The result of routing a request head. */
 sealed interface Verdict {
-    /** The answer is known without the body. */
+    /** The response is known without reading the body. */
     record Answered(Answer answer) implements Verdict {}
 
-    /** An endpoint answers, once the body is there. */
+    /** A handler serves the request once the body has arrived. */
     record Served(Route route, QueryString parameters) implements Verdict {}
 }

@@ -11,7 +11,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Threads for what would hold an event loop for longer than a millisecond: large requests, filters, and the bytes of long answers. Any thread.
+ * A thread pool for work that would block an event loop for more than a millisecond: large requests, filters and
+ * encoding large responses. Thread-safe.
  */
 final class Workers implements AutoCloseable {
     private static final String OVERLOADED = "RPC rate limit exceeded";
@@ -26,12 +27,12 @@ final class Workers implements AutoCloseable {
             new ArrayBlockingQueue<>(WAITING),
             Thread.ofPlatform().daemon().name("http-worker-", 0).factory());
 
-    /** Whether the present thread serves connections, here or of other ports. */
+    /** Whether the current thread is an event loop of this or any other server. */
     static boolean isNeeded() {
         return Thread.currentThread() instanceof FastThreadLocalThread;
     }
 
-    /** Completes on a worker; fails at once when too many wait for one already. */
+    /** Returns a reply that completes on a worker, or fails immediately if the queue is full. */
     Reply<Boolean> turn() {
         PendingReply<Boolean> turn = new PendingReply<>();
         try {
@@ -42,7 +43,7 @@ final class Workers implements AutoCloseable {
         return turn;
     }
 
-    /** Runs on a worker what has to be done; here when too many wait for one already. */
+    /** Runs a task on a worker, or on the calling thread if the queue is full. */
     void finish(Runnable task) {
         try {
             threads.execute(task);

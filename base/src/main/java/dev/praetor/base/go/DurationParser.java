@@ -1,6 +1,6 @@
 package dev.praetor.base.go;
 
-/** One run of {@code time.ParseDuration}. Sums are unsigned 64-bit up to 2^63, as in Go. */
+/** Parses one duration like {@code time.ParseDuration}. As in Go, sums are unsigned 64-bit values up to 2^63. */
 final class DurationParser {
 
     private final String text;

@@ -8,12 +8,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.Locale;
 
-/** Why something could not be done with a file, in the words of the operating system as Go prints them. Pure. */
+/** Translates file errors to the operating system messages that Go prints. Pure. */
 public final class FileErrors {
 
     private FileErrors() {}
 
-    /** The reason alone, without the name of the file. */
+    /** Returns the reason without the file name. */
     public static String reason(IOException e) {
         return switch (e) {
             case NoSuchFileException none -> "no such file or directory";

@@ -5,7 +5,9 @@ import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** IP addresses as Go's {@code net.IP} reads and writes them. Light: asks no name server and loads no network library. Pure. */
+/**
+ * Parses and formats IP addresses like Go's {@code net.IP}, without DNS lookups or loading the network library. Pure.
+ */
 public final class GoAddress {
 
     private static final Pattern OCTETS =
@@ -13,7 +15,10 @@ public final class GoAddress {
 
     private GoAddress() {}
 
-    /** The address that a text is, without brackets and zones; {@code null} of a name. IPv4 within IPv6 is IPv4. */
+    /**
+     * Parses an IP literal without brackets or zone, or returns {@code null} if the text is not one. An IPv4-mapped
+     * address becomes IPv4.
+     */
     public static @Nullable InetAddress parse(String text) {
         boolean colons = text.indexOf(':') >= 0 && text.indexOf('%') < 0 && text.indexOf('[') < 0;
         if (!colons && !OCTETS.matcher(text).matches()) {
@@ -27,9 +32,9 @@ public final class GoAddress {
     }
 
     /**
-     * As {@link #parse}, of a text that is known to be an address.
+     * Like {@link #parse}, for text that must be an address.
      *
-     * @throws IllegalArgumentException when it is none
+     * @throws IllegalArgumentException if it is not
      */
     public static InetAddress of(String literal) {
         InetAddress address = parse(literal);
@@ -39,7 +44,7 @@ public final class GoAddress {
         return address;
     }
 
-    /** The usual form (RFC 5952): {@code 127.0.0.1}, {@code fe80::1}. */
+    /** Returns the canonical form (RFC 5952): {@code 127.0.0.1}, {@code fe80::1}. */
     public static String text(InetAddress address) {
         byte[] bytes = address.getAddress();
         if (bytes.length == 4) {

@@ -3,16 +3,16 @@ package dev.praetor.base.go;
 import java.io.ByteArrayOutputStream;
 
 /**
- * Base 64 as Go's {@code base64.StdEncoding} reads it: line ends are skipped, padding is required, an error tells
- * where.
+ * Decodes Base64 like Go's {@code base64.StdEncoding}: skips line breaks, requires padding and reports the offset of an
+ * error.
  */
 public final class GoBase64 {
 
     /**
-     * What a text decodes to.
+     * The result of decoding.
      *
-     * @param bytes all that was decoded before the error
-     * @param error Go's text, empty when there is none
+     * @param bytes the bytes decoded before any error
+     * @param error Go's error message, or an empty string
      */
     public record Decoded(byte[] bytes, String error) {}
 
@@ -30,7 +30,7 @@ public final class GoBase64 {
         return new Decoded(decoder.out.toByteArray(), error < 0 ? "" : "illegal base64 data at input byte " + error);
     }
 
-    /** Decodes groups of four; the offset of an error, or -1. */
+    /** Decodes groups of four characters. Returns the offset of an error, or -1. */
     private int run() {
         int group = 0;
         int count = 0;

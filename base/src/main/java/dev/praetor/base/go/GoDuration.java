@@ -17,7 +17,7 @@ public final class GoDuration {
 
     private GoDuration() {}
 
-    /** The nanoseconds of a duration, held to what 64 bits can say. */
+    /** Returns the duration in nanoseconds, saturated to 64 bits. */
     public static long nanoseconds(Duration duration) {
         long seconds = duration.getSeconds();
         if (seconds > Long.MAX_VALUE / SECOND - 1) {
@@ -44,7 +44,7 @@ public final class GoDuration {
         return format(nanoseconds(duration));
     }
 
-    /** As {@code Duration.String()}, of nanoseconds. */
+    /** Formats nanoseconds like {@code Duration.String()}. */
     public static String format(long nanoseconds) {
         if (nanoseconds == 0) {
             return "0s";
@@ -87,24 +87,24 @@ public final class GoDuration {
     }
 
     /**
-     * As {@code time.ParseDuration}.
+     * Parses like {@code time.ParseDuration}.
      *
-     * @throws GoParseException with Go's text
+     * @throws GoParseException with Go's message
      */
     public static Duration parse(String text) {
         return Duration.ofNanos(parseNanoseconds(text));
     }
 
     /**
-     * As {@code time.ParseDuration}, in nanoseconds.
+     * Parses like {@code time.ParseDuration} and returns nanoseconds.
      *
-     * @throws GoParseException with Go's text
+     * @throws GoParseException with Go's message
      */
     public static long parseNanoseconds(String text) {
         return new DurationParser(text).parse();
     }
 
-    /** The length of a unit in nanoseconds, 0 when there is no such unit. */
+    /** Returns the length of a unit in nanoseconds, or 0 if the unit is unknown. */
     static long unit(String name) {
         return switch (name) {
             case "ns" -> 1;

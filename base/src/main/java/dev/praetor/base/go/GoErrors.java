@@ -2,12 +2,12 @@ package dev.praetor.base.go;
 
 import java.util.List;
 
-/** Errors that are reported together, as Go's {@code multierror} prints them. */
+/** Formats a list of errors like Go's {@code multierror}. */
 public final class GoErrors {
 
     private GoErrors() {}
 
-    /** Their number, then one a line, then two line ends. */
+    /** Returns the count, then one error per line, then two newlines. */
     public static String together(List<String> errors) {
         String head = errors.size() == 1 ? "1 error occurred:" : errors.size() + " errors occurred:";
         return head + "\n\t* " + String.join("\n\t* ", errors) + "\n\n";

@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** What Go's {@code os/exec} says of programs, and how Consul starts a shell. */
+/** The messages of Go's {@code os/exec}, and Consul's shell invocation. */
 public final class GoExec {
 
     private static final int KILLED_BY_SIGNAL = 128;
 
     private GoExec() {}
 
-    /** Why a program could not be started. Looks at the file system. */
+    /** Explains why a program could not be started. Accesses the file system. */
     public static String startFailure(String program) {
         if (program.indexOf('/') < 0) {
             return "exec: \"" + program + "\": executable file not found in $PATH";
@@ -27,9 +27,9 @@ public final class GoExec {
     }
 
     /**
-     * How a failed program ended.
+     * Describes the exit of a failed program.
      *
-     * @param status as Java's {@code Process} gives it, which shows a signal as 128 and its number
+     * @param status the exit value of {@code Process}, which is 128 plus the signal number for a signal
      */
     public static String exitText(int status) {
         return switch (status - KILLED_BY_SIGNAL) {
@@ -45,7 +45,7 @@ public final class GoExec {
         };
     }
 
-    /** A command line for the shell that the environment names, {@code /bin/sh} unless it names one. */
+    /** Returns the command that runs a script with {@code $SHELL}, or {@code /bin/sh} by default. */
     public static List<String> shell(Map<String, String> environment, String script) {
         String shell = environment.getOrDefault("SHELL", "");
         return List.of(shell.isEmpty() ? "/bin/sh" : shell, "-c", script);

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 
-/** Floating point numbers as Go writes them: with the fewest digits that read as the same value. Pure. */
+/** Formats floating-point numbers like Go, with the fewest digits that round-trip. Pure. */
 public final class GoFloat {
 
     private GoFloat() {}
@@ -14,7 +14,7 @@ public final class GoFloat {
         return value == 0 ? zero(value) : json(shortest(value));
     }
 
-    /** A finite number of 32 bits, as {@link #json(double)}. */
+    /** Like {@link #json(double)}, for a finite float. */
     public static String json(float value) {
         return value == 0 ? zero(value) : json(shortest(value));
     }
@@ -76,7 +76,7 @@ public final class GoFloat {
         return one.floatValue() == value ? one : digits;
     }
 
-    /** Java never gives less than two digits, so that one is tried here. */
+    /** Java always produces at least two digits, so try one. */
     private static BigDecimal firstDigit(BigDecimal digits) {
         return digits.precision() == 2 ? digits.round(new MathContext(1, RoundingMode.HALF_EVEN)) : digits;
     }

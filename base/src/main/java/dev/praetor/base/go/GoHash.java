@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * Hashes of Go values, equal to those of the library {@code mitchellh/hashstructure} of 2017 with its defaults.
- * Strings and numbers (little-endian) go through FNV-1 with 64 bits. The hash of a struct or a map is the exclusive
- * or of the hashes of its fields; that of a list is made of the hashes of its elements in their order. Clients see
- * these hashes. Pure.
+ * Hashes Go values like the 2017 version of {@code mitchellh/hashstructure} with default options. Strings and
+ * little-endian numbers use 64-bit FNV-1. A struct or map hashes to the XOR of its field hashes, and a list combines
+ * its element hashes in order. These hashes are visible to clients. Pure.
  */
 public final class GoHash {
 
@@ -26,7 +25,7 @@ public final class GoHash {
         return hash;
     }
 
-    /** A number of 64 bits: Go's {@code int} and {@code uint64}. */
+    /** Hashes a 64-bit number: Go's {@code int} or {@code uint64}. */
     public static long number(long value) {
         return add64(OFFSET, value);
     }
@@ -35,7 +34,7 @@ public final class GoHash {
         return add(OFFSET, (byte) (value ? 1 : 0));
     }
 
-    /** A pointer that points nowhere. */
+    /** Hashes a nil pointer. */
     public static long nil() {
         return number(0);
     }
@@ -56,12 +55,12 @@ public final class GoHash {
         return hash;
     }
 
-    /** Begins a struct of a type. */
+    /** Starts hashing a struct of the given type. */
     public static Struct struct(String type) {
         return new Struct(string(type));
     }
 
-    /** A struct, to which its fields are added one by one in any order. Used by the thread that made it. */
+    /** Accumulates the fields of a struct in any order. Not thread-safe. */
     public static final class Struct {
 
         private long hash;

@@ -1,17 +1,17 @@
 package dev.praetor.base.go;
 
 /**
- * A host and a port as Go's {@code net.SplitHostPort} and {@code net.JoinHostPort} take them apart and put them together.
+ * A host and port, split and joined like Go's {@code net.SplitHostPort} and {@code net.JoinHostPort}.
  *
  * @param host without brackets; may be empty
- * @param port not looked at: a number, a service's name or empty
+ * @param port not validated: a number, a service name or empty
  */
 public record GoHostPort(String host, String port) {
 
     /**
-     * Takes {@code host:port} or {@code [host]:port} apart.
+     * Splits {@code host:port} or {@code [host]:port}.
      *
-     * @throws GoParseException with Go's text
+     * @throws GoParseException with Go's message
      */
     public static GoHostPort split(String address) {
         int colon = address.lastIndexOf(':');
@@ -45,12 +45,12 @@ public record GoHostPort(String host, String port) {
         return new GoHostPort(host, address.substring(colon + 1));
     }
 
-    /** The two as one text, with brackets around an IPv6 address: {@code 127.0.0.1:8300}, {@code [::1]:8300}. */
+    /** Joins a host and port, bracketing an IPv6 address: {@code 127.0.0.1:8300}, {@code [::1]:8300}. */
     public static String join(String host, int port) {
         return join(host, Integer.toString(port));
     }
 
-    /** As the other one. */
+    /** Like {@link #join(String, int)}. */
     public static String join(String host, String port) {
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
     }

@@ -6,9 +6,9 @@ import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
 /**
- * Finds the addresses of hosts by the system's resolver. It is the only place that hands names to it: the JDK and the C library take any number for an
- * IPv4 address ({@code 8500} for 0.0.33.52, {@code 127.1} for 127.0.0.1), so that who forgets the host before a port would talk to a stranger. Go takes
- * them for names, and so does this. Blocks while name servers are asked; used by any thread.
+ * Resolves host names with the system resolver. All lookups must go through this class: the JDK and libc treat any
+ * number as an IPv4 address ({@code 8500} as 0.0.33.52, {@code 127.1} as 127.0.0.1), so a port without a host would
+ * connect to the wrong machine. Like Go, this class treats such numbers as names. Blocks on DNS. Thread-safe.
  */
 public final class GoHosts {
 
@@ -18,10 +18,10 @@ public final class GoHosts {
     private GoHosts() {}
 
     /**
-     * All addresses of a host, at least one.
+     * Returns all addresses of a host, at least one.
      *
-     * @param host a name or an address, without brackets; not empty
-     * @throws UnknownHostException {@code lookup NAME: no such host}, and what to write where a port was given
+     * @param host a non-empty name or address, without brackets
+     * @throws UnknownHostException {@code lookup NAME: no such host}, with a hint if the name looks like a port
      */
     public static InetAddress[] lookup(String host) throws UnknownHostException {
         InetAddress literal = GoAddress.parse(host);
@@ -34,20 +34,21 @@ public final class GoHosts {
                 return InetAddress.getAllByName(host);
             }
         } catch (UnknownHostException | SecurityException e) {
-            // The JDK's text names neither what was asked nor what came of it.
+            // The JDK's message names neither the host nor the result.
         }
         throw new UnknownHostException(missing(host));
     }
 
-    /** The first address of a host, with a port. Otherwise as {@link #lookup}. */
+    /** Like {@link #lookup}, but returns the first address with the given port. */
     public static InetSocketAddress lookup(String host, int port) throws UnknownHostException {
         return new InetSocketAddress(lookup(host)[0], port);
     }
 
     /**
-     * Refuses a text that others than Go would take for an address in one of the old forms. For those that must leave the lookup to a library.
+     * Rejects a host that resolvers other than Go's would treat as a legacy IPv4 address. For callers that leave the
+     * lookup to a library.
      *
-     * @throws UnknownHostException as {@link #lookup}
+     * @throws UnknownHostException as {@link #lookup} does
      */
     public static void refuseNumber(String host) throws UnknownHostException {
         if (GoAddress.parse(host) != null || !isOldAddress(host)) {
@@ -62,7 +63,7 @@ public final class GoHosts {
         return "lookup " + host + ": no such host";
     }
 
-    /** Whether these are one to four numbers of which the last one fills the bytes that the others leave. */
+    /** Whether the host is a legacy IPv4 address: one to four numbers, with the last filling the remaining bytes. */
     private static boolean isOldAddress(String host) {
         String[] parts = host.split("\\.", -1);
         if (parts.length > 4) {
@@ -80,7 +81,7 @@ public final class GoHosts {
         return true;
     }
 
-    /** A number in C's forms: hexadecimal behind {@code 0x}, octal behind {@code 0}. */
+    /** Parses a C integer literal: hexadecimal after {@code 0x}, octal after {@code 0}. */
     private static long value(String number) {
         if (number.startsWith("0x") || number.startsWith("0X")) {
             return number.length() == 2 ? 0 : Long.parseLong(number.substring(2), 16);

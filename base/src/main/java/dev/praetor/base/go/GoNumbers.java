@@ -89,7 +89,7 @@ public final class GoNumbers {
         return digits.isEmpty() ? BigInteger.ZERO : new BigInteger(digits.toString(), radix);
     }
 
-    /** The base that the first characters of a number name. */
+    /** Returns the radix that the number's prefix selects. */
     private static int radix(String unsigned) {
         if (unsigned.length() < 2 || unsigned.charAt(0) != '0') {
             return 10;
@@ -101,7 +101,7 @@ public final class GoNumbers {
         };
     }
 
-    /** The length of the sign of the base: {@code 0x} and the like, or a bare {@code 0}. */
+    /** Returns the length of the radix prefix, such as {@code 0x} or a bare {@code 0}. */
     private static int prefixLength(String unsigned) {
         if (radix(unsigned) == 10) {
             return 0;

@@ -1,6 +1,6 @@
 package dev.praetor.base.go;
 
-/** A text does not spell a value; the message is Go's. */
+/** A string could not be parsed. The message is Go's. */
 public final class GoParseException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

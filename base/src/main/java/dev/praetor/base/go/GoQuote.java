@@ -2,19 +2,19 @@ package dev.praetor.base.go;
 
 import java.nio.charset.StandardCharsets;
 
-/** Texts in Go's quotes. */
+/** Quotes strings as Go does. */
 public final class GoQuote {
 
     private GoQuote() {}
 
-    /** As {@code strconv.Quote} and {@code %q}: what cannot be printed is escaped. */
+    /** Quotes like {@code strconv.Quote} and {@code %q}, escaping unprintable characters. */
     public static String quote(String text) {
         StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
         text.codePoints().forEach(point -> escape(quoted, point, '"'));
         return quoted.append('"').toString();
     }
 
-    /** As {@code strconv.Quote} of a string that need not be UTF-8: bytes that are not become {@code \xff}. */
+    /** Quotes like {@code strconv.Quote}. Bytes that are not valid UTF-8 become escapes such as {@code \xff}. */
     public static String quote(byte[] bytes) {
         StringBuilder quoted = new StringBuilder(bytes.length + 2).append('"');
         int at = 0;
@@ -92,7 +92,8 @@ public final class GoQuote {
     }
 
     /**
-     * As package {@code time} quotes: quotes and backslashes escaped, all that is not printable ASCII as bytes in hex.
+     * Quotes like Go's {@code time} package: escapes quotes and backslashes, and writes anything but printable ASCII as
+     * hex bytes.
      */
     static String duration(String text) {
         StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');

@@ -3,7 +3,7 @@ package dev.praetor.base.go;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Texts out of Go's quotes: the inverse of {@link GoQuote}. One text. */
+/** Unquotes a Go string literal; the inverse of {@link GoQuote}. Each instance parses one literal. */
 public final class GoUnquote {
 
     private static final String ESCAPES = "abfnrtv\\\"";

@@ -2,12 +2,11 @@ package dev.praetor.base.go;
 
 import java.nio.charset.StandardCharsets;
 
-/** UTF-8 as Go reads it: each byte that belongs to no valid character becomes one U+FFFD. */
+/** Decodes UTF-8 like Go: each invalid byte becomes one U+FFFD. */
 public final class GoUtf8 {
 
     private GoUtf8() {}
 
-    /** The text that bytes spell. */
     public static String decode(byte[] bytes, int from, int to) {
         if (isValid(bytes, from, to)) {
             return new String(bytes, from, to - from, StandardCharsets.UTF_8);
@@ -27,12 +26,12 @@ public final class GoUtf8 {
         return text.toString();
     }
 
-    /** Whether all of it is valid UTF-8. */
+    /** Whether the range is valid UTF-8. */
     public static boolean isValid(byte[] bytes, int from, int to) {
         return firstInvalid(bytes, from, to) == to;
     }
 
-    /** The place of the first byte that begins no valid character, the end when there is none. */
+    /** Returns the index of the first invalid byte, or {@code to} if there is none. */
     public static int firstInvalid(byte[] bytes, int from, int to) {
         int at = from;
         while (at < to) {
@@ -49,7 +48,7 @@ public final class GoUtf8 {
         return to;
     }
 
-    /** The length in bytes of the valid character that begins at a place, 0 when none does. */
+    /** Returns the length in bytes of the character at an index, or 0 if it is invalid. */
     public static int characterLength(byte[] bytes, int at, int to) {
         int first = bytes[at] & 0xff;
         if (first < 0x80) {

@@ -8,13 +8,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Why a connection failed, in the words of the operating system as Go prints them; the address is the caller's to name. Pure. */
+/** Translates connection errors to the operating system messages that Go prints. The caller adds the address. Pure. */
 public final class SocketErrors {
 
-    /** What the exceptions of the JDK and of Netty contain, in lower case, and what the system calls it. */
+    /** Maps lowercase fragments of JDK and Netty messages to system messages. */
     private static final Map<String, String> WORDS = words();
 
-    /** {@code finishConnect(..) failed: } before the reason, {@code : host/10.0.0.1:80} behind it. */
+    /** Matches {@code finishConnect(..) failed: } before the reason and {@code : host/10.0.0.1:80} after it. */
     private static final Pattern AROUND =
             Pattern.compile("^\\w+\\(\\.\\.\\) failed(?: with error\\(-?\\d+\\))?: |: [^ /]*/[^ ]+:\\d+$");
 
@@ -49,7 +49,7 @@ public final class SocketErrors {
         return AROUND.matcher(text).replaceAll("");
     }
 
-    /** Netty puts the address behind a text that is not there: {@code null: /10.0.0.1:80}. */
+    /** Netty appends the address even to a missing message: {@code null: /10.0.0.1:80}. */
     private static boolean isWithoutText(Throwable cause) {
         String text = cause.getMessage();
         return text == null || text.isEmpty() || text.startsWith("null: ");
@@ -57,8 +57,8 @@ public final class SocketErrors {
 
     private static String withoutText(Throwable cause) {
         if (cause instanceof NoRouteToHostException) {
-            // Netty has one exception for both. A missing route shows at once, a host that is not there when the
-            // connection should be made.
+            // Netty uses one exception for both. A missing route fails immediately, an unreachable host only when the
+            // connect finishes.
             boolean later = Arrays.stream(cause.getStackTrace())
                     .anyMatch(frame -> frame.getMethodName().equals("finishConnect"));
             return later ? "no route to host" : "network is unreachable";

@@ -1,4 +1,6 @@
-/** What Go's standard library prints and parses, to the letter: durations, quoting, numbers, times, URLs. */
+/**
+ * Exact equivalents of the parsing and formatting in Go's standard library: durations, quoting, numbers, times, URLs.
+ */
 @NullMarked
 package dev.praetor.base.go;
 

@@ -23,7 +23,7 @@ final class Digits {
         return character >= 'A' && character <= 'F' ? character - 'A' + 10 : 16;
     }
 
-    /** Reads on while there are digits; the first other character is put back. */
+    /** Reads digits and unreads the first non-digit. */
     static int mantissa(Input input, int first) {
         if (!isDecimal(first)) {
             return first;
@@ -36,12 +36,12 @@ final class Digits {
         return character;
     }
 
-    /** Reads what follows a point. */
+    /** Reads the digits after a decimal point. */
     static int fraction(Input input, int point) {
         return point == '.' ? mantissa(input, input.peek()) : point;
     }
 
-    /** Reads what follows an {@code e}. */
+    /** Reads the exponent after an {@code e}. */
     static int exponent(Input input, int e) {
         if (!isExponent(e)) {
             return e;
@@ -57,7 +57,7 @@ final class Digits {
         return character == 'e' || character == 'E';
     }
 
-    /** Reads an escape in a string behind its backslash. */
+    /** Reads a string escape after its backslash. */
     static void escape(Input input) {
         int character = input.next();
         switch (character) {

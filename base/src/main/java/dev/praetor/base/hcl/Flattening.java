@@ -6,13 +6,13 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Makes blocks of JSON's nested objects: an object of nothing but objects stands for blocks with labels, a list of nothing but objects for
- * repeated blocks. Outer objects come first. Pure.
+ * Converts nested JSON objects to blocks. An object that contains only objects becomes labeled blocks, and a list of
+ * objects becomes repeated blocks. Outer objects come first. Pure.
  */
 enum Flattening {
-    /** As HCL does it. */
+    /** HCL's behavior. */
     WITH_LABELS,
-    /** Objects stay whole. */
+    /** Flattens only lists. */
     LISTS_ONLY;
 
     List<Node.Item> of(List<Node.Item> items) {
@@ -30,7 +30,7 @@ enum Flattening {
         return flat;
     }
 
-    /** The items that an item stands for, none when it stands for itself. */
+    /** Returns the items that an item expands to, or none if it does not expand. */
     private List<Node.Item> parts(Node.Item item) {
         List<Node.Item> parts = new ArrayList<>();
         if (this == WITH_LABELS && item.value() instanceof Node.Braces braces) {

@@ -6,23 +6,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * HCL 1 with the results, errors and places in errors of Consul 1.21 (config.md section 1; what that leaves open was measured). A text whose first
- * character is a brace is read as JSON, in the way that HCL reads it.
+ * Parses HCL 1 with the same results, errors and error positions as Consul 1.21 (config.md section 1, and observed
+ * behavior where that is silent). Input that starts with a brace is parsed as HCL's dialect of JSON.
  *
- * <p>Values are {@code Long}, {@code Double}, {@code Boolean}, {@code String}, lists of such, and for objects {@link HclBlocks}; an object directly
- * in a list is a map. JSON's null is the empty text. Values may nest 200 levels deep.
+ * <p>Values are {@code Long}, {@code Double}, {@code Boolean}, {@code String}, lists of values, and {@link HclBlocks}
+ * for objects. An object directly inside a list is a map. JSON's null is the empty string. Values may nest 200 levels
+ * deep.
  */
 public final class Hcl {
 
-    /** Longer texts are refused, in bytes. */
+    /** The maximum input size in bytes. */
     public static final int MAX_LENGTH = 16 * 1024 * 1024;
 
     private Hcl() {}
 
     /**
-     * Reads a text: the keys in order of their first appearance.
+     * Parses HCL. Keys are in order of first appearance.
      *
-     * @throws HclException when it is not HCL
+     * @throws HclException if the input is invalid
      */
     public static Map<String, Object> parse(byte[] text) throws HclException {
         return TreeBuilder.map("root", items(text, Flattening.WITH_LABELS));
@@ -70,7 +71,7 @@ public final class Hcl {
         return false;
     }
 
-    /** Line ends of Windows count as one character. */
+    /** A Windows line ending counts as one character. */
     private static byte[] withoutCarriageReturns(byte[] text) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(text.length);
         for (int i = 0; i < text.length; i++) {

@@ -1,6 +1,9 @@
 package dev.praetor.base.hcl;
 
-/** A text is not HCL. The message is the one Consul shows, with line and column where Consul gives them; nothing of the text may be used. */
+/**
+ * Invalid HCL. The message is Consul's, with the line and column where Consul reports them. No part of the input may be
+ * used.
+ */
 public final class HclException extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -16,23 +19,23 @@ public final class HclException extends Exception {
         this.line = position.line();
     }
 
-    /** With the place in front, as Consul shows it for HCL. */
+    /** Prefixes the message with the position, as Consul does for HCL. */
     static HclException at(Position position, String message) {
         return new HclException("At " + position + ": " + message, position);
     }
 
-    /** With the place behind, for JSON texts, where Consul shows none. */
+    /** Appends the position, for JSON input, where Consul reports none. */
     static HclException behind(String message, Position position) {
         return new HclException(
                 message + " (line " + position.line() + ", column " + position.column() + ")", position);
     }
 
-    /** The same fault with advice behind its message. */
+    /** Returns a copy with advice appended to the message. */
     HclException with(String advice) {
         return new HclException(text() + advice, new Position(line, 0));
     }
 
-    /** The line of the fault, counted from 1; 0 when it is not known. */
+    /** Returns the 1-based line of the error, or 0 if unknown. */
     int line() {
         return line;
     }

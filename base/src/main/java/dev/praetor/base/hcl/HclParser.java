@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads HCL: items of keys and values. Used by one thread. */
+/** Parses HCL into key-value items. Not thread-safe. */
 final class HclParser {
 
     private final HclScanner scanner;
@@ -17,9 +17,9 @@ final class HclParser {
     }
 
     /**
-     * The items of the text.
+     * Parses the input.
      *
-     * @throws HclException with the last fault of a character, else with the first thing that is out of place
+     * @throws HclException for the last lexical error, or else the first syntax error
      */
     List<Node.Item> parse() throws HclException {
         List<Node.Item> items = null;
@@ -39,7 +39,7 @@ final class HclParser {
         return items;
     }
 
-    /** Items up to the end of the text, or of the braces. */
+    /** Parses items up to the end of the input or the closing brace. */
     private List<Node.Item> items(boolean inBraces) throws HclException {
         List<Node.Item> items = new ArrayList<>();
         while (true) {
@@ -61,7 +61,7 @@ final class HclParser {
         }
     }
 
-    /** An item; {@code null} at the end of the text. */
+    /** Parses an item, or returns {@code null} at the end of the input. */
     private Node.@Nullable Item item() throws HclException {
         List<Token> keys = new ArrayList<>();
         Token token = tokens.next();
@@ -92,7 +92,7 @@ final class HclParser {
         if (value == null) {
             return null;
         }
-        // Consul looks for a comment behind the value here: it decides which fault of a later character is met.
+        // Consul looks ahead for a trailing comment here, which affects the lexical error that it reports.
         tokens.next();
         tokens.back();
         return new Node.Item(keys, value);
@@ -146,7 +146,7 @@ final class HclParser {
         return new Node.Braces(open.position(), items);
     }
 
-    /** As in Consul no comma is needed behind a list in a list. */
+    /** As in Consul, a nested list needs no comma after it. */
     private Node list(Token open) throws HclException {
         tokens.enter();
         List<Node> elements = new ArrayList<>();

@@ -2,7 +2,7 @@ package dev.praetor.base.hcl;
 
 import org.jspecify.annotations.Nullable;
 
-/** Cuts HCL into tokens. Used by one thread. */
+/** Tokenizes HCL. Not thread-safe. */
 final class HclScanner implements Scanner {
 
     private final Input input;
@@ -180,7 +180,7 @@ final class HclScanner implements Scanner {
         return TokenKind.COMMENT;
     }
 
-    /** A carriage return ends it too: otherwise a comment would hide all of a text whose lines end with nothing else. */
+    /** A carriage return also ends the comment, which would otherwise swallow a whole file with CR line endings. */
     private TokenKind lineComment() {
         int character = input.next();
         while (character != '\n' && character != '\r' && character != Input.END) {

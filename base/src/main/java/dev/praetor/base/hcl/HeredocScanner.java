@@ -4,9 +4,9 @@ import dev.praetor.base.go.GoUtf8;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads a heredoc from behind its first {@code <} to the line that holds only the anchor, with or without spaces in
- * front. As in Consul, a line that is shorter than the anchor with its dash does not end the heredoc: the closing
- * {@code EOF} of {@code <<-EOF} needs a space in front of it. Used by one thread.
+ * Scans a heredoc from after its first {@code <} to the line that holds only the anchor, optionally indented. As in
+ * Consul, a line shorter than the anchor plus its dash does not end the heredoc, so the closing {@code EOF} of
+ * {@code <<-EOF} needs a leading space. Not thread-safe.
  */
 final class HeredocScanner {
 
@@ -82,7 +82,7 @@ final class HeredocScanner {
         return c == ' ' || (c >= '\t' && c <= '\r');
     }
 
-    /** The value of a heredoc, given as it was written. */
+    /** Returns the value of a heredoc from its source text. */
     static String value(String heredoc) {
         byte[] text = heredoc.getBytes(StandardCharsets.UTF_8);
         int firstLine = 0;
@@ -109,10 +109,7 @@ final class HeredocScanner {
         return shifted.toString();
     }
 
-    /**
-     * The text when one of its lines is indented less than the anchor: every line keeps its spaces, only the anchor
-     * loses its own.
-     */
+    /** Handles a heredoc with a line indented less than the anchor: only the anchor's indentation is removed. */
     private static String asWritten(byte[] text, int from, int to) {
         int end = to;
         while (end > from && (text[end - 1] == ' ' || text[end - 1] == '\t')) {

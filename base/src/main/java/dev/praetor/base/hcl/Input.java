@@ -5,17 +5,16 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The characters of a text, and the place of the last one read. Errors must show the same places as Consul's, which
- * depend on the way it reads: it reads a character, looks at it, and puts it back when it belongs to the next token;
- * reading at the end of the text moves the column on and cannot be undone. This class does the same. Used by one
- * thread.
+ * A character reader that tracks positions. Error positions must match Consul's, so it copies Consul's behavior: a
+ * character is read and then unread if it belongs to the next token, and reading at the end of the input advances the
+ * column irreversibly. Not thread-safe.
  */
 final class Input {
 
-    /** What {@link #next} returns at the end. */
+    /** Returned by {@link #next} at the end of the input. */
     static final int END = -1;
 
-    /** Something wrong with the characters, apart from what they mean. */
+    /** A lexical error. */
     record Fault(Position position, String message) {}
 
     private static final int REPLACEMENT = 0xfffd;
@@ -34,7 +33,7 @@ final class Input {
         this.text = text;
     }
 
-    /** Passes over spaces, tabs and line ends, and reads the character behind them. */
+    /** Skips spaces, tabs and line breaks, and reads the next character. */
     int nextAfterBlanks() {
         int character = next();
         while (character == ' ' || character == '\t' || character == '\n' || character == '\r') {
@@ -43,7 +42,7 @@ final class Input {
         return character;
     }
 
-    /** Reads a character. A zero byte counts as the end, and what is not UTF-8 as U+FFFD; both are faults. */
+    /** Reads a character. A zero byte reads as the end and invalid UTF-8 as U+FFFD; both record an error. */
     int next() {
         if (at >= text.length) {
             column++;
@@ -73,26 +72,26 @@ final class Input {
         return character;
     }
 
-    /** Puts the last character back, which was not {@link #END}. */
+    /** Unreads the last character, which must not be {@link #END}. */
     void back() {
         at = previousAt;
         line = previousLine;
         column = previousColumn;
     }
 
-    /** Puts a character back unless it is the end. */
+    /** Unreads a character unless it is {@link #END}. */
     void backUnlessEnd(int character) {
         if (character != END) {
             back();
         }
     }
 
-    /** The next byte without reading it, {@link #END} at the end: enough to look for ASCII. */
+    /** Returns the next byte without consuming it, or {@link #END}. Sufficient for ASCII lookahead. */
     int peek() {
         return at < text.length ? text[at] & 0xff : END;
     }
 
-    /** Where the last character is. */
+    /** Returns the position of the last character. */
     Position position() {
         if (column > 0) {
             return new Position(line, column);
@@ -114,7 +113,7 @@ final class Input {
         return GoUtf8.decode(text, from, to);
     }
 
-    /** Notes a fault at the last character; a later one takes its place. */
+    /** Records an error at the last character, replacing any earlier one. */
     void fault(String message) {
         fault = new Fault(position(), message);
     }

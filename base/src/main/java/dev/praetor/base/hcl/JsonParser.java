@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a JSON text in an HCL file. Less strict than JSON, as in Consul: a comma may stand behind the last item of an object, commas in lists do not
- * matter, and a list that stands alone in a list counts as its elements. All of the text is read: where Consul would leave out what follows a missing
- * comma or a surplus brace, this refuses. Used by one thread.
+ * Parses JSON in an HCL file. As in Consul, it allows a trailing comma in objects, ignores commas in lists and flattens
+ * a list that is the only element of another. Unlike Consul, which drops the input after a missing comma or an extra
+ * brace, it rejects such input. Not thread-safe.
  */
 final class JsonParser {
 
@@ -19,9 +19,9 @@ final class JsonParser {
     }
 
     /**
-     * The items of the text, which begins with a brace.
+     * Parses the input, which starts with a brace.
      *
-     * @throws HclException with the last fault of a character, else with the first thing that is out of place
+     * @throws HclException for the last lexical error, or else the first syntax error
      */
     List<Node.Item> parse() throws HclException {
         List<Node.Item> items = null;
@@ -44,7 +44,7 @@ final class JsonParser {
         return items;
     }
 
-    /** Surplus braces and commas behind the object lose nothing; anything else would be lost. */
+    /** Allows extra braces and commas after the object. Anything else would be silently lost. */
     private void requireEnd() throws HclException {
         Token token = tokens.next();
         while (token.kind() == TokenKind.RBRACE || token.kind() == TokenKind.COMMA) {
@@ -133,7 +133,7 @@ final class JsonParser {
         }
     }
 
-    /** Reads the ends of the lists around one that has ended. */
+    /** Reads the closing brackets of the lists that enclose a finished one. */
     private void requireAlone(int lists) throws HclException {
         for (int open = lists; open > 0; open--) {
             Token token = tokens.next();

@@ -2,7 +2,7 @@ package dev.praetor.base.hcl;
 
 import org.jspecify.annotations.Nullable;
 
-/** Cuts JSON into tokens as HCL does: strings have HCL's escapes. Used by one thread. */
+/** Tokenizes JSON as HCL does, with HCL's string escapes. Not thread-safe. */
 final class JsonScanner implements Scanner {
 
     private final Input input;

@@ -8,7 +8,7 @@ final class LiteralValue {
 
     private LiteralValue() {}
 
-    /** {@code Long}, {@code Double}, {@code Boolean} or {@code String}, as the token says; JSON's null is the empty text. */
+    /** Returns a {@code Long}, {@code Double}, {@code Boolean} or {@code String}. JSON's null is the empty string. */
     static Object of(Token token) throws HclException {
         return switch (token.kind()) {
             case NUMBER -> whole(token.text());

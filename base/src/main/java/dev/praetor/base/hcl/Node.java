@@ -2,13 +2,13 @@ package dev.praetor.base.hcl;
 
 import java.util.List;
 
-/** What stands in a text, before it is values. Immutable. */
+/** A syntax tree node. Immutable. */
 sealed interface Node {
 
-    /** Where it begins. */
+    /** Returns the start position. */
     Position position();
 
-    /** A number, text or truth value. */
+    /** A number, string or boolean. */
     record Literal(Token token) implements Node {
 
         @Override

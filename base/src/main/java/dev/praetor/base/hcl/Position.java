@@ -1,6 +1,6 @@
 package dev.praetor.base.hcl;
 
-/** A place in a text. Lines and columns count from 1, columns in characters; line 0 is nowhere. */
+/** A position in the input. Lines and columns are 1-based, and columns count characters. Line 0 means unknown. */
 record Position(int line, int column) {
 
     static final Position NOWHERE = new Position(0, 0);

@@ -7,7 +7,7 @@ final class QuoteHint {
 
     private QuoteHint() {}
 
-    /** What to append to the error for an illegal character; empty unless it is such a mark. */
+    /** Returns the hint to append to an illegal character error, or an empty string for other characters. */
     static String of(int character) {
         return TYPOGRAPHIC.indexOf(character) < 0
                 ? ""

@@ -2,15 +2,12 @@ package dev.praetor.base.hcl;
 
 import org.jspecify.annotations.Nullable;
 
-/** Cuts a text into tokens. Used by one thread. */
+/** A tokenizer. Not thread-safe. */
 interface Scanner {
 
-    /**
-     * Reads the next token; at the end of the text always {@link TokenKind#EOF}. A wrong character is remembered as
-     * {@link #fault}.
-     */
+    /** Reads the next token, or {@link TokenKind#EOF} at the end. Lexical errors are available from {@link #fault}. */
     Token next();
 
-    /** The last wrong character so far, {@code null} when there was none. */
+    /** Returns the last lexical error, or {@code null}. */
     Input.@Nullable Fault fault();
 }

@@ -1,6 +1,6 @@
 package dev.praetor.base.hcl;
 
-/** A token: its text as it was written, quotes and anchors included. */
+/** A token with its source text, including quotes and heredoc anchors. */
 record Token(TokenKind kind, Position position, String text) {
 
     @Override

@@ -1,6 +1,6 @@
 package dev.praetor.base.hcl;
 
-/** The kinds of tokens, under the names that errors give them. */
+/** Token kinds, named as they appear in errors. */
 enum TokenKind {
     ILLEGAL,
     EOF,

@@ -1,9 +1,9 @@
 package dev.praetor.base.hcl;
 
-/** Hands out tokens without comments; the last one can be put back. Counts how deep values nest. Used by one thread. */
+/** Reads tokens, skipping comments, with one token of pushback. Tracks the nesting depth. Not thread-safe. */
 final class TokenReader {
 
-    /** A stack of this depth is safe, and nothing written in earnest is that deep. */
+    /** Safe for the stack, and deeper than any real input. */
     static final int MAX_DEPTH = 200;
 
     private final Scanner scanner;
@@ -27,7 +27,7 @@ final class TokenReader {
         return current;
     }
 
-    /** The last token read, put back or not. */
+    /** Returns the last token read, even if it was pushed back. */
     Token current() {
         return current;
     }

@@ -10,9 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes values of items. An object becomes a list of one map, which the same key later adds to; directly in a list it becomes a map. A key that
- * comes again is read as the kind of value it had first: numbers and texts are replaced, lists are added to, and what does not fit is refused.
- * Pure.
+ * Converts items to values. An object becomes a list of one map, to which repeated keys append; directly inside a list
+ * it becomes a map. A repeated key keeps the type of its first value: numbers and strings are replaced, lists are
+ * appended to, and a mismatch is rejected. Pure.
  */
 final class TreeBuilder {
 
@@ -35,7 +35,7 @@ final class TreeBuilder {
             }
             Node node = item.value();
             if (item.keys().size() > 1) {
-                // A block with labels: all items of its key are taken together, those that came before it once more.
+                // A labeled block: process all items with its key together, including earlier ones again.
                 node = new Node.Items(byKey.getOrDefault(key, List.of()).stream()
                         .map(Node.Item::withoutFirstKey)
                         .toList());
@@ -143,7 +143,7 @@ final class TreeBuilder {
         return all;
     }
 
-    /** What a value adds to a list. */
+    /** Returns the elements that a value appends to a list. */
     private static List<? extends Node> elements(Node node) throws HclException {
         return switch (node) {
             case Node.Listed list -> list.elements();

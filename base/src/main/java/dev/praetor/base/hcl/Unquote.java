@@ -4,7 +4,7 @@ import dev.praetor.base.go.GoUtf8;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Takes quotes and escapes off a string. Inside <code>${ }</code> everything stays as it was written. Used by one thread. */
+/** Removes the quotes and escapes from a string. Text inside <code>${ }</code> is left unchanged. Not thread-safe. */
 final class Unquote {
 
     private static final int REPLACEMENT = 0xfffd;
@@ -19,9 +19,9 @@ final class Unquote {
     }
 
     /**
-     * The text.
+     * Unquotes a string.
      *
-     * @param quoted with both quotes; its escapes were checked when it was read
+     * @param quoted includes both quotes; the scanner has already validated its escapes
      */
     static String text(String quoted) {
         if (quoted.indexOf('\\') < 0) {
@@ -86,7 +86,7 @@ final class Unquote {
         return point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE;
     }
 
-    /** A pair of surrogates is one character, as in JSON; a lone one is none. */
+    /** As in JSON, a surrogate pair is one character and a lone surrogate is invalid. */
     private void unit() {
         char first = (char) number(4, 16);
         if (!Character.isSurrogate(first)) {

@@ -5,26 +5,29 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds out whether a fault comes from a text without quotes, as in {@code data_dir = /opt/consul}. The parser meets it as a comment, a number or a key,
- * and says so, which tells its author nothing. Pure.
+ * Detects errors caused by an unquoted string, as in {@code data_dir = /opt/consul}. The parser reports those as a bad
+ * comment, number or key, which does not help the user. Pure.
  */
 final class UnquotedText {
 
     private static final String NUMBER =
             "[+-]?(?:0[xX][0-9a-fA-F]+|[0-9]*\\.?[0-9]+(?:[eE][+-]?[0-9]+)?)(?:[\\s,}#]|$)";
 
-    /** A key with a value that is neither a number, a truth value, nor begins a text, a list, an object, a heredoc or a comment. */
+    /**
+     * Matches a key whose value is not a number or boolean and does not start a string, list, object, heredoc or
+     * comment.
+     */
     private static final Pattern ASSIGNMENT = Pattern.compile(
             "\\s*[\"\\w.-]+\\s*=\\s*" // key
                     + "(?!" + NUMBER + "|true\\b|false\\b|//|/\\*)" // values without quotes
                     + "(?=[^\\s,}]*\\w)([^\\s\"\\[{<#=,}][^\\s,}]*).*");
 
-    /** Longer lines are not looked at, in bytes. */
+    /** Longer lines are ignored. In bytes. */
     private static final int MAX_LINE = 1_000;
 
     private UnquotedText() {}
 
-    /** The fault, with the advice to use quotes when its line lacks them. */
+    /** Adds advice to use quotes if the error's line has an unquoted string. */
     static HclException explain(HclException fault, byte[] text) {
         Matcher assignment = ASSIGNMENT.matcher(line(text, fault.line()));
         if (!assignment.matches()) {

@@ -1,4 +1,4 @@
-/** HCL 1, the language of configuration files, and JSON as HCL reads it: from text to a tree of maps, lists and values. */
+/** Parses HCL 1, the config file language, and HCL's dialect of JSON into maps, lists and values. */
 @NullMarked
 package dev.praetor.base.hcl;
 

@@ -1,6 +1,6 @@
 package dev.praetor.base.json;
 
-/** A number as it was written: integers of 64 bits lose nothing. */
+/** A number kept as its source text, so that 64-bit integers lose no precision. */
 public record JsonNumber(String text) {
 
     public double doubleValue() {

@@ -3,7 +3,7 @@ package dev.praetor.base.json;
 import dev.praetor.base.text.Place;
 import org.jspecify.annotations.Nullable;
 
-/** A text is not JSON. The message is the one Go's {@code encoding/json} gives. */
+/** Invalid JSON. The message is that of Go's {@code encoding/json}. */
 public final class JsonSyntaxException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -19,7 +19,7 @@ public final class JsonSyntaxException extends RuntimeException {
         this.place = place;
     }
 
-    /** The message with the place of the fault behind it, where it is known: for people, who look for it in a file. */
+    /** Returns the message followed by the error's position, if known. */
     public String located() {
         return place == null ? String.valueOf(getMessage()) : getMessage() + " (" + place + ")";
     }

@@ -7,7 +7,7 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /** Appends a text in quotes. */
+    /** Appends a quoted string. */
     public static void quote(StringBuilder out, String text) {
         out.append('"');
         for (int i = 0; i < text.length(); i++) {

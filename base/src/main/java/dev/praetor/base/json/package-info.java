@@ -1,4 +1,4 @@
-/** JSON as a tree, for configuration and the command line; records have codecs of their own. */
+/** A JSON tree parser for configuration and the CLI. Records use their own codecs. */
 @NullMarked
 package dev.praetor.base.json;
 

@@ -64,7 +64,7 @@ final class JsonFormat implements LogFormat {
                     if (c < ' ' || (c >= 0x7f && c < 0xa0)) {
                         out.append("\\u00").append(HEX.charAt(c >> 4)).append(HEX.charAt(c & 15));
                     } else if (c == '\u2028' || c == '\u2029') {
-                        // Some readers end a line there.
+                        // Some readers treat these as line breaks.
                         out.append(c == '\u2028' ? "\\u2028" : "\\u2029");
                     } else {
                         out.append(c);

@@ -3,7 +3,7 @@ package dev.praetor.base.log;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** How a log line looks. Stateless; any thread. */
+/** Formats log lines. Stateless and thread-safe. */
 public interface LogFormat {
 
     /** Appends the line with its final newline. */
@@ -11,10 +11,10 @@ public interface LogFormat {
 
     LogFormat TEXT = new TextFormat(ZoneId::systemDefault);
 
-    /** The text with times in UTC, for which the JVM reads no time zones: that takes it 50 ms. */
+    /** Text with UTC timestamps, which saves the 50 ms that the JVM needs to load time zones. */
     LogFormat TEXT_IN_UTC = new TextFormat(() -> ZoneOffset.UTC);
 
-    /** The text without time and level, for readers that note these themselves. */
+    /** Text without the timestamp and level, for destinations that record them separately. */
     LogFormat BARE_TEXT = new TextFormat(null);
 
     LogFormat JSON = new JsonFormat();

@@ -9,7 +9,7 @@ public final class LogLevels {
 
     private LogLevels() {}
 
-    /** The level of a name in any case; {@code null} when there is no such level. */
+    /** Parses a case-insensitive level name, or returns {@code null} if it is unknown. */
     public static @Nullable Level parse(String name) {
         return switch (name.toUpperCase(Locale.ROOT)) {
             case "TRACE" -> Level.TRACE;

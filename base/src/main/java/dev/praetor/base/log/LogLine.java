@@ -6,9 +6,9 @@ import org.slf4j.event.KeyValuePair;
 import org.slf4j.event.Level;
 
 /**
- * What one logging call said.
+ * One log event.
  *
- * @param module the dotted name of the logger
- * @param pairs in the order they were added
+ * @param module the dotted logger name
+ * @param pairs the key-value pairs in insertion order
  */
 public record LogLine(Instant time, Level level, String module, String message, List<KeyValuePair> pairs) {}

@@ -16,7 +16,7 @@ record LogOutputs(List<Output> all, int threshold) {
 
     static final LogOutputs NONE = new LogOutputs(List.of(), Integer.MAX_VALUE);
 
-    /** Where lines of a level and above go, and how they look. */
+    /** A log destination with its minimum level and format. */
     record Output(Level level, LogFormat format, LogSink sink) {}
 
     static LogOutputs of(List<Output> all) {

@@ -8,7 +8,7 @@ import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
-/** The service that SLF4J finds and takes its loggers from. SLF4J keeps the one instance of a process. */
+/** The SLF4J service provider. SLF4J keeps one instance per process. */
 public final class LogProvider implements SLF4JServiceProvider {
 
     private final IMarkerFactory markers = new BasicMarkerFactory();

@@ -2,17 +2,17 @@ package dev.praetor.base.log;
 
 import org.slf4j.event.Level;
 
-/** Takes finished log lines. Any thread. */
+/** Receives formatted log lines. Thread-safe. */
 public interface LogSink {
 
-    /** Takes one line, newline included. The array is shared: it must not be changed. Must not log. */
+    /** Writes one line, including its newline. The array is shared and must not be modified. Must not log. */
     void write(byte[] line);
 
-    /** Takes one line of a level; as {@link #write(byte[])} for who does not tell levels apart. */
+    /** Writes a line with its level. By default, ignores the level and calls {@link #write(byte[])}. */
     default void write(Level level, byte[] line) {
         write(line);
     }
 
-    /** Returns when all lines taken so far are handed over. */
+    /** Blocks until all earlier lines have been written. */
     default void flush() {}
 }

@@ -10,18 +10,19 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * All loggers of a process and the outputs their lines go to. Any thread.
+ * The loggers and log outputs of a process. Thread-safe.
  *
- * <p>Until outputs are added nothing is written, so that a short command stays quiet. A logger whose name is not one of the program's own modules
- * ({@code agent…}, {@code connect…}) belongs to a library: it logs under the module that uses the library. Its errors stay errors
- * and its warnings become DEBUG lines, because our own modules already report their causes (an unreachable peer, for example).
+ * <p>Nothing is written until an output is added, so short commands stay quiet. A logger that is not named after one of
+ * Praetor's modules ({@code agent…}, {@code connect…}) belongs to a library and logs under the module that uses the
+ * library. Its errors stay errors, but its warnings become DEBUG lines because Praetor already reports their causes (an
+ * unreachable peer, for example).
  */
 public final class LogSystem implements ILoggerFactory {
 
     private final ConcurrentMap<String, ModuleLogger> loggers = new ConcurrentHashMap<>();
     private volatile LogOutputs outputs = LogOutputs.NONE;
 
-    /** The log system of this process: only where SLF4J found {@link LogProvider}, as in the program itself. */
+    /** Returns this process's log system. Requires that SLF4J has loaded {@link LogProvider}. */
     public static LogSystem current() {
         return (LogSystem) LoggerFactory.getILoggerFactory();
     }
@@ -31,7 +32,7 @@ public final class LogSystem implements ILoggerFactory {
         return loggers.computeIfAbsent(name, key -> new ModuleLogger(key, this));
     }
 
-    /** Adds an output. It gets all lines from {@code level} on until the returned handle is closed. */
+    /** Adds an output that receives lines at {@code level} and above until the returned handle is closed. */
     public synchronized Attachment attach(Level level, LogFormat format, LogSink sink) {
         LogOutputs.Output output = new LogOutputs.Output(level, format, sink);
         outputs = outputs.with(output);
@@ -42,7 +43,7 @@ public final class LogSystem implements ILoggerFactory {
         return outputs;
     }
 
-    /** Hands every output's pending lines over to the operating system. */
+    /** Flushes all outputs. */
     public void flush() {
         outputs.flush();
     }
@@ -56,7 +57,7 @@ public final class LogSystem implements ILoggerFactory {
             this.output = output;
         }
 
-        /** Changes from which level on the output gets lines. */
+        /** Changes the output's minimum level. */
         public void level(Level level) {
             synchronized (LogSystem.this) {
                 LogOutputs.Output changed = new LogOutputs.Output(level, output.format(), output.sink());

@@ -12,7 +12,10 @@ import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.spi.LoggingEventAware;
 
-/** The logger of one module. A cause becomes the pair {@code error}, with its stack behind it when it has one. */
+/**
+ * The logger of one module. A throwable is logged as the {@code error} field, followed by its stack trace if it has
+ * one.
+ */
 final class ModuleLogger extends LegacyAbstractLogger implements LoggingEventAware {
 
     private static final long serialVersionUID = 1;

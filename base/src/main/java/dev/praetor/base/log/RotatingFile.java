@@ -21,9 +21,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log file that is put aside when it is old or large: the current one keeps its name, those put aside get the time in nanoseconds behind it (config.md
- * section 6, log_file). A file that another program moved or deleted, as logrotate does, is begun anew within a second. New files are the owner's alone. All
- * state is guarded by this object's lock.
+ * A log file that rotates by age or size. The current file keeps its name, and rotated files get a nanosecond timestamp
+ * suffix (config.md section 6, log_file). If another program such as logrotate moves or deletes the file, it is
+ * recreated within a second. New files are accessible only to their owner. All state is guarded by this object's lock.
  */
 public final class RotatingFile implements LogSink, AutoCloseable {
 
@@ -37,7 +37,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
     private final int maximumFiles;
     private final LongSupplier nanoTime;
     private @Nullable OutputStream out;
-    /** What the file system tells the open file by; {@code null} where it has nothing of the kind. */
+    /** The file system's key for the open file; {@code null} if it provides none. */
     private @Nullable Object key;
 
     private long bytes;
@@ -55,9 +55,9 @@ public final class RotatingFile implements LogSink, AutoCloseable {
     /**
      * Opens the file.
      *
-     * @param path a file, or a directory with a slash at its end for {@code consul.log} in it
+     * @param path a file, or a directory with a trailing slash to use {@code consul.log} in it
      * @param maximumBytes 0 for no limit
-     * @param maximumFiles how many are kept besides the current one; 0 for all, negative for none
+     * @param maximumFiles the number of rotated files to keep; 0 keeps all, negative keeps none
      */
     public static RotatingFile open(String path, long maximumBytes, Duration maximumAge, int maximumFiles)
             throws IOException {
@@ -101,7 +101,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
         return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
     }
 
-    /** Looks once a second whether the path still leads to the open file, and opens what it leads to otherwise. */
+    /** Checks once a second whether the path still refers to the open file, and reopens it if not. */
     private void follow() {
         long now = nanoTime.getAsLong();
         if (now - lookedNanos < LOOK_NANOS) {
@@ -113,7 +113,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
                 reopen();
             }
         } catch (IOException notNow) {
-            // The folder is gone too, or the disk is full: the open file takes the lines until the next look.
+            // The directory is gone or the disk is full. Keep writing to the open file until the next check.
         }
     }
 

@@ -7,11 +7,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes lines to a stream from a thread of its own: callers only copy into a buffer, and under load many lines go out in one write. When the reader
- * of the stream does not keep up and the buffer is full, further lines are dropped and counted, and the count is written once there is room: a full
- * pipe must not stop an event loop.
+ * Writes lines to a stream on a dedicated thread. Callers only copy into a buffer, and under load many lines share one
+ * write. When the buffer is full, lines are dropped and their count is logged later, because a full pipe must not block
+ * an event loop.
  *
- * <p>The buffer is guarded by this object; the stream belongs to the writer thread.
+ * <p>The buffer is guarded by this object's lock; the stream is confined to the writer thread.
  */
 public final class StreamSink implements LogSink, AutoCloseable {
 
@@ -55,7 +55,7 @@ public final class StreamSink implements LogSink, AutoCloseable {
         }
     }
 
-    /** Waits until all lines taken before the call are written, one second at most. */
+    /** Waits up to one second for all earlier lines to be written. */
     @Override
     public synchronized void flush() {
         long target = taken;
@@ -77,7 +77,7 @@ public final class StreamSink implements LogSink, AutoCloseable {
         }
     }
 
-    /** Writes what is pending and takes no more. */
+    /** Writes pending lines and accepts no more. */
     @Override
     public void close() {
         flush();
@@ -94,8 +94,7 @@ public final class StreamSink implements LogSink, AutoCloseable {
                 out.write(batch.bytes(), 0, batch.length());
                 out.flush();
             } catch (IOException e) {
-                // The reader of the log is gone. The agent goes on without one, as it would with its output closed from
-                // the start.
+                // The reader is gone. The agent keeps running, as it would if its output had been closed at startup.
             }
             done(batch);
             if (hurry == 0) {

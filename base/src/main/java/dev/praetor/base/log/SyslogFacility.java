@@ -3,7 +3,7 @@ package dev.praetor.base.log;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of a system that syslog sorts messages by, with the numbers that it has for them (RFC 3164, section 4.1.1). */
+/** The syslog facilities and their codes (RFC 3164, section 4.1.1). */
 public enum SyslogFacility {
     KERN(0),
     USER(1),
@@ -36,7 +36,7 @@ public enum SyslogFacility {
         return number;
     }
 
-    /** The facility of a name in any case; {@code null} when there is no such one. */
+    /** Parses a case-insensitive facility name, or returns {@code null} if it is unknown. */
     public static @Nullable SyslogFacility parse(String name) {
         String wanted = name.toUpperCase(Locale.ROOT);
         for (SyslogFacility each : values()) {

@@ -8,14 +8,14 @@ import java.util.Locale;
 import org.slf4j.event.Level;
 
 /**
- * Makes the messages of the local syslog: {@code <priority>Jan  2 15:04:05 consul[123]: line}.
+ * Formats local syslog messages: {@code <priority>Jan  2 15:04:05 consul[123]: line}.
  *
- * @param tag the program's name
- * @param processId shown behind the tag
+ * @param tag the program name
+ * @param processId shown after the tag
  */
 public record SyslogHeader(SyslogFacility facility, String tag, long processId) {
 
-    /** Syslog daemons cut longer messages, and the kernel refuses datagrams of some hundred thousand bytes. */
+    /** Syslog daemons truncate longer messages, and the kernel rejects datagrams of a few hundred kilobytes. */
     static final int LONGEST_LINE = 32 * 1024;
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("MMM ppd HH:mm:ss", Locale.ENGLISH);
@@ -30,7 +30,7 @@ public record SyslogHeader(SyslogFacility facility, String tag, long processId) 
         return message;
     }
 
-    /** Consul takes every level for one step more urgent than syslog's severity of that name. */
+    /** Consul maps each level to one step more severe than the syslog severity of the same name. */
     private static int severity(Level level) {
         return switch (level) {
             case ERROR -> 3;

@@ -13,12 +13,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * Sends lines to the syslog daemon of this machine. Callers only put them into a bounded queue, from which a virtual thread sends them. While no daemon takes
- * lines the sink tries again every second; what finds the queue full meanwhile is dropped, and the number of dropped lines is told afterwards.
+ * Sends lines to the local syslog daemon. Callers add them to a bounded queue, which a virtual thread drains. While the
+ * daemon is unavailable the sink retries every second. Lines are dropped when the queue is full, and their count is
+ * logged later.
  */
 public final class SyslogSink implements LogSink, AutoCloseable {
 
-    /** Where daemons listen, in the order in which they are tried. */
+    /** The usual syslog sockets, in the order they are tried. */
     public static final List<String> SOCKETS = List.of("/dev/log", "/var/run/syslog", "/var/run/log");
 
     private static final int MOST_WAITING = 8192;
@@ -35,9 +36,9 @@ public final class SyslogSink implements LogSink, AutoCloseable {
     private volatile boolean connected;
 
     /**
-     * Begins to send.
+     * Starts the sender thread.
      *
-     * @param sockets files of Unix datagram or stream sockets, such as {@link #SOCKETS}
+     * @param sockets paths of Unix datagram or stream sockets, such as {@link #SOCKETS}
      */
     public SyslogSink(List<String> sockets, SyslogHeader header) {
         this.sockets = List.copyOf(sockets);
@@ -86,7 +87,10 @@ public final class SyslogSink implements LogSink, AutoCloseable {
         return header.message(Level.WARN, text, ZonedDateTime.now(ZoneId.systemDefault()));
     }
 
-    /** Sends a message, however long that takes, and gives the socket that took it. A daemon that was started anew has a new socket. */
+    /**
+     * Sends a message, retrying indefinitely, and returns the connection used. A restarted daemon needs a new
+     * connection.
+     */
     private SyslogConnection deliver(byte[] message, @Nullable SyslogConnection last) throws InterruptedException {
         SyslogConnection socket = last;
         while (true) {
@@ -112,13 +116,13 @@ public final class SyslogSink implements LogSink, AutoCloseable {
             try {
                 return SyslogConnection.open(path);
             } catch (IOException notThere) {
-                // The next one may be.
+                // Try the next socket.
             }
         }
         return null;
     }
 
-    /** Waits until all lines taken so far are sent, a second at most; not at all while no daemon takes any. */
+    /** Waits up to one second for all earlier lines to be sent. Returns immediately while disconnected. */
     @Override
     public void flush() {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FLUSH_MILLIS);
@@ -132,7 +136,7 @@ public final class SyslogSink implements LogSink, AutoCloseable {
         }
     }
 
-    /** Takes no more lines; what was not sent is lost. */
+    /** Accepts no more lines and discards unsent ones. */
     @Override
     public void close() {
         closed = true;

@@ -18,7 +18,9 @@ final class TextFormat implements LogFormat {
 
     private final @Nullable Supplier<ZoneId> zone;
 
-    /** Writes times as clocks show them in {@code zone}; {@code null} for lines without time and level. */
+    /**
+     * @param zone the time zone of timestamps; {@code null} to omit the timestamp and level
+     */
     TextFormat(@Nullable Supplier<ZoneId> zone) {
         this.zone = zone;
     }
@@ -30,7 +32,7 @@ final class TextFormat implements LogFormat {
             out.append(label(line.level()));
         }
         escaped(out, line.module(), false);
-        // A message may name what users and other machines chose, which must not look like a line of its own.
+        // A message may contain untrusted text, which must not be able to forge a log line.
         escaped(out.append(": "), line.message(), false);
         boolean first = true;
         for (KeyValuePair pair : line.pairs()) {
@@ -98,7 +100,10 @@ final class TextFormat implements LogFormat {
         }
     }
 
-    /** As measured on a real 1.21.4: everything up to the comma, quotes and brackets among it, and what is not ASCII. */
+    /**
+     * As in Consul 1.21.4: quotes if any character is non-ASCII or at most a comma, which includes quotes and
+     * parentheses.
+     */
     private static boolean needsQuotes(String value) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
@@ -109,7 +114,7 @@ final class TextFormat implements LogFormat {
         return false;
     }
 
-    /** Shows what is no letter, digit or sign as hclog does, so that no text ends a line or steers a terminal. */
+    /** Escapes unprintable characters as hclog does, so that no value can end a line or control a terminal. */
     private static void escaped(StringBuilder out, String value, boolean quotes) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);

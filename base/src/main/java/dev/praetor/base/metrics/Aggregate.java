@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.DoubleAccumulator;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The values of one interval. Any thread; figures read while others add may be of slightly different moments. */
+/** The values of one interval. Thread-safe, but reads during concurrent updates are not atomic. */
 final class Aggregate {
 
     private final LongAdder count = new LongAdder();

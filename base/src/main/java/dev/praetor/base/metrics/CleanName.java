@@ -1,24 +1,24 @@
 package dev.praetor.base.metrics;
 
 /**
- * Makes names and labels fit for the forms that metrics are written in. They may hold what users and other machines chose (services, tags, events), which
- * must not end a line or begin another metric. Pure.
+ * Sanitizes metric names and labels for each output format. They may contain untrusted text (services, tags, events),
+ * which must not end a line or inject another metric. Pure.
  */
 final class CleanName {
 
     private CleanName() {}
 
-    /** Without characters that end a line or that a terminal obeys; these become {@code _}. */
+    /** Replaces line breaks and terminal control characters with {@code _}. */
     static String visible(String text) {
         return replace(text, "");
     }
 
-    /** A part of a name for statsd, where colons, blanks and bars separate. */
+    /** Sanitizes a name part for statsd, where colons, spaces and bars are separators. */
     static String statsd(String text) {
         return replace(text, ": |");
     }
 
-    /** A tag or its value for Datadog's statsd, where commas and bars separate. */
+    /** Sanitizes a tag name or value for DogStatsD, where commas and bars are separators. */
     static String tag(String text) {
         return replace(text, ",|");
     }
@@ -41,7 +41,7 @@ final class CleanName {
         return Character.isISOControl(c) || c == '\u2028' || c == '\u2029';
     }
 
-    /** A name for Prometheus, which takes letters, digits, underscores and colons, and no digit in front. */
+    /** Sanitizes a name for Prometheus: letters, digits, underscores and colons, with no leading digit. */
     static String prometheus(String text) {
         StringBuilder clean = new StringBuilder(text.length() + 1);
         if (!text.isEmpty() && isDigit(text.charAt(0))) {

@@ -6,7 +6,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The families that the Prometheus form shows from the start on, at zero (metrics.md section 3). Read at each look, for looks are rare. */
+/**
+ * The metric families that Prometheus output includes from startup, at zero (metrics.md section 3). Loaded on each
+ * scrape, because scrapes are rare.
+ */
 final class DeclaredFamilies {
 
     private static final String RESOURCE = "declared-families.txt";

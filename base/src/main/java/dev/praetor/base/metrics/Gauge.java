@@ -2,7 +2,7 @@ package dev.praetor.base.metrics;
 
 import org.jspecify.annotations.Nullable;
 
-/** A figure that goes up and down: the last value set in an interval counts. Any thread. */
+/** A value that goes up and down. An interval reports the last value set. Thread-safe. */
 public final class Gauge {
 
     private final Id id;
@@ -27,22 +27,22 @@ public final class Gauge {
         }
     }
 
-    /** The value of the running interval, not a number when none was set. */
+    /** Returns the current interval's value, or NaN if none was set. */
     float current() {
         return current;
     }
 
-    /** The value of the last complete interval, not a number when none was set. */
+    /** Returns the last complete interval's value, or NaN if none was set. */
     float complete() {
         return complete;
     }
 
-    /** The last value ever set, not a number when none was. */
+    /** Returns the last value set, or NaN if there is none. */
     float latest() {
         return latest;
     }
 
-    /** Forgets the last value when it was set too long ago. */
+    /** Clears the last value if it is older than the retention time. */
     void expire(long nowMillis, long retentionMillis) {
         note(nowMillis);
         if (nowMillis - touchedMillis > retentionMillis) {
@@ -50,7 +50,7 @@ public final class Gauge {
         }
     }
 
-    /** Ends the running interval. */
+    /** Ends the current interval. */
     void rotate(long nowMillis) {
         note(nowMillis);
         complete = current;

@@ -4,11 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What tells metrics apart. Names and labels may be chosen by users: each text is cut to {@value #LONGEST} characters, and there are {@value #MOST_LABELS}
- * labels at most.
+ * The identity of a metric. Names and labels may come from users, so each string is truncated to {@value #LONGEST}
+ * characters and at most {@value #MOST_LABELS} labels are kept.
  *
- * @param kind of what kind it is
- * @param name without prefix and host
+ * @param name without the prefix and host
  */
 record Id(Kind kind, String name, List<Label> labels) {
 

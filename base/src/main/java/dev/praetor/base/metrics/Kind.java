@@ -2,10 +2,10 @@ package dev.praetor.base.metrics;
 
 /** The kinds of metrics. */
 enum Kind {
-    /** The last value counts. */
+    /** Reports the last value. */
     GAUGE,
-    /** The sum of increments counts. */
+    /** Reports the sum of increments. */
     COUNTER,
-    /** The distribution of values counts; times in milliseconds. */
+    /** Reports the distribution of values. Times are in milliseconds. */
     SAMPLE
 }

@@ -1,4 +1,4 @@
 package dev.praetor.base.metrics;
 
-/** A name and a value that tell metrics of one name apart. */
+/** A metric label. */
 public record Label(String name, String value) {}

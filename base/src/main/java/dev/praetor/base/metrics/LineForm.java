@@ -4,9 +4,9 @@ import dev.praetor.base.go.GoFloat;
 import java.util.List;
 import java.util.Locale;
 
-/** How a value looks on its way to a program outside: the forms of statsd and of Datadog's statsd. Stateless. */
+/** The statsd and DogStatsD line formats. Stateless. */
 enum LineForm {
-    /** Values of labels become parts of the name; six decimals. Also what statsite reads. */
+    /** Label values become parts of the name, and values have six decimals. Also used for statsite. */
     STATSD {
         @Override
         String line(String name, List<Label> labels, double value, String type, List<String> tags) {

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends values as lines of text ({@code telemetry.statsd_address}, {@code statsite_address}, {@code dogstatsd_addr}). Values wait in a bounded queue, of which
- * a thread of its own makes packets; what finds the queue full, or cannot be sent, is dropped: measuring never waits.
+ * Sends values as lines of text ({@code telemetry.statsd_address}, {@code statsite_address}, {@code dogstatsd_addr}). A
+ * dedicated thread batches them into packets from a bounded queue. Values are dropped if the queue is full or sending
+ * fails, so recording never blocks.
  */
 public final class LineSink implements MetricSink {
 
@@ -21,7 +22,7 @@ public final class LineSink implements MetricSink {
     private static final int MAX_WAITING = 4096;
     private static final int MAX_PACKET = 1400;
     private static final long FLUSH_MILLIS = 100;
-    /** After a failure nothing is tried for a while, and what comes meanwhile is dropped. */
+    /** The pause after a failure, during which values are dropped. */
     private static final long PAUSE_MILLIS = 1_000;
 
     private final LineForm form;

@@ -3,12 +3,12 @@ package dev.praetor.base.metrics;
 import java.util.List;
 
 /**
- * How names are made and which are kept (metrics.md section 1.1).
+ * The naming and filtering rules for metrics (metrics.md section 1.1).
  *
- * @param prefix before every name, may be empty
- * @param host the machine's name, which gauges carry behind the prefix; empty for none
- * @param filters {@code +prefix} or {@code -prefix} on full names; the longest that fits decides
- * @param keepOthers whether names that no filter fits are kept
+ * @param prefix prepended to every name; may be empty
+ * @param host the host name that follows the prefix in gauge names; empty for none
+ * @param filters {@code +prefix} or {@code -prefix} rules on full names; the longest match wins
+ * @param keepOthers whether to keep names that match no filter
  */
 public record MetricNames(String prefix, String host, List<String> filters, boolean keepOthers) {
 

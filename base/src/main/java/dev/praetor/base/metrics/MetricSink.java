@@ -2,19 +2,21 @@ package dev.praetor.base.metrics;
 
 import java.util.List;
 
-/** Takes every value at the moment it is measured, for a program outside. Any thread; must neither block nor throw. */
+/**
+ * Receives each value as it is recorded, for an external system. Must be thread-safe and must neither block nor throw.
+ */
 public interface MetricSink extends AutoCloseable {
 
-    /** A gauge was set. The name has its prefix and the host. */
+    /** Records a gauge. The name includes the prefix and host. */
     void gauge(String name, List<Label> labels, double value);
 
-    /** A counter was raised. */
+    /** Records a counter increment. */
     void counter(String name, List<Label> labels, double value);
 
-    /** A value of a distribution; times in milliseconds. */
+    /** Records a value of a distribution. Times are in milliseconds. */
     void sample(String name, List<Label> labels, double value);
 
-    /** Whether names of gauges carry the host. */
+    /** Whether gauge names include the host. */
     default boolean wantsHost() {
         return true;
     }

@@ -7,17 +7,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counters and distributions whose names or labels are chosen by users and other machines (services, tags, events, HTTP methods). Nobody keeps them: a metric
- * begins with its first value and ends when it was unused for a while, so that names which somebody makes up cost memory for a short time only. Of each kind
- * there is a largest number at a time. Beyond it values still go to the sinks, and those metrics that are unused in the present interval end with it. Any
- * thread; a value that comes at the very moment in which its metric ends may be lost.
+ * Counters and distributions whose names or labels come from untrusted input (services, tags, events, HTTP methods). A
+ * metric is created by its first value and removed when idle, so arbitrary names use memory only briefly. The number of
+ * each kind is limited. Above the limit, values still reach the sinks, and metrics unused in the current interval are
+ * removed when it ends. Thread-safe; a value recorded just as its metric is removed may be lost.
  */
 public final class NamedMetrics {
 
-    /** How many counters there may be. */
+    /** The maximum number of counters. */
     static final int MOST_COUNTERS = 10_000;
 
-    /** How many distributions there may be; each keeps its newest values where Prometheus asks for them. */
+    /** The maximum number of distributions. Each retains its recent values if Prometheus is enabled. */
     static final int MOST_SAMPLES = 1_000;
 
     private static final long LEAST_KEPT_MILLIS = 60_000;
@@ -29,10 +29,8 @@ public final class NamedMetrics {
     private final long keptMillis;
 
     /**
-     * Has none yet.
-     *
-     * @param maker makes a metric
-     * @param retentionMillis how long the Prometheus form shows what is not measured any more
+     * @param maker creates a metric
+     * @param retentionMillis how long Prometheus output keeps an idle metric
      */
     NamedMetrics(Function<Id, Sample> maker, @Nullable Sinks sinks, long retentionMillis) {
         this.maker = maker;
@@ -40,12 +38,12 @@ public final class NamedMetrics {
         this.keptMillis = Math.max(LEAST_KEPT_MILLIS, retentionMillis);
     }
 
-    /** Adds one to the counter of a name, without the prefix. */
+    /** Increments a counter. The name excludes the prefix. */
     public void increment(String name, Label... labels) {
         add(counters, MOST_COUNTERS, Id.of(Kind.COUNTER, name, labels), 1);
     }
 
-    /** Adds a value to the distribution of a name, without the prefix; times are in milliseconds. */
+    /** Adds a value to a distribution. The name excludes the prefix, and times are in milliseconds. */
     public void add(double value, String name, Label... labels) {
         add(samples, MOST_SAMPLES, Id.of(Kind.SAMPLE, name, labels), value);
     }
@@ -62,7 +60,9 @@ public final class NamedMetrics {
         }
     }
 
-    /** Ends the running interval, and the metrics that are unused. Called under the lock of the metrics, as is all below. */
+    /**
+     * Ends the current interval and removes idle metrics. This and the methods below are called under the metrics lock.
+     */
     void rotate(long nowMillis) {
         rotate(counters, MOST_COUNTERS, nowMillis);
         rotate(samples, MOST_SAMPLES, nowMillis);

@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Figures of the process under the names that Prometheus' clients give them. {@code go_} families that have a counterpart in the JVM show that; what has none
- * is left out. Stateless.
+ * Process metrics under the names that Prometheus clients use. {@code go_} families report their JVM counterpart, or
+ * are omitted if there is none. Stateless.
  */
 final class ProcessFigures {
 
@@ -18,7 +18,7 @@ final class ProcessFigures {
 
     private ProcessFigures() {}
 
-    /** Takes a family with its lines. */
+    /** Receives a metric family and its lines. */
     interface Consumer {
         void take(String type, String name, String help, String lines);
     }
@@ -106,7 +106,7 @@ final class ProcessFigures {
                     "Address space of the process.",
                     Long.parseLong(pages[0]) * page);
         } catch (IOException | NumberFormatException elsewhere) {
-            // Only Linux tells.
+            // Available only on Linux.
         }
     }
 

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Writes metrics in the text form of Prometheus (metrics.md section 1): families sorted by name, each with its HELP and TYPE, the declared ones always
- * there. Used by one thread.
+ * Writes metrics in the Prometheus text format (metrics.md section 1). Families are sorted by name and have HELP and
+ * TYPE lines. Declared families are always present. Not thread-safe.
  */
 final class PrometheusText {
 
@@ -39,14 +39,14 @@ final class PrometheusText {
         ProcessFigures.collect(this::plain);
     }
 
-    /** A figure of the process, without prefix. */
+    /** Adds a process metric, without the prefix. */
     private void plain(String type, String name, String help, String lines) {
         families.put(name, new Family(type, help, new TreeMap<>(Map.of("", lines))));
     }
 
     /**
-     * Takes a gauge. Its name holds the host's, so that the declared family without it would stay at zero, which reads like an alarm for many: that one gets the
-     * value too.
+     * Adds a gauge. Its name includes the host, so the declared family without the host also gets the value; otherwise
+     * it would stay at zero and trigger alerts.
      */
     void gauge(Id id, float value) {
         String full = names.full(id);

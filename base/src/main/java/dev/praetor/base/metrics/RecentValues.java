@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The newest values of a distribution with their times, for quantiles: as many as fit, older ones are overwritten. Any thread; a value that is read while
- * it is overwritten may carry the time of its successor.
+ * A ring buffer of a distribution's recent values and their times, for quantiles. Thread-safe; a value read while being
+ * overwritten may have its successor's time.
  */
 final class RecentValues {
 
@@ -19,11 +19,11 @@ final class RecentValues {
     void add(double value, long nanoTime) {
         int at = next.getAndIncrement() & CAPACITY - 1;
         values.setPlain(at, Double.doubleToRawLongBits(value));
-        // 0 stands for an empty place.
+        // 0 marks an empty slot.
         times.setRelease(at, nanoTime == 0 ? 1 : nanoTime);
     }
 
-    /** The values that are not older than a number of nanoseconds, sorted. */
+    /** Returns the values no older than {@code ageNanos}, sorted. */
     double[] since(long nowNanos, long ageNanos) {
         double[] found = new double[CAPACITY];
         int count = 0;

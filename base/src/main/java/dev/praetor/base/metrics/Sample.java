@@ -2,7 +2,7 @@ package dev.praetor.base.metrics;
 
 import org.jspecify.annotations.Nullable;
 
-/** A counter or a distribution: how often it fired in an interval, and with which values. Any thread; adding takes no lock. */
+/** A counter or distribution: the count and values recorded per interval. Thread-safe; adding is lock-free. */
 public final class Sample {
 
     private final Id id;
@@ -10,16 +10,14 @@ public final class Sample {
     private final @Nullable Sinks sinks;
     private volatile Aggregate current = new Aggregate();
     private volatile Aggregate complete = new Aggregate();
-    /** What was added before the last complete interval. Guarded by the lock of the metrics, as is all below. */
+    /** The totals before the last complete interval. This and the fields below are guarded by the metrics lock. */
     private long retiredCount;
 
     private double retiredSum;
     private long touchedMillis;
 
     /**
-     * Makes it.
-     *
-     * @param recent keeps the newest values; {@code null} when nobody asks for quantiles
+     * @param recent retains recent values; {@code null} if quantiles are not needed
      * @param sinks {@code null} for none
      */
     Sample(Id id, @Nullable RecentValues recent, @Nullable Sinks sinks) {
@@ -39,12 +37,11 @@ public final class Sample {
         }
     }
 
-    /** Adds one. */
     public void increment() {
         add(1);
     }
 
-    /** Adds one, a number of times. */
+    /** Records {@code times} separate increments. */
     public void increment(long times) {
         for (long i = 0; i < times; i++) {
             add(1);
@@ -69,7 +66,7 @@ public final class Sample {
         return recent;
     }
 
-    /** How often it fired since the start. */
+    /** Returns the number of values since startup. */
     long totalCount() {
         return retiredCount + complete.count() + current.count();
     }
@@ -79,7 +76,7 @@ public final class Sample {
         return retiredSum + complete.sum() + current.sum();
     }
 
-    /** Begins again from zero when it fired last too long ago. */
+    /** Resets the totals if the last value is older than the retention time. */
     void expire(long nowMillis, long retentionMillis) {
         if (current.isEmpty() && complete.isEmpty() && nowMillis - touchedMillis > retentionMillis) {
             retiredCount = 0;
@@ -87,12 +84,12 @@ public final class Sample {
         }
     }
 
-    /** Whether neither interval has a value, and the last one came longer ago than a time. */
+    /** Whether both intervals are empty and the last value is at least {@code keptMillis} old. */
     boolean isUnused(long nowMillis, long keptMillis) {
         return current.isEmpty() && complete.isEmpty() && nowMillis - touchedMillis >= keptMillis;
     }
 
-    /** Ends the running interval. What is added to it at this moment still counts there. */
+    /** Ends the current interval. Values added concurrently still count toward it. */
     void rotate(long nowMillis) {
         Aggregate ended = current;
         if (ended.isEmpty() && complete.isEmpty()) {

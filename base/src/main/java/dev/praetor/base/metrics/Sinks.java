@@ -2,7 +2,7 @@ package dev.praetor.base.metrics;
 
 import java.util.List;
 
-/** Hands values on to the sinks under their full names, unless a filter drops them. Any thread. */
+/** Forwards values that pass the filters to the sinks, under their full names. Thread-safe. */
 final class Sinks {
 
     private final List<MetricSink> all;

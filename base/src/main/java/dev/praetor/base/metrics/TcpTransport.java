@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.net.Socket;
 import org.jspecify.annotations.Nullable;
 
-/** Sends packets one after the other on a connection, which is made anew after a failure. */
+/** Sends packets over one TCP connection and reconnects after a failure. */
 final class TcpTransport implements Transport {
 
     private static final int CONNECT_MILLIS = 5_000;

@@ -2,13 +2,13 @@ package dev.praetor.base.metrics;
 
 import java.io.IOException;
 
-/** Carries finished lines to a program outside. Used by one thread. */
+/** Sends formatted lines to an external system. Not thread-safe. */
 interface Transport extends AutoCloseable {
 
     /**
      * Sends a packet of whole lines.
      *
-     * @throws IOException when it could not be sent; the next packet may be
+     * @throws IOException if sending failed; later packets may still succeed
      */
     void send(byte[] packet) throws IOException;
 

@@ -7,7 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import org.jspecify.annotations.Nullable;
 
-/** Sends each packet as a datagram. A packet that nobody takes is lost without notice. The name is looked up when the first packet is sent. */
+/**
+ * Sends each packet as a datagram, which is silently lost if nothing listens. The host is resolved on the first send.
+ */
 final class UdpTransport implements Transport {
 
     private final String host;
@@ -35,7 +37,7 @@ final class UdpTransport implements Transport {
         try {
             open.write(ByteBuffer.wrap(packet));
         } catch (PortUnreachableException nobody) {
-            // An earlier packet found nobody there; somebody may come.
+            // An earlier packet found no listener, but one may start later.
         }
     }
 

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Which command line starts a program in a group of its own (docs/decisions.md, "Programs of users run in groups of their own"). Looks at the file system. */
+/**
+ * Builds the command line that starts a program in its own process group (see docs/decisions.md). Accesses the file
+ * system.
+ */
 final class Launcher {
 
     private static final List<Path> SETSID = List.of(Path.of("/usr/bin/setsid"), Path.of("/bin/setsid"));
@@ -18,9 +21,8 @@ final class Launcher {
     private Launcher() {}
 
     /**
-     * The command line that starts a program as the leader of a session and group of its own.
-     *
-     * @return the program's own when this system has no {@code setsid}
+     * Returns a command that starts the program as the leader of a new session and process group, or the original
+     * command if {@code setsid} is unavailable.
      */
     static List<String> grouped(List<String> command) {
         for (Path setsid : SETSID) {
@@ -34,7 +36,7 @@ final class Launcher {
         return command;
     }
 
-    /** Whether this process belongs to a terminal. */
+    /** Whether this process has a controlling terminal. */
     static boolean isAtTerminal() {
         try (InputStream terminal = new FileInputStream("/dev/tty")) {
             return terminal.available() >= 0;
@@ -43,7 +45,9 @@ final class Launcher {
         }
     }
 
-    /** @throws IOException with Go's words when there is no such program; {@code setsid} could not tell */
+    /**
+     * @throws IOException with Go's message if the program does not exist, which {@code setsid} could not report
+     */
     static void requireProgram(String program, Map<String, String> environment) throws IOException {
         if (!exists(program, environment.getOrDefault("PATH", "/usr/bin:/bin"))) {
             throw new IOException(GoExec.startFailure(program));

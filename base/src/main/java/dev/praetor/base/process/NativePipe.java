@@ -9,8 +9,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * A pipe of the operating system with both ends in this process, through Netty's library for Linux: the JDK has none that does not block and that a program
- * can be given. The program's end is opened anew by its name in {@code /proc} and has to be closed here once the program has it. One thread.
+ * An OS pipe with both ends in this process, created with Netty's Linux library because the JDK has no non-blocking
+ * pipe that a child can inherit. The child's end is reopened through {@code /proc} and must be closed here once the
+ * child has started. Not thread-safe.
  */
 final class NativePipe implements Pipe.Source, Pipe.Sink {
 
@@ -26,7 +27,7 @@ final class NativePipe implements Pipe.Source, Pipe.Sink {
         this.programs = programs;
     }
 
-    /** Whether this system has them. The first call loads the library. */
+    /** Whether native pipes are available. The first call loads the library. */
     static boolean isAvailable() {
         return Epoll.isAvailable() && DESCRIPTORS.isDirectory();
     }
@@ -43,12 +44,15 @@ final class NativePipe implements Pipe.Source, Pipe.Sink {
         return new NativePipe(ends[1], ends[0]);
     }
 
-    /** The program's end, to be named when it is started. */
+    /** Returns the child's end, for redirection at startup. */
     File programsEnd() {
         return new File(DESCRIPTORS, Integer.toString(programs.intValue()));
     }
 
-    /** To be called when the program has been started or could not be: only then is the end of the pipe seen here. */
+    /**
+     * Call this after the child has started or failed to start. Until then, this process cannot see the end of the
+     * stream.
+     */
     void closeProgramsEnd() throws IOException {
         programs.close();
     }

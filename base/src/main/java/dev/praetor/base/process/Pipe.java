@@ -4,25 +4,25 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /**
- * This process's end of a pipe to a program. No call blocks: a program that the started one left behind may hold the other end open for as long as it lives,
- * and a thread that waits in a read could not be called back. One thread.
+ * This process's end of a pipe to a child. No call blocks, because a grandchild may hold the other end open
+ * indefinitely and a blocked read cannot be interrupted. Not thread-safe.
  */
 interface Pipe extends Closeable {
 
-    /** The end that is read. */
+    /** The read end. */
     interface Source extends Pipe {
 
-        /** How many bytes came: none when there are none at present, -1 when nobody can write any more. */
+        /** Returns the number of bytes read: 0 if none are available, or -1 if all writers have closed. */
         int read(byte[] into) throws IOException;
     }
 
-    /** The end that is written. */
+    /** The write end. */
     interface Sink extends Pipe {
 
         /**
-         * How many bytes went in: none when the pipe is full.
+         * Returns the number of bytes written, which is 0 if the pipe is full.
          *
-         * @throws IOException when nobody reads any more
+         * @throws IOException if all readers have closed
          */
         int write(byte[] bytes, int from, int length) throws IOException;
     }

@@ -12,13 +12,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program of a user that this process has started: the script of a check, the handler of a watch, what a lock guards. It leads a process group of its own, so
- * that signals to its group do not reach this process, and signals from here reach all that it started.
+ * A child process that runs a user's command: a script check, a watch handler or the command of a lock. It leads its
+ * own process group, so signals to that group do not reach this process, and signals sent from here reach all of its
+ * descendants.
  *
- * <p>What it prints is passed on by the thread that waits for it; one thread waits at a time. Any thread may send signals.
+ * <p>The waiting thread forwards its output, and only one thread may wait at a time. Any thread may send signals.
  *
- * <p>When the program has ended by itself, what it left in the background goes on if it has an output of its own, as a service does that a script has
- * started. What still holds the program's output a second later is killed, and the pipe closed.
+ * <p>After a normal exit, background descendants with their own output, such as a daemon started by a script, keep
+ * running. Any that still hold the child's output a second later are killed, and the pipe is closed.
  */
 public final class Program implements AutoCloseable {
 
@@ -40,8 +41,8 @@ public final class Program implements AutoCloseable {
      * Starts a program.
      *
      * @param command the program and its arguments
-     * @param environment what is added to this process's environment
-     * @throws IOException with Go's words when it cannot be started
+     * @param environment variables added to this process's environment
+     * @throws IOException with Go's message if it cannot be started
      */
     public static Program start(List<String> command, Map<String, String> environment, ProgramStreams streams)
             throws IOException {
@@ -55,7 +56,7 @@ public final class Program implements AutoCloseable {
         if (command.isEmpty() || command.getFirst().isEmpty()) {
             throw new IOException("exec: no command");
         }
-        // A program in another group than the terminal's could not read from it, and a new session has no terminal.
+        // A program outside the terminal's process group cannot read from it, and a new session has no terminal.
         boolean shared = streams instanceof ProgramStreams.Inherited && Launcher.isAtTerminal();
         List<String> line = shared ? command : Launcher.grouped(command);
         ProcessBuilder builder = new ProcessBuilder(line);
@@ -96,13 +97,13 @@ public final class Program implements AutoCloseable {
         return new Program(process, grouped, transfers);
     }
 
-    /** On a thread of its own: a program may print before it reads, or never read. */
+    /** Writes the input on its own thread, because a program may print before it reads, or never read. */
     private static void feed(Process process, byte[] input) {
         Thread.ofVirtual().name("program-input").start(() -> {
             try (OutputStream in = process.getOutputStream()) {
                 in.write(input);
             } catch (IOException ignored) {
-                // the program ended without reading all of it, which is its right
+                // the program may exit without reading all of its input
             }
         });
     }
@@ -148,13 +149,16 @@ public final class Program implements AutoCloseable {
         return process.pid();
     }
 
-    /** Waits for the end of the program and for what it printed. The status is as Java gives it: 128 and its number for a signal. */
+    /**
+     * Waits for the program to exit and its output to drain. Returns the exit value, which is 128 plus the signal
+     * number for a signal.
+     */
     public int await() throws InterruptedException {
         endsBefore(null);
         return process.exitValue();
     }
 
-    /** Waits so long for the end of the program and for what it printed; whether it has ended. */
+    /** Waits up to the given time for the program to exit and its output to drain. Returns whether it exited. */
     public boolean endsWithin(Duration time) throws InterruptedException {
         return endsBefore(System.nanoTime() + time.toNanos());
     }
@@ -177,7 +181,7 @@ public final class Program implements AutoCloseable {
         return true;
     }
 
-    /** Passes on what there is; whether there was anything. */
+    /** Forwards the available data and returns whether there was any. */
     private boolean move() {
         boolean moved = false;
         for (Transfer transfer : transfers) {
@@ -190,7 +194,7 @@ public final class Program implements AutoCloseable {
         return transfers.stream().allMatch(Transfer::isOver);
     }
 
-    /** Passes on what the program has printed last, and parts from what it left behind. */
+    /** Drains the remaining output and detaches from leftover descendants. */
     private void finish() throws InterruptedException {
         transfers.stream().filter(Transfer.Input.class::isInstance).forEach(Transfer::close);
         long deadline = System.nanoTime() + GRACE.toNanos();
@@ -210,9 +214,9 @@ public final class Program implements AutoCloseable {
     }
 
     /**
-     * Sends a signal to the program and all that it started, unless it has ended.
+     * Signals the program and its descendants, unless it has exited.
      *
-     * @param name without its prefix: {@code TERM}
+     * @param name the signal name without its prefix, such as {@code TERM}
      */
     public void signal(String name) {
         if (!process.isAlive()) {
@@ -225,12 +229,12 @@ public final class Program implements AutoCloseable {
         }
     }
 
-    /** Ends the program and all that it started at once. What it has printed can still be waited for. */
+    /** Kills the program and its descendants. Its output can still be awaited. */
     public void kill() {
         if (!process.isAlive()) {
             return;
         }
-        // Some of them may have groups of their own: `timeout` makes one.
+        // Some descendants have their own process groups; `timeout` creates one, for example.
         SignalSender.toTree("KILL", process.toHandle());
         if (grouped) {
             SignalSender.killGroup(process.pid());
@@ -238,7 +242,7 @@ public final class Program implements AutoCloseable {
         process.toHandle().destroyForcibly();
     }
 
-    /** Kills the program if it still runs, and closes its pipes. For the thread that waits. */
+    /** Kills the program if it is running and closes its pipes. Call it from the waiting thread. */
     @Override
     public void close() {
         kill();

@@ -1,24 +1,24 @@
 package dev.praetor.base.process;
 
-/** What a program reads on its standard input, and where what it prints goes. */
+/** The standard input, output and error of a child process. */
 public sealed interface ProgramStreams {
 
-    /** Takes what a program prints, piece by piece, on the thread that waits for the program. */
+    /** Receives chunks of a program's output on the waiting thread. */
     interface Printed {
 
-        /** The bytes are the caller's again when this returns. */
+        /** The caller reuses the array after this method returns. */
         void take(byte[] bytes, int length);
     }
 
     /**
      * Pipes to this process.
      *
-     * @param input what the program reads, then the end of the file
-     * @param errors where its standard error goes; the same object as {@code output} keeps the order of both
+     * @param input the program's standard input, followed by end of file
+     * @param errors receives standard error; pass the same object as {@code output} to keep the two in order
      */
     record Piped(byte[] input, Printed output, Printed errors) implements ProgramStreams {
 
-        /** Both kinds of output in one. */
+        /** Merges standard output and error. */
         public Piped(byte[] input, Printed output) {
             this(input, output, output);
         }

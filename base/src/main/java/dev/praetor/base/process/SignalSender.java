@@ -5,27 +5,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Sends signals to programs by the shell's {@code kill}: the JDK sends only two of them, and none to a group. Stateless. */
+/**
+ * Sends signals with the shell's {@code kill}, because the JDK supports only two signals and no process groups.
+ * Stateless.
+ */
 final class SignalSender {
 
-    /** {@code kill} ends within milliseconds; on a machine that stands still a caller does not wait for ever. */
+    /** {@code kill} takes milliseconds; this bounds the wait on a stalled machine. */
     private static final int PATIENCE_SECONDS = 5;
 
     private static final String EACH = "kill -s \"$0\" -- \"$@\"";
 
     private SignalSender() {}
 
-    /** To all processes of the group of a program that runs, or to the program alone when it has not made its group yet. */
+    /** Signals a running program's process group, or only the program if it has not created its group yet. */
     static void toLeader(String signal, long leader) {
         send("kill -s \"$0\" -- \"-$1\" || kill -s \"$0\" -- \"$1\"", signal, List.of(Long.toString(leader)));
     }
 
-    /** Kills what is left of a group. No fault when nothing is. */
+    /** Kills the remaining processes of a group, if any. */
     static void killGroup(long group) {
         send(EACH, "KILL", List.of("-" + group));
     }
 
-    /** To a process and all that it started and that still have a living parent. */
+    /** Signals a process and all descendants that are not orphaned. */
     static void toTree(String signal, ProcessHandle root) {
         List<String> targets = new ArrayList<>();
         targets.add(Long.toString(root.pid()));
@@ -43,7 +46,7 @@ final class SignalSender {
                     .start();
             kill.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (IOException ignored) {
-            // without a shell what the JDK can do has to do
+            // without a shell, rely on what the JDK can do
         } catch (InterruptedException hurry) {
             Thread.currentThread().interrupt();
         }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * What a program prints, by the JDK's own pipe, where {@link NativePipe} is not available. The JDK empties and closes it when the program ends, so that a
- * program left behind holds nothing here. One thread.
+ * Reads a program's output through the JDK's pipe when {@link NativePipe} is unavailable. The JDK drains and closes it
+ * when the program exits, so leftover descendants cannot hold it open. Not thread-safe.
  */
 final class StreamPipe implements Pipe.Source {
 

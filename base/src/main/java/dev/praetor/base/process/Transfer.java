@@ -2,19 +2,19 @@ package dev.praetor.base.process;
 
 import java.io.IOException;
 
-/** One stream between this process and a program: moved on piece by piece by the thread that waits for the program. */
+/** One stream between this process and a child, pumped in chunks by the waiting thread. */
 sealed interface Transfer {
 
-    /** Moves what can be moved at once; whether anything was. */
+    /** Transfers what it can without blocking and returns whether it made progress. */
     boolean move();
 
-    /** Whether all has been moved that ever will be. */
+    /** Whether the transfer is finished. */
     boolean isOver();
 
-    /** Gives the pipe up, whoever holds its other end. */
+    /** Closes the pipe, even if the other end is still open. */
     void close();
 
-    /** What the program prints. */
+    /** The program's output. */
     final class Output implements Transfer {
 
         private static final int PIECE = 8 * 1024;
@@ -61,7 +61,7 @@ sealed interface Transfer {
         }
     }
 
-    /** What the program reads. */
+    /** The program's input. */
     final class Input implements Transfer {
 
         private final Pipe.Sink pipe;
@@ -83,7 +83,7 @@ sealed interface Transfer {
             try {
                 moved += moved == bytes.length ? 0 : pipe.write(bytes, moved, bytes.length - moved);
             } catch (IOException unread) {
-                // the program does not read all of it, which is its right
+                // the program may exit without reading all of its input
                 close();
                 return false;
             }
@@ -109,7 +109,7 @@ sealed interface Transfer {
         try {
             pipe.close();
         } catch (IOException ignored) {
-            // nothing is lost: nobody uses it any more
+            // harmless: the pipe is no longer used
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Starts programs of users: scripts of checks, handlers of watches, what commands guard. */
+/** Runs users' programs: script checks, watch handlers and the child commands of the CLI. */
 @NullMarked
 package dev.praetor.base.process;
 

@@ -11,9 +11,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts that are asked directly: this machine, and those that {@code NO_PROXY} lists with commas between. Its entries are IP addresses, networks as
- * {@code 10.0.0.0/8}, names ({@code example.com}, which stands for the names below it too, {@code .example.com} for those below it alone) and {@code *}
- * for every host. Addresses and names may be followed by a port. Immutable.
+ * The hosts that bypass the proxy: this machine and the comma-separated entries of {@code NO_PROXY}. An entry is an IP
+ * address, a network such as {@code 10.0.0.0/8}, a domain with its subdomains ({@code example.com}), only the
+ * subdomains ({@code .example.com}), or {@code *} for all hosts. Addresses and domains may have a port. Immutable.
  */
 final class Exemptions {
 
@@ -54,7 +54,7 @@ final class Exemptions {
             name = pair.host();
             wantedPort = pair.port();
         } catch (GoParseException noPort) {
-            // The entry is a host alone.
+            // The entry has no port.
         }
         if (name.isEmpty()) {
             return null;
@@ -80,7 +80,7 @@ final class Exemptions {
         return wantedPort.isEmpty() || wantedPort.equals(Integer.toString(port));
     }
 
-    /** Whether a host is asked directly. */
+    /** Whether a host bypasses the proxy. */
     boolean contain(String host, int port) {
         int zone = host.indexOf('%');
         InetAddress address = GoAddress.parse(zone < 0 ? host : host.substring(0, zone));

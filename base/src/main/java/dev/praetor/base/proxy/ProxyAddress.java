@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a proxy listens.
+ * The address of a proxy.
  *
- * @param scheme how it is spoken to: {@code http}, {@code https} or {@code socks5}
- * @param host a name or an IP address, without brackets
- * @param credentials name and password as {@code name:password}, empty when it wants none
+ * @param scheme {@code http}, {@code https} or {@code socks5}
+ * @param host a name or IP address, without brackets
+ * @param credentials {@code name:password}, or an empty string
  */
 public record ProxyAddress(String scheme, String host, int port, String credentials) {
 
@@ -26,7 +26,7 @@ public record ProxyAddress(String scheme, String host, int port, String credenti
 
     private static final int HIGHEST_PORT = 65_535;
 
-    /** The address that a text spells, {@code null} when it spells none. Without a scheme it is {@code http}. */
+    /** Parses a proxy address, or returns {@code null} if it is invalid. The default scheme is {@code http}. */
     static @Nullable ProxyAddress parse(String text) {
         Matcher matcher = ADDRESS.matcher(text);
         if (!matcher.matches()) {
@@ -79,7 +79,7 @@ public record ProxyAddress(String scheme, String host, int port, String credenti
         return "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Without name and password, for messages. */
+    /** Omits the credentials. */
     @Override
     public String toString() {
         return scheme + "://" + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;

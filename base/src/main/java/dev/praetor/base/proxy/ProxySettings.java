@@ -5,9 +5,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which requests go through which proxy. Requests for {@code http} addresses go through {@code HTTP_PROXY}, those for {@code https} addresses through
- * {@code HTTPS_PROXY}, except where {@code NO_PROXY} names the host. The same names in lower case count where those in capitals are not set. Requests to
- * this machine never go through a proxy. Immutable.
+ * Selects the proxy for a request: {@code HTTP_PROXY} for {@code http} URLs and {@code HTTPS_PROXY} for {@code https}
+ * URLs, unless {@code NO_PROXY} matches the host. The lowercase variables apply if the uppercase ones are unset.
+ * Requests to this machine never use a proxy. Immutable.
  */
 public final class ProxySettings {
 
@@ -27,11 +27,7 @@ public final class ProxySettings {
         this.inCgiScript = inCgiScript;
     }
 
-    /**
-     * The settings of an environment. A proxy whose address cannot be read counts as none.
-     *
-     * @param environment the names and values of its variables
-     */
+    /** Reads the settings from environment variables. An invalid proxy address is ignored. */
     public static ProxySettings of(Map<String, String> environment) {
         return new ProxySettings(
                 ProxyAddress.parse(variable(environment, "HTTP_PROXY")),
@@ -48,11 +44,11 @@ public final class ProxySettings {
     }
 
     /**
-     * The proxy for a request, {@code null} when it goes to its host directly.
+     * Returns the proxy for a request, or {@code null} for a direct connection.
      *
-     * @param secure whether the request's address begins with {@code https}
-     * @param host a name or an IP address, without brackets
-     * @throws ProxyException in a CGI script: there {@code HTTP_PROXY} may be the header {@code Proxy} of whoever asked
+     * @param secure whether the URL's scheme is {@code https}
+     * @param host a name or IP address, without brackets
+     * @throws ProxyException in a CGI script, where {@code HTTP_PROXY} may come from a client's {@code Proxy} header
      */
     public @Nullable ProxyAddress proxyFor(boolean secure, String host, int port) throws ProxyException {
         ProxyAddress proxy = secure ? https : http;

@@ -7,7 +7,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Has a SOCKS proxy connect to a host, which it looks up itself (RFC 1928; with name and password RFC 1929). Stateless. */
+/**
+ * The SOCKS5 handshake (RFC 1928), with username and password authentication (RFC 1929). The proxy resolves the host.
+ * Stateless.
+ */
 final class Socks5 {
 
     private static final int VERSION = 5;
@@ -33,7 +36,7 @@ final class Socks5 {
 
     private Socks5() {}
 
-    /** Asks on a connection to the proxy; afterwards the streams belong to the host. */
+    /** Performs the handshake on a connection to the proxy. Afterwards the streams lead to the host. */
     static void open(ProxyAddress proxy, String host, int port, InputStream in, OutputStream out) throws IOException {
         String ends = proxy.host() + ":" + proxy.port() + "->" + host + ":" + port;
         greet(proxy, ends, in, out);
@@ -60,7 +63,7 @@ final class Socks5 {
         answer(in, addressLength + 2);
     }
 
-    /** Agrees on whether name and password are shown, and shows them. */
+    /** Negotiates the authentication method and sends the credentials if required. */
     private static void greet(ProxyAddress proxy, String ends, InputStream in, OutputStream out) throws IOException {
         boolean named = !proxy.credentials().isEmpty();
         out.write(

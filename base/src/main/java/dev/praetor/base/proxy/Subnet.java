@@ -5,13 +5,13 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All IP addresses that begin with the same bits.
+ * A range of IP addresses with a common prefix.
  *
- * @param bits how many bits of the address count
+ * @param bits the prefix length
  */
 record Subnet(InetAddress address, int bits) {
 
-    /** The network that a text such as {@code 10.0.0.0/8} spells, {@code null} when it spells none. */
+    /** Parses a network such as {@code 10.0.0.0/8}, or returns {@code null} if it is invalid. */
     static @Nullable Subnet parse(String text) {
         int slash = text.indexOf('/');
         if (slash < 0 || !text.substring(slash + 1).matches("[0-9]{1,3}")) {

@@ -8,12 +8,12 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Has a proxy connect to a host and pass on all bytes both ways. Requests for {@code https} addresses need it, and all requests through a SOCKS proxy; others
- * are sent to the proxy with their whole address. Stateless.
+ * Opens a tunnel to a host through a proxy. It is needed for {@code https} URLs and for SOCKS proxies; other requests
+ * go to the proxy with an absolute URL. Stateless.
  */
 public final class Tunnel {
 
-    /** Longer answers are refused, in bytes. */
+    /** The maximum size of the proxy's response in bytes. */
     private static final int MAX_ANSWER = 64 * 1024;
 
     private Tunnel() {}
@@ -24,11 +24,11 @@ public final class Tunnel {
     }
 
     /**
-     * Asks on a connection to the proxy. Afterwards the streams belong to the host.
+     * Opens the tunnel on a connection to the proxy. Afterwards the streams lead to the host.
      *
-     * @param host a name or an IP address, without brackets
-     * @throws ProxyException with the reason that the proxy gives
-     * @throws IOException when the connection breaks
+     * @param host a name or IP address, without brackets
+     * @throws ProxyException with the proxy's reason for rejecting the request
+     * @throws IOException if the connection fails
      */
     public static void open(ProxyAddress proxy, String host, int port, InputStream in, OutputStream out)
             throws IOException {
@@ -55,7 +55,7 @@ public final class Tunnel {
         }
     }
 
-    /** Reads an answer up to the empty line that ends it: not one byte more, since those are the host's. */
+    /** Reads the response exactly up to its final empty line, because later bytes come from the host. */
     private static String statusLine(InputStream in) throws IOException {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         int lineLength = 0;

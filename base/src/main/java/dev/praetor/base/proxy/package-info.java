@@ -1,4 +1,4 @@
-/** Proxies that the environment names ({@code HTTP_PROXY}, {@code HTTPS_PROXY}, {@code NO_PROXY}), by the rules that Go's programs follow. */
+/** Proxy support ({@code HTTP_PROXY}, {@code HTTPS_PROXY}, {@code NO_PROXY}), following Go's rules. */
 @NullMarked
 package dev.praetor.base.proxy;
 

@@ -4,7 +4,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A reply that goes on from the value of another one. State is guarded by this object's lock, which is never held while others' code runs. */
+/**
+ * A reply that continues from another reply's value. State is guarded by this object's lock, which is never held during
+ * callbacks.
+ */
 final class MappedReply<T, R> implements Reply<R> {
 
     private final Reply<T> source;

@@ -1,13 +1,13 @@
 package dev.praetor.base.reply;
 
-/** How a request ended. */
+/** The success or failure of a request. */
 public sealed interface Outcome<T> {
 
     record Success<T>(T value) implements Outcome<T> {}
 
     record Failure<T>(Throwable cause) implements Outcome<T> {}
 
-    /** The success of a request that answers nothing; its value is null, the only value that {@link Void} has. */
+    /** Returns a success without a value. Its value is null, the only value of {@link Void}. */
     @SuppressWarnings("NullAway") // Void has no other value
     static Outcome<Void> done() {
         return new Success<>(null);

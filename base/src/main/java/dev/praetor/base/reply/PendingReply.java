@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reply that somebody completes later, from any thread; the first outcome counts. State is guarded by this object's lock, which is never held while
- * others' code runs.
+ * A reply that is completed later, from any thread. The first outcome wins. State is guarded by this object's lock,
+ * which is never held during callbacks.
  */
 public final class PendingReply<T> implements Reply<T> {
 
@@ -14,7 +14,7 @@ public final class PendingReply<T> implements Reply<T> {
     private @Nullable Consumer<Outcome<T>> consumer;
     private boolean cancelled;
 
-    /** A reply whose cancellation frees nothing. */
+    /** Creates a reply with no cancellation callback. */
     public PendingReply() {
         this(() -> {});
     }

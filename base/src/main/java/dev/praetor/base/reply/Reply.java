@@ -6,10 +6,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The answer to a request: ready, or pending and cancellable. Nothing ever waits on a thread for one.
+ * The result of a request: either ready, or pending and cancelable. No thread ever blocks on it.
  *
- * <p>A reply has one consumer. {@link #whenDone} may be called once, on any thread; the consumer runs exactly once, on the calling thread when the
- * outcome is known already, else on the thread that completes the reply. It must not block.
+ * <p>A reply has one consumer. {@link #whenDone} may be called once, from any thread. The consumer runs exactly once:
+ * on the calling thread if the outcome is already known, otherwise on the thread that completes the reply. It must not
+ * block.
  */
 public interface Reply<T> {
 
@@ -17,8 +18,8 @@ public interface Reply<T> {
     void whenDone(Consumer<Outcome<T>> consumer);
 
     /**
-     * The caller is no longer interested (its connection closed). What the reply holds is freed at once and the consumer is not called any more. A
-     * request that already began to change state goes on. Without effect on a completed reply.
+     * Cancels the reply, for example because the client disconnected. Its resources are released immediately and the
+     * consumer is not called. A request that has begun to change state continues. Has no effect on a completed reply.
      */
     void cancel();
 
@@ -26,7 +27,7 @@ public interface Reply<T> {
         return new ReadyReply<>(new Outcome.Success<>(value));
     }
 
-    /** A ready reply that answers nothing. */
+    /** Returns a completed reply without a value. */
     static Reply<Void> done() {
         return new ReadyReply<>(Outcome.done());
     }
@@ -35,7 +36,10 @@ public interface Reply<T> {
         return new ReadyReply<>(new Outcome.Failure<>(cause));
     }
 
-    /** A reply that a task gives on an executor; an exception of the task fails it. The task goes on when nobody is interested any more. */
+    /**
+     * Runs a task on an executor and returns its result. An exception fails the reply. Canceling the reply does not
+     * stop the task.
+     */
     static <T> Reply<T> by(Executor executor, Callable<? extends T> task) {
         PendingReply<T> reply = new PendingReply<>();
         executor.execute(() -> {
@@ -48,12 +52,12 @@ public interface Reply<T> {
         return reply;
     }
 
-    /** A reply whose value is made from this one's; an exception of the function fails it. */
+    /** Transforms this reply's value. An exception from the function fails the result. */
     default <R> Reply<R> map(Function<? super T, ? extends R> function) {
         return new MappedReply<>(this, value -> Reply.of(function.apply(value)));
     }
 
-    /** A reply that goes on with another one, made from the cause, when this one fails. This one is asked at once. */
+    /** Continues with the function's reply if this one fails. Registers this reply's consumer immediately. */
     default Reply<T> otherwise(Function<? super Throwable, Reply<T>> function) {
         PendingReply<T> result = new PendingReply<>(this::cancel);
         whenDone(outcome -> {
@@ -66,7 +70,7 @@ public interface Reply<T> {
         return result;
     }
 
-    /** A reply that goes on with another one made from this one's value; an exception of the function fails it. */
+    /** Continues with the function's reply if this one succeeds. An exception from the function fails the result. */
     default <R> Reply<R> then(Function<? super T, Reply<R>> function) {
         return new MappedReply<>(this, function);
     }

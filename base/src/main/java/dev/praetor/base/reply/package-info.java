@@ -1,4 +1,4 @@
-/** Answers that may come later, without a waiting thread. */
+/** Asynchronous results that need no waiting thread. */
 @NullMarked
 package dev.praetor.base.reply;
 

@@ -15,7 +15,10 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** A connection to a Unix datagram socket, which the JDK does not have. Used by one thread; has an event loop of its own until it is closed. */
+/**
+ * A Unix datagram socket connection, which the JDK does not support. Not thread-safe. Owns an event loop until it is
+ * closed.
+ */
 public final class DatagramSocketFile implements AutoCloseable {
 
     private static final int SEND_SECONDS = 5;
@@ -29,10 +32,10 @@ public final class DatagramSocketFile implements AutoCloseable {
     }
 
     /**
-     * Connects.
+     * Connects to a socket.
      *
-     * @param path of the socket's file; a name without a file begins with the character 0
-     * @throws IOException when nobody listens there, or this platform has no such sockets
+     * @param path the socket's path; an abstract name starts with a NUL character
+     * @throws IOException if nothing listens there or the platform lacks such sockets
      */
     public static DatagramSocketFile connect(String path) throws IOException, InterruptedException {
         if (!Epoll.isAvailable()) {
@@ -55,9 +58,9 @@ public final class DatagramSocketFile implements AutoCloseable {
     }
 
     /**
-     * Sends a message; waits while the other side has no room for it.
+     * Sends a message, blocking while the receiver's buffer is full.
      *
-     * @throws IOException when nobody takes it, or not in time
+     * @throws IOException if the receiver is gone or the send times out
      */
     public void send(byte[] message) throws IOException, InterruptedException {
         await(channel.writeAndFlush(Unpooled.wrappedBuffer(message)));

@@ -7,8 +7,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends blocking work on sockets after a time, by closing them. Made and closed by the thread that works; the sockets it guards are closed with it. State is
- * guarded by this object's lock.
+ * Interrupts blocking socket I/O after a timeout by closing the socket. The working thread creates and closes the
+ * deadline, which also closes the guarded socket. State is guarded by this object's lock.
  */
 public final class Deadline implements AutoCloseable {
 
@@ -17,12 +17,12 @@ public final class Deadline implements AutoCloseable {
     private boolean over;
     private boolean expired;
 
-    /** Begins the time. */
+    /** Starts the timer. */
     public Deadline(Timers timers, Duration time) {
         timeout = timers.schedule(time, this::expire);
     }
 
-    /** Guards a socket, in place of the one before, which is closed. */
+    /** Guards a socket and closes the previous one. */
     public <T extends Closeable> T guard(T socket) {
         Closeable previous;
         boolean late;
@@ -38,13 +38,13 @@ public final class Deadline implements AutoCloseable {
         return socket;
     }
 
-    /** Guards what wraps the guarded socket: closing it closes both. */
+    /** Guards a wrapper of the guarded socket. Closing the wrapper closes both. */
     public synchronized <T extends Closeable> T guardWrapper(T wrapper) {
         guarded = wrapper;
         return wrapper;
     }
 
-    /** Whether the time was over before the work was. */
+    /** Whether the deadline expired before the work finished. */
     public synchronized boolean isExpired() {
         return expired;
     }
@@ -73,7 +73,7 @@ public final class Deadline implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException ignored) {
-            // nothing is lost: the work on it has ended
+            // harmless: the socket is no longer used
         }
     }
 

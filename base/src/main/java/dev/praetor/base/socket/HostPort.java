@@ -15,9 +15,9 @@ public record HostPort(String host, int port) {
     private static final int MAX_PORT = 65_535;
 
     /**
-     * Reads an address.
+     * Parses an address.
      *
-     * @throws IOException with Go's words when it is none
+     * @throws IOException with Go's message if it is invalid
      */
     public static HostPort parse(String address) throws IOException {
         GoHostPort parts;
@@ -38,12 +38,12 @@ public record HostPort(String host, int port) {
         }
     }
 
-    /** Whether the host is an address, which nobody has to be asked for. */
+    /** Whether the host needs no DNS lookup. */
     boolean isLiteral() {
         return host.isEmpty() || GoAddress.parse(host) != null;
     }
 
-    /** All addresses that the host has; the port given with each. Blocks for as long as name servers take. */
+    /** Resolves all of the host's addresses, each with the port. Blocks on DNS. */
     InetSocketAddress[] resolve() throws IOException {
         try {
             InetAddress[] found =

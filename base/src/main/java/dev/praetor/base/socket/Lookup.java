@@ -7,17 +7,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Finds the addresses of a host, and gives up when the time is over. The system's resolver cannot be interrupted and holds its thread for as long as a
- * name server is silent. So it gets a thread of its own: some hundred names on virtual threads would stop all others of the process.
+ * Resolves a host with a timeout. The system resolver cannot be interrupted and blocks for as long as a name server is
+ * silent, so it runs on its own thread. A few hundred such lookups on virtual threads would starve all others.
  */
 public final class Lookup {
 
     private Lookup() {}
 
     /**
-     * The addresses to try.
+     * Returns the addresses to try.
      *
-     * @throws IOException with Go's words when there is no such host or no answer in time
+     * @throws IOException with Go's message if the host does not exist or the lookup times out
      */
     public static InetSocketAddress[] of(HostPort target, Deadline deadline) throws IOException {
         return target.isLiteral() ? target.resolve() : within(deadline, target.host(), target::resolve);

@@ -1,4 +1,4 @@
-/** What the JDK lacks about sockets: addresses as Go reads them, limits in time, files of datagram sockets. */
+/** Socket utilities that the JDK lacks: Go-style addresses, deadlines and Unix datagram sockets. */
 @NullMarked
 package dev.praetor.base.socket;
 

@@ -4,7 +4,10 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The character U+FEFF, which some editors and shells put before a text: its bytes tell the encoding. */
+/**
+ * The byte order mark U+FEFF, which some editors and shells write at the start of a file. Its bytes identify the
+ * encoding.
+ */
 enum ByteOrderMark {
     UTF_8(StandardCharsets.UTF_8, "\ufeff"),
     UTF_16_LITTLE_ENDIAN(StandardCharsets.UTF_16LE, "\ufeff"),
@@ -39,7 +42,7 @@ enum ByteOrderMark {
         return charset;
     }
 
-    /** The number of its bytes. */
+    /** Returns the length in bytes. */
     int length() {
         return bytes().length;
     }

@@ -3,14 +3,14 @@ package dev.praetor.base.text;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A place in a text as editors show it.
+ * A position in a file, as editors show it.
  *
- * @param line counted from 1
- * @param column counted from 1, in characters
+ * @param line 1-based
+ * @param column 1-based, in characters
  */
 public record Place(int line, int column) {
 
-    /** Where a byte of a UTF-8 text stands; an offset at the end of the text is the place behind its last character. */
+    /** Returns the position of a byte offset in UTF-8 text. The end offset maps to just after the last character. */
     public static Place of(byte[] text, int offset) {
         int line = 1;
         int start = 0;

@@ -14,13 +14,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Text as editors and shells save it: UTF-8, or UTF-16 with a byte-order mark, which the PowerShell of Windows writes. All methods give the text as
- * UTF-8 without a mark, which is what the parsers take. What is neither, such as Windows-1252, is refused: a guess would change names without a word.
- * Stateless.
+ * Decodes text as editors and shells save it: UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes.
+ * All methods return UTF-8 without a mark, as the parsers expect. Other encodings, such as Windows-1252, are rejected
+ * because guessing could silently change names. Stateless.
  */
 public final class SavedText {
 
-    /** Longer files are refused by {@link #read(Path)}, in bytes. */
+    /** The maximum file size for {@link #read(Path)}, in bytes. */
     public static final int MAX_LENGTH = 16 * 1024 * 1024;
 
     private SavedText() {}
@@ -28,8 +28,8 @@ public final class SavedText {
     /**
      * Reads a file of at most {@link #MAX_LENGTH} bytes.
      *
-     * @throws TextException when it is longer, or no text
-     * @throws IOException when it cannot be read
+     * @throws TextException if it is too large or not valid text
+     * @throws IOException if it cannot be read
      */
     public static byte[] read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
@@ -42,9 +42,9 @@ public final class SavedText {
     }
 
     /**
-     * The text that was saved. The result may be the array that was given.
+     * Converts saved text to UTF-8. May return the given array.
      *
-     * @throws TextException with the place of the first byte that belongs to no character
+     * @throws TextException with the position of the first invalid byte
      */
     public static byte[] utf8(byte[] saved) throws TextException {
         ByteOrderMark mark = ByteOrderMark.of(saved);
@@ -60,8 +60,8 @@ public final class SavedText {
     }
 
     /**
-     * The text that a client sent: as {@link #utf8(byte[])}, but without a refusal. What belongs to no character stays as it is in UTF-8, for the
-     * parser to judge, and becomes U+FFFD in UTF-16.
+     * Like {@link #utf8(byte[])}, but never fails. Invalid UTF-8 is left for the parser to report, and invalid UTF-16
+     * becomes U+FFFD.
      */
     public static byte[] withoutMark(byte[] sent) {
         ByteOrderMark mark = ByteOrderMark.of(sent);

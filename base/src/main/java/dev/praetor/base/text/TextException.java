@@ -2,7 +2,7 @@ package dev.praetor.base.text;
 
 import java.io.IOException;
 
-/** Bytes are not a text that can be read. The message names the place and what to do, for whoever saved the text; it does not name the file. */
+/** The input is not readable text. The message gives the position and a remedy, but not the file name. */
 public final class TextException extends IOException {
 
     private static final long serialVersionUID = 1;

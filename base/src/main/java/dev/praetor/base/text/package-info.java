@@ -1,4 +1,4 @@
-/** Text that people saved in files: in which encoding it is, and where in it something stands. */
+/** Encodings of, and positions in, text that users provide. */
 @NullMarked
 package dev.praetor.base.text;
 

@@ -1,6 +1,6 @@
 package dev.praetor.base.time;
 
-/** Where time comes from. Injected everywhere: pure code takes times as arguments, the rest takes a clock. */
+/** A source of time. Pure code takes times as arguments; all other code takes a clock. */
 public interface Clock {
 
     /** Wall clock, milliseconds since 1970. May jump. */

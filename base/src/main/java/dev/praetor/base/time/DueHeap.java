@@ -4,7 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tasks by the time at which they are due: a binary heap. The times stand in an array of their own, so that adding a task reads no other task's memory. Owned by one thread.
+ * A binary heap of tasks by due time. The times are in a separate array, so adding a task touches no other task's
+ * memory. Not thread-safe.
  */
 final class DueHeap {
 
@@ -18,7 +19,7 @@ final class DueHeap {
         return size;
     }
 
-    /** When the first task is due; {@link Long#MAX_VALUE} without any. */
+    /** Returns the earliest due time, or {@link Long#MAX_VALUE} if the heap is empty. */
     long firstDue() {
         return size == 0 ? Long.MAX_VALUE : dues[0];
     }
@@ -47,7 +48,7 @@ final class DueHeap {
         }
     }
 
-    /** Removes all tasks that were cancelled, and answers how many those were. */
+    /** Removes all canceled tasks and returns their number. */
     int removeTaken() {
         int kept = 0;
         for (int place = 0; place < size; place++) {
@@ -78,7 +79,7 @@ final class DueHeap {
         tasks = Arrays.copyOf(tasks, capacity);
     }
 
-    /** Puts a task at a place or above it. */
+    /** Sifts a task up from an index. */
     private void rise(int from, WaitingTask task) {
         int place = from;
         while (place > 0) {
@@ -92,7 +93,7 @@ final class DueHeap {
         put(task, place);
     }
 
-    /** Puts a task at a place or below it. */
+    /** Sifts a task down from an index. */
     private void sink(int from, WaitingTask task) {
         int place = from;
         while (2 * place + 1 < size) {

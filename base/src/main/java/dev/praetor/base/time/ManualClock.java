@@ -28,7 +28,7 @@ public final class ManualClock implements Clock {
         return nanos;
     }
 
-    /** Moves both times on; timers on this clock are not run, see {@link ManualTimers#advance}. */
+    /** Advances wall and monotonic time without running timers; see {@link ManualTimers#advance}. */
     public synchronized void advance(Duration step) {
         if (step.isNegative()) {
             throw new IllegalArgumentException("a clock does not go back: " + step);

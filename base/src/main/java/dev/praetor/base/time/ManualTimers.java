@@ -6,9 +6,9 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Timers that follow a {@link ManualClock}, for tests and simulation. Tasks run on the thread that calls {@link #advance}, in the order of their
- * times, those of one time in the order in which they were scheduled; while one runs, the clock shows its time. State is guarded by this object's
- * lock, which is not held while a task runs.
+ * Timers driven by a {@link ManualClock}, for tests and simulation. Tasks run on the thread that calls
+ * {@link #advance}, ordered by due time and then by scheduling order. While a task runs, the clock shows its due time.
+ * State is guarded by this object's lock, which is not held while a task runs.
  */
 public final class ManualTimers implements Timers {
 
@@ -31,7 +31,7 @@ public final class ManualTimers implements Timers {
         return () -> remove(task);
     }
 
-    /** Moves the clock on by a step and runs what becomes due on the way, also what those tasks schedule. */
+    /** Advances the clock and runs the tasks that become due, including any that they schedule. */
     public void advance(Duration step) {
         long end = clock.nanoTime() + step.toNanos();
         for (Task task = pollDueAt(end); task != null; task = pollDueAt(end)) {
@@ -41,7 +41,7 @@ public final class ManualTimers implements Timers {
         moveTo(end);
     }
 
-    /** Moves the clock to the next task's time and runs all tasks of that time; false when none waits. */
+    /** Advances to the next due time and runs its tasks. Returns false if no task is scheduled. */
     public boolean advanceToNext() {
         long due;
         synchronized (this) {
@@ -55,7 +55,7 @@ public final class ManualTimers implements Timers {
         return true;
     }
 
-    /** How many tasks wait. */
+    /** Returns the number of scheduled tasks. */
     public synchronized int waiting() {
         return waiting.size();
     }

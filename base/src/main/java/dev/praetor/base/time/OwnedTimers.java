@@ -1,9 +1,9 @@
 package dev.praetor.base.time;
 
-/** Timers with an owner who ends them. */
+/** Timers that their owner must close. */
 public interface OwnedTimers extends Timers, AutoCloseable {
 
-    /** Waits for the task that runs, if any; what still waits never runs, nor does what comes later. Must not be called by a task. Idempotent. */
+    /** Waits for any running task. Pending and later tasks never run. Must not be called from a task. Idempotent. */
     @Override
     void close();
 }

@@ -3,10 +3,11 @@ package dev.praetor.base.time;
 import java.time.Duration;
 
 /**
- * Timers on one daemon thread that sleeps until the next task is due, so that timers at rest cost nothing. A task runs never early, and at most 10 ms late
- * on an idle machine: tasks due within that time of each other share a wake-up, so that the thread wakes no more than some 100 times a second however
- * many tasks there are. Scheduling costs an allocation and an exchange of one reference, cancelling an exchange of two; neither waits for a lock. One per
- * process is enough. A task that throws is logged and harms no other.
+ * Timers on one daemon thread that sleeps until the next task is due, so idle timers cost nothing. A task never runs
+ * early, and runs at most 10 ms late on an idle machine. Tasks due within that window share a wake-up, so the thread
+ * wakes at most about 100 times a second. Scheduling costs one allocation and one atomic exchange, and canceling costs
+ * two exchanges; neither takes a lock. One instance per process is enough. An exception from a task is logged and does
+ * not affect other tasks.
  */
 public final class SleepingTimers implements OwnedTimers {
 
@@ -23,7 +24,7 @@ public final class SleepingTimers implements OwnedTimers {
         return loop.add(Math.max(0, nanos(delay)), task);
     }
 
-    /** A delay beyond 292 years is never. */
+    /** A delay beyond 292 years never expires. */
     private static long nanos(Duration delay) {
         try {
             return delay.toNanos();

@@ -1,13 +1,13 @@
 package dev.praetor.base.time;
 
 /**
- * The time that a program, or a part of it, lives by.
+ * A clock and its timers.
  *
- * @param timers follow the clock; closed by whoever was given them
+ * @param timers follow the clock; the receiver of this record closes them
  */
 public record Time(Clock clock, OwnedTimers timers) {
 
-    /** That of the machine, with a thread that sleeps until the next task is due. */
+    /** Returns the system clock with a new timer thread. */
     public static Time ofMachine() {
         return new Time(Clock.SYSTEM, new SleepingTimers("timers"));
     }

@@ -5,8 +5,8 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task of a {@link TimerLoop}. Its action is taken out once: by the loop to run it, or by a cancellation. After that the task refers to nothing. Any thread;
- * {@link #next} is written by the thread that adds the task and afterwards used by the loop alone.
+ * A task of a {@link TimerLoop}. Its action is taken exactly once, by the loop or by cancellation, after which the task
+ * retains nothing. Thread-safe; {@link #next} is written by the scheduling thread and then used only by the loop.
  */
 final class WaitingTask implements Timers.Timeout {
 
@@ -23,7 +23,7 @@ final class WaitingTask implements Timers.Timeout {
     /** When to run, in nanoseconds on the loop's clock. */
     final long dueNanos;
 
-    /** The task that was added before it, until the loop has sorted it in. */
+    /** The previously added task, until the loop moves this one into its heap. */
     @Nullable
     WaitingTask next;
 
@@ -36,13 +36,13 @@ final class WaitingTask implements Timers.Timeout {
         this.action = action;
     }
 
-    /** What is to be run, for who calls first; {@code null} ever after. */
+    /** Returns the action to the first caller, and {@code null} afterwards. */
     @Nullable
     Runnable take() {
         return (Runnable) ACTION.getAndSet(this, null);
     }
 
-    /** Whether there is nothing to run any more. */
+    /** Whether the task has been run or canceled. */
     boolean isTaken() {
         return action == null;
     }

@@ -9,18 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The certificates of authorities that are trusted, read from files ({@code ca_file}, {@code ca_path}). */
+/** Loads trusted CA certificates from files ({@code ca_file}, {@code ca_path}). */
 public final class Authorities {
 
     private Authorities() {}
 
     /**
-     * Reads them from a PEM file or, when there is none, from all files below a directory.
+     * Loads certificates from a PEM file or, if none is given, from all files under a directory.
      *
      * @param file may be empty
      * @param directory may be empty
-     * @return none when both are empty
-     * @throws TlsException in Consul's words
+     * @return an empty list if both are empty
+     * @throws TlsException with Consul's message
      */
     public static List<X509Certificate> load(String file, String directory) throws TlsException {
         if (!file.isEmpty()) {
@@ -30,9 +30,9 @@ public final class Authorities {
     }
 
     /**
-     * All certificates of a PEM file, none when there is none in it.
+     * Returns all certificates in a PEM file, possibly none.
      *
-     * @throws TlsException when it cannot be read, with the reason in Go's words
+     * @throws TlsException with Go's message if the file cannot be read
      */
     public static List<X509Certificate> in(String file) throws TlsException {
         return certificates(PemFiles.read(file));
@@ -47,7 +47,7 @@ public final class Authorities {
         }
         List<X509Certificate> found = certificates(content);
         if (found.isEmpty()) {
-            // Nothing of the content, which may be a key.
+            // Do not quote the content, which may be a key.
             throw new TlsException("failed to parse PEM: no certificate in " + file);
         }
         return found;
@@ -81,7 +81,7 @@ public final class Authorities {
                 try {
                     found.add(PemFiles.certificate(block.bytes()));
                 } catch (CertificateException e) {
-                    // As Go does: the others of the file may do.
+                    // Skip it as Go does; the file's other certificates may be valid.
                 }
             }
         }

@@ -35,14 +35,14 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * Signs certificates, by BouncyCastle, since the JDK makes none. Extensions and their order are those of Consul's own authorities. Immutable; any thread. Nothing
- * of BouncyCastle is loaded before something is signed.
+ * A CA that signs certificates with BouncyCastle, because the JDK cannot. Extensions and their order match Consul's
+ * CAs. Immutable. BouncyCastle is not loaded until something is signed.
  */
 public final class Authority {
 
     private static final int SERIAL_BITS = 128;
 
-    /** The latest time that has a form in certificates. */
+    /** The latest time that a certificate can encode. */
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
     private final X500Principal name;
@@ -56,9 +56,9 @@ public final class Authority {
     }
 
     /**
-     * An authority by its certificate and key.
+     * Creates a CA from its certificate and key.
      *
-     * @param key of the certificate: RSA, EC or Ed25519
+     * @param key the certificate's private key: RSA, EC or Ed25519
      */
     public static Authority of(X509Certificate certificate, PrivateKey key) {
         byte[] given = certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId());
@@ -70,17 +70,17 @@ public final class Authority {
         return new Authority(certificate.getSubjectX500Principal(), key, identifier);
     }
 
-    /** One that signs its own certificate first. */
+    /** Creates a CA that has yet to sign its own certificate. */
     public static Authority of(X500Principal name, KeyPair keys) {
         return new Authority(name, keys.getPrivate(), identifier(keys.getPublic()));
     }
 
-    /** The key that it signs with. */
+    /** Returns the signing key. */
     public PrivateKey key() {
         return key;
     }
 
-    /** A new key on the curve P-256. */
+    /** Generates a P-256 key pair. */
     public static KeyPair newKeys() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -97,10 +97,10 @@ public final class Authority {
     }
 
     /**
-     * Makes a certificate.
+     * Signs a certificate.
      *
-     * @param subject the key of whom it is for
-     * @throws TlsException in Go's words, when something of the content has no form in a certificate or the key is of no use
+     * @param subject the subject's public key
+     * @throws TlsException with Go's message if the content cannot be encoded or the key is unusable
      */
     public X509Certificate sign(CertificateContent content, BigInteger serial, PublicKey subject) throws TlsException {
         if (content.end().isAfter(LATEST)) {
@@ -171,7 +171,7 @@ public final class Authority {
         return text;
     }
 
-    /** As Consul names keys: by the SHA-256 sum of their X.509 form. */
+    /** Computes a key ID as Consul does: the SHA-256 hash of the X.509 encoding. */
     private static byte[] identifier(PublicKey key) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
@@ -180,7 +180,7 @@ public final class Authority {
         }
     }
 
-    /** As Go chooses: the hash that fits the curve. */
+    /** Selects the signature algorithm as Go does, matching the hash to the curve. */
     private String scheme() throws TlsException {
         return switch (key.getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";

@@ -8,10 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An authority out of two PEM files, with Consul's words for what is wrong with them.
+ * A CA loaded from two PEM files, with Consul's error messages.
  *
- * @param certificate the authority's own
- * @param authority what signs
+ * @param certificate the CA certificate
+ * @param authority the signer
  */
 public record AuthorityFiles(X509Certificate certificate, Authority authority) {
 
@@ -27,7 +27,7 @@ public record AuthorityFiles(X509Certificate certificate, Authority authority) {
         return PemFiles.read(file);
     }
 
-    /** Makes an authority of the contents of both files. */
+    /** Creates a CA from the contents of both files. */
     public static AuthorityFiles of(byte[] certificateFile, byte[] keyFile) throws TlsException {
         PemBlock key = first(keyFile, "");
         if (!List.of("PRIVATE KEY", "EC PRIVATE KEY", "RSA PRIVATE KEY").contains(key.type())) {
@@ -66,7 +66,10 @@ public record AuthorityFiles(X509Certificate certificate, Authority authority) {
         throw new TlsException(MISMATCH);
     }
 
-    /** Why clients that trust this authority would not believe a certificate that it signed; {@code null} when they would. */
+    /**
+     * Returns why clients that trust this CA would reject a certificate that it signed, or {@code null} if they would
+     * accept it.
+     */
     public @Nullable String refusal(X509Certificate signed) {
         X509Certificate[] trusted = {certificate};
         String refusal =

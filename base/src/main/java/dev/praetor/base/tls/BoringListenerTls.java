@@ -20,10 +20,11 @@ import java.util.List;
 import javax.net.ssl.SSLException;
 
 /**
- * TLS by BoringSSL, of a listener that asks no client for a certificate: those with Ed25519 keys, which others take, it would refuse. Thread-safe.
+ * BoringSSL TLS for a listener that does not request client certificates. It would reject Ed25519 client certificates,
+ * which other implementations accept. Thread-safe.
  *
- * <p>Its memory is not the JVM's: each connection holds its context, and the context itself is given back after nobody refers to this object any more, which
- * is some time after a reload has replaced it.
+ * <p>It uses native memory. Each connection retains the context, which is freed once this object is unreachable, some
+ * time after a reload replaces it.
  */
 final class BoringListenerTls implements ListenerTls {
 
@@ -32,7 +33,7 @@ final class BoringListenerTls implements ListenerTls {
     private static final List<String> SUITES_OF_TLS_13 =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
-    /** Those of TLS 1.2 that Go offers by itself. */
+    /** The TLS 1.2 cipher suites that Go offers by default. */
     private static final List<String> SUITES = List.of(
             "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
             "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
@@ -45,7 +46,7 @@ final class BoringListenerTls implements ListenerTls {
             "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA",
             "TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA");
 
-    /** Of TLS 1.2, to be resumed; those of TLS 1.3 are kept by the clients. */
+    /** The TLS 1.2 session cache size. In TLS 1.3, clients store the sessions. */
     private static final int SESSIONS = 1000;
 
     private final SslContext context;
@@ -55,12 +56,12 @@ final class BoringListenerTls implements ListenerTls {
         CLEANER.register(this, () -> ReferenceCountUtil.release(context));
     }
 
-    /** Whether BoringSSL can show an identity: it signs with RSA and EC keys only. */
+    /** Whether BoringSSL supports an identity. It signs only with RSA and EC keys. */
     static boolean shows(Identity identity) {
         return List.of("RSA", "EC").contains(identity.key().getAlgorithm());
     }
 
-    /** Makes it; what the parameters mean says {@link ServerTls#of}. */
+    /** See {@link ServerTls#of} for the parameters. */
     static BoringListenerTls of(Identity identity, List<String> protocols, List<String> suites, String protocol)
             throws TlsException {
         List<String> offered = new ArrayList<>(SUITES_OF_TLS_13);

@@ -6,17 +6,16 @@ import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * What a certificate says that is yet to be signed (RFC 5280). Made by a {@link CertificateContentBuilder}.
+ * The content of an unsigned certificate (RFC 5280), built by {@link CertificateContentBuilder}.
  *
- * @param subject whose it is
- * @param begin to the second
- * @param end to the second
- * @param authority whether it may sign others
- * @param dnsNames names of servers, in their order
- * @param addresses IP addresses of servers
- * @param uris other names, such as SPIFFE's
- * @param permittedDomains the only domains that an authority signs for; empty for all
- * @param usages what it is for, in their order; empty for everything
+ * @param begin the start of validity, to the second
+ * @param end the end of validity, to the second
+ * @param authority whether it is a CA certificate
+ * @param dnsNames the DNS names, in order
+ * @param addresses the IP addresses
+ * @param uris the URI names, such as SPIFFE IDs
+ * @param permittedDomains the only domains that a CA may sign for; empty for all
+ * @param usages the extended key usages, in order; empty for any
  */
 public record CertificateContent(
         X500Principal subject,

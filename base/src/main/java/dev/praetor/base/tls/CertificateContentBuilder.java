@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
-/** Makes {@link CertificateContent}. Used by one thread. */
+/** Builds {@link CertificateContent}. Not thread-safe. */
 public final class CertificateContentBuilder {
 
     private final X500Principal subject;
@@ -20,20 +20,20 @@ public final class CertificateContentBuilder {
     private final List<CertificateUsage> usages = new ArrayList<>();
     private boolean authority;
 
-    /** A certificate of somebody for some time, for nothing else yet. */
+    /** Starts with only a subject and a validity period. */
     public CertificateContentBuilder(X500Principal subject, Instant begin, Instant end) {
         this.subject = subject;
         this.begin = begin;
         this.end = end;
     }
 
-    /** Lets it sign others. */
+    /** Makes it a CA certificate. */
     public CertificateContentBuilder authority() {
         authority = true;
         return this;
     }
 
-    /** Adds names of servers; IP addresses are told from others. */
+    /** Adds DNS names and IP addresses. */
     public CertificateContentBuilder hosts(String... hosts) {
         for (String host : hosts) {
             InetAddress address = GoAddress.parse(host);

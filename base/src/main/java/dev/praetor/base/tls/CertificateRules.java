@@ -15,38 +15,39 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Go asks of a server's own certificate before it looks for its authority, with Go's words: that it is valid now and, after that, names the server
- * (RFC 6125, alternative names only). Everything of Praetor that calls a server over TLS goes by these rules. Pure.
+ * The checks that Go applies to a server's leaf certificate before building a chain, with Go's messages: it must be
+ * valid now and must name the server (RFC 6125, subject alternative names only). All of Praetor's TLS clients use these
+ * rules. Pure.
  */
 public final class CertificateRules {
 
-    /** Kinds of names in a certificate, RFC 5280 section 4.2.1.6. */
+    /** Subject alternative name types (RFC 5280 section 4.2.1.6). */
     private static final int DNS_NAME = 2;
 
     private static final int IP_ADDRESS = 7;
 
-    /** From how many names on only their number is told. */
+    /** With this many names or more, errors give only the count. */
     private static final int MANY = 100;
 
     private CertificateRules() {}
 
     /**
-     * Why a certificate will not do for a server.
+     * Checks a server certificate.
      *
-     * @param host a name or an IP address, with or without brackets
-     * @return {@code null} when it does; otherwise the reason as it stands behind {@code x509: }
+     * @param host a name or IP address, with or without brackets
+     * @return {@code null} if it is valid, otherwise the message that follows {@code x509: }
      */
     public static @Nullable String refusal(X509Certificate certificate, String host, Instant now) {
         String outOfTime = outOfTime(certificate, now);
         return outOfTime != null ? outOfTime : mismatch(certificate, unbracketed(host));
     }
 
-    /** Whether a host is an IP address, with or without brackets, and no name. */
+    /** Whether a host is an IP address, with or without brackets. */
     public static boolean isAddress(String host) {
         return GoAddress.parse(unbracketed(host)) != null;
     }
 
-    /** Why a certificate of whomever is not valid at a time; {@code null} when it is. */
+    /** Returns an error if the certificate is expired or not yet valid, otherwise {@code null}. */
     static @Nullable String outOfTime(X509Certificate certificate, Instant now) {
         Instant end = certificate.getNotAfter().toInstant();
         if (now.isAfter(end)) {
@@ -63,7 +64,7 @@ public final class CertificateRules {
         return "certificate has expired or is not yet valid: current time " + local + " is " + relation + " " + bound;
     }
 
-    /** The names of servers in a certificate. */
+    /** Returns the certificate's DNS names. */
     static List<String> hostNames(X509Certificate certificate) {
         return names(certificate, DNS_NAME);
     }
@@ -96,7 +97,7 @@ public final class CertificateRules {
         return "certificate is valid for " + String.join(", ", valid) + ", not " + wanted;
     }
 
-    /** A star stands for the whole first label, and for no other. */
+    /** A wildcard matches only the whole first label. */
     private static boolean matches(String pattern, String host) {
         String wanted = host.toLowerCase(Locale.ROOT);
         String name = wanted.endsWith(".") ? wanted.substring(0, wanted.length() - 1) : wanted;
@@ -139,7 +140,7 @@ public final class CertificateRules {
                 }
             }
         } catch (CertificateParsingException broken) {
-            // A certificate whose names cannot be read is valid for nobody.
+            // A certificate with unparsable names matches no host.
         }
         return names;
     }

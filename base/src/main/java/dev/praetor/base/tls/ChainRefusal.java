@@ -13,20 +13,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for an authority behind a chain of certificates as Go does. It goes all ways from the first certificate to those that are trusted: every certificate
- * that bears the issuer's name is a candidate, the trusted ones first. The JDK is asked as well, which takes fewer ways and looks at more, such as revoked keys and
- * weak algorithms, but not at what a trusted certificate says of itself: its time, the names and the uses that it is for. Used once, by one thread.
+ * Verifies a certificate chain as Go does, trying every path from the leaf to a trusted CA. Each certificate with the
+ * issuer's name is a candidate, trusted ones first. The JDK verifies the chain too. It tries fewer paths and checks
+ * more, such as revoked keys and weak algorithms, but ignores a trusted certificate's own validity period, name
+ * constraints and usages. Single use; not thread-safe.
  */
 final class ChainRefusal {
 
     private static final String UNKNOWN = "certificate signed by unknown authority";
 
-    /** How many signatures are checked before a chain is refused, however many ways its certificates make. */
+    /** The most signatures to check before rejecting a chain, however many paths it has. */
     private static final int MAX_SIGNATURES = 100;
 
     private static final String ANY_USAGE = "2.5.29.37.0";
 
-    /** How Go calls public keys. */
+    /** Go's names for public key types. */
     private static final Map<String, String> KEY_TYPES = Map.of(
             "RSA",
             "*rsa.PublicKey",
@@ -51,12 +52,12 @@ final class ChainRefusal {
     }
 
     /**
-     * What Go would say.
+     * Returns Go's error for a chain.
      *
-     * @param chain as the other side showed it, its own certificate first
-     * @param trusted whose certificates are believed
-     * @param usage what the certificates must be for
-     * @return {@code null} when Go would have found nothing
+     * @param chain the peer's chain, leaf first
+     * @param trusted the trusted CAs
+     * @param usage the required key usage
+     * @return {@code null} if Go would accept the chain
      */
     static @Nullable String of(
             X509Certificate[] chain, X509Certificate[] trusted, CertificateUsage usage, Instant now) {
@@ -72,7 +73,7 @@ final class ChainRefusal {
         return trusted.contains(own) ? usageRefusal(List.of(own)) : from(new ArrayList<>(List.of(own)));
     }
 
-    /** Why there is no way on from the last certificate of a path; {@code null} when there is one. */
+    /** Returns why a path cannot be extended to a trusted CA, or {@code null} if it can. */
     private @Nullable String from(List<X509Certificate> path) {
         X509Certificate certificate = path.getLast();
         String refusal = null;
@@ -121,7 +122,7 @@ final class ChainRefusal {
                 + " while trying to verify candidate authority certificate " + GoQuote.quote(shown) + ")";
     }
 
-    /** Why a candidate did not sign a certificate; {@code null} when it did. */
+    /** Returns why a candidate is not the certificate's signer, or {@code null} if it is. */
     private static @Nullable String forged(X509Certificate certificate, X509Certificate candidate) {
         boolean[] use = candidate.getKeyUsage();
         if (candidate.getBasicConstraints() < 0 || use != null && !use[5]) {
@@ -148,7 +149,7 @@ final class ChainRefusal {
         return signed.equals("RSA") ? "crypto/rsa: verification error" : "x509: " + signed + " verification failure";
     }
 
-    /** Why a certificate that signed the last one of a path may not be its authority; {@code null} when it may. */
+    /** Returns why the signer of a path's last certificate is not a valid CA for it, or {@code null} if it is. */
     private @Nullable String invalid(X509Certificate authority, List<X509Certificate> path) {
         String outOfTime = CertificateRules.outOfTime(authority, now);
         if (outOfTime != null) {

@@ -10,8 +10,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a listener judges the certificates of its clients ({@code verify_incoming}): an authority that is trusted has to stand behind them; nobody asks for
- * names. What it refuses it refuses with a {@link CertificateRefusedException} in Go's words. Immutable; any thread.
+ * Verifies client certificates ({@code verify_incoming}). They must chain to a trusted CA; names are not checked.
+ * Failures throw {@link CertificateRefusedException} with Go's message. Immutable.
  */
 public final class ClientTrust extends X509ExtendedTrustManager {
 
@@ -24,18 +24,18 @@ public final class ClientTrust extends X509ExtendedTrustManager {
     }
 
     /**
-     * Trust in clients.
+     * Creates a trust manager for client certificates.
      *
-     * @param trusted whose certificates are believed; empty for nobody's
+     * @param trusted the trusted CAs; empty to trust none
      */
     public static ClientTrust of(List<X509Certificate> trusted) throws TlsException {
         return new ClientTrust(new TrustedAuthorities(trusted, CertificateUsage.CLIENT, TrustedAuthorities.REFUSED));
     }
 
     /**
-     * Why a client that showed this chain may not speak for a host.
+     * Checks that a client's chain is valid for a host.
      *
-     * @return {@code null} when it may
+     * @return the error, or {@code null} if it is valid
      */
     public @Nullable String refusal(X509Certificate[] chain, String host) {
         String refusal = CertificateRules.refusal(chain[0], host, Instant.now());

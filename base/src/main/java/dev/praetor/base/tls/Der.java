@@ -3,7 +3,7 @@ package dev.praetor.base.tls;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 
-/** The few rules of DER (X.690) that it takes to put an older form of a private key into PKCS #8. Pure. */
+/** The subset of DER (X.690) needed to convert older private key formats to PKCS #8. Pure. */
 final class Der {
 
     private static final int INTEGER = 0x02;
@@ -23,9 +23,9 @@ final class Der {
     }
 
     /**
-     * The algorithm identifier in an encoded public key (X.509 SubjectPublicKeyInfo).
+     * Extracts the algorithm identifier from an X.509 SubjectPublicKeyInfo.
      *
-     * @throws IllegalArgumentException when it is none
+     * @throws IllegalArgumentException if the key is malformed
      */
     static byte[] algorithm(byte[] publicKey) {
         int outer = contentOffset(publicKey, 0);

@@ -11,17 +11,17 @@ import org.bouncycastle.asn1.x509.NameConstraints;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For which names of servers an authority may sign (RFC 5280 section 4.2.1.10). Pure.
+ * A CA's DNS name constraints (RFC 5280 section 4.2.1.10). Pure.
  *
- * @param permitted domains of which every name must be in one; empty for all
- * @param excluded domains in which no name may be
+ * @param permitted every name must be in one of these domains; empty permits all
+ * @param excluded no name may be in these domains
  */
 record DnsConstraints(List<String> permitted, List<String> excluded) {
 
-    /** Its object identifier. By itself, since BouncyCastle is loaded only for authorities that have the extension. */
+    /** The extension's OID, spelled out so that BouncyCastle is loaded only for CAs that have the extension. */
     private static final String EXTENSION = "2.5.29.30";
 
-    /** Those of an authority's certificate. */
+    /** Reads the constraints of a CA certificate. */
     static DnsConstraints of(X509Certificate authority) {
         byte[] encoded = authority.getExtensionValue(EXTENSION);
         if (encoded == null) {
@@ -45,7 +45,7 @@ record DnsConstraints(List<String> permitted, List<String> excluded) {
         return domains;
     }
 
-    /** Which of the names is not allowed and why, in Go's words; {@code null} when all are. */
+    /** Returns Go's error for a name that is not allowed, or {@code null} if all are. */
     @Nullable
     String refusal(List<String> names) {
         for (String name : names) {

@@ -8,13 +8,13 @@ import java.time.Instant;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
-/** An authority that is made for the moment, valid for a day from an hour ago on: for tests. Immutable; any thread. */
+/** A throwaway CA for tests, valid from an hour ago until a day from now. Immutable. */
 public final class FreshAuthority {
 
     private final Authority authority;
     private final X509Certificate certificate;
 
-    /** Makes one with a key of its own, whatever others of the same name there are. */
+    /** Creates a CA with a new key, distinct from other CAs of the same name. */
     public FreshAuthority(String name) {
         KeyPair keys = Authority.newKeys();
         CertificateContent content = content(name).authority().build();
@@ -22,29 +22,29 @@ public final class FreshAuthority {
         certificate = sign(content, keys.getPublic());
     }
 
-    /** What a certificate of somebody's says at first, for the same time as the authority's. */
+    /** Starts a certificate with the same validity period as the CA's. */
     public static CertificateContentBuilder content(String name) {
         return content(name, Duration.ofHours(-1), Duration.ofDays(1));
     }
 
-    /** The same for another time, from now on. */
+    /** Starts a certificate whose validity period is given relative to now. */
     public static CertificateContentBuilder content(String name, Duration begin, Duration end) {
         Instant now = Instant.now();
         return new CertificateContentBuilder(new X500Principal("CN=" + name), now.plus(begin), now.plus(end));
     }
 
-    /** Its own certificate. */
+    /** Returns the CA certificate. */
     public X509Certificate certificate() {
         return certificate;
     }
 
-    /** A new key with its certificate. */
+    /** Issues a certificate for a new key. */
     public Identity issue(String name, String... hosts) {
         KeyPair keys = Authority.newKeys();
         return new Identity(List.of(sign(content(name).hosts(hosts).build(), keys.getPublic())), keys.getPrivate());
     }
 
-    /** A certificate of a key. */
+    /** Signs a certificate for a public key. */
     public X509Certificate sign(CertificateContent content, PublicKey subject) {
         try {
             return authority.sign(content, Authority.newSerial(), subject);

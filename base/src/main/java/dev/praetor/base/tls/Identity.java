@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A certificate chain with the key of its first certificate: what one side of a connection shows of itself. Immutable.
+ * A certificate chain and the private key of its leaf, which one side of a connection presents. Immutable.
  *
- * <p>Keys may be RSA, EC or Ed25519, in PKCS #8, PKCS #1 ({@code RSA PRIVATE KEY}) or SEC 1 ({@code EC PRIVATE KEY}); encrypted ones are refused, as Go
- * does.
+ * <p>Keys may be RSA, EC or Ed25519, in PKCS #8, PKCS #1 ({@code RSA PRIVATE KEY}) or SEC 1 ({@code EC PRIVATE KEY}).
+ * As in Go, encrypted keys are rejected.
  *
- * @param chain own certificate first
+ * @param chain leaf first
  */
 public record Identity(List<X509Certificate> chain, PrivateKey key) {
 
@@ -26,18 +26,18 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
     }
 
     /**
-     * Reads an identity from two PEM files, which may be the same one.
+     * Loads an identity from two PEM files, which may be the same file.
      *
-     * @throws TlsException with Go's text
+     * @throws TlsException with Go's message
      */
     public static Identity load(String certificateFile, String keyFile) throws TlsException {
         return of(PemFiles.read(certificateFile), PemFiles.read(keyFile));
     }
 
     /**
-     * Makes an identity of the contents of two PEM files.
+     * Parses an identity from the contents of two PEM files.
      *
-     * @throws TlsException with Go's text
+     * @throws TlsException with Go's message
      */
     public static Identity of(byte[] certificates, byte[] key) throws TlsException {
         List<X509Certificate> chain = chain(PemBlock.all(certificates));
@@ -115,7 +115,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
         }
     }
 
-    /** A key in PKCS #8 says itself of which kind it is; the kind of the certificate is only where to begin. */
+    /** A PKCS #8 key declares its own algorithm; the certificate's algorithm is only tried first. */
     private static PrivateKey pkcs8(byte[] bytes, String algorithm) throws TlsException {
         List<String> candidates = new ArrayList<>(List.of("RSA", "EC", "EdDSA"));
         candidates.remove(algorithm);
@@ -124,7 +124,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
             try {
                 return decode(candidate, bytes);
             } catch (TlsException other) {
-                // Of another kind: the next one may fit.
+                // Wrong algorithm; try the next.
             }
         }
         throw new TlsException("tls: failed to parse private key");
@@ -138,12 +138,12 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
         }
     }
 
-    /** Ed25519 is called so by its keys in some places and EdDSA in others. */
+    /** Keys report Ed25519 either as Ed25519 or as EdDSA. */
     private static String algorithm(String name) {
         return name.equals("Ed25519") ? "EdDSA" : name;
     }
 
-    /** Whether a private key is that of a public one of the same kind. */
+    /** Whether a private key matches a public key of the same algorithm. */
     static boolean belong(PrivateKey key, PublicKey certified) throws TlsException {
         String scheme = switch (algorithm(key.getAlgorithm())) {
             case "RSA" -> "SHA256withRSA";

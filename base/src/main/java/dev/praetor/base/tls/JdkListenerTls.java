@@ -5,10 +5,10 @@ import io.netty.handler.ssl.SslHandler;
 import javax.net.ssl.SSLEngine;
 
 /**
- * A listener's TLS by the JDK. Immutable; any thread.
+ * The JDK's TLS for a listener. Immutable.
  *
- * @param clientCertificates whether clients must show a certificate
- * @param protocol the application protocol that it agrees on where clients ask for one
+ * @param clientCertificates whether client certificates are required
+ * @param protocol the ALPN protocol to negotiate
  */
 record JdkListenerTls(TlsEngines engines, boolean clientCertificates, String protocol) implements ListenerTls {
 

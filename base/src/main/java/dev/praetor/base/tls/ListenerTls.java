@@ -3,7 +3,7 @@ package dev.praetor.base.tls;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
 
-/** What one TLS library does for a listener with a certificate. Any thread. */
+/** A TLS implementation for a listener that has a certificate. Thread-safe. */
 interface ListenerTls {
 
     /** A new handler for one connection. */

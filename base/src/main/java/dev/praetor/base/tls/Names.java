@@ -16,7 +16,7 @@ final class Names {
         return part(name, "CN");
     }
 
-    /** What a certificate is called in errors: its common name, otherwise its first organisation, otherwise empty. */
+    /** Returns the name used in errors: the common name, else the first organization, else an empty string. */
     static String shown(X500Principal name) {
         String common = common(name);
         return common.isEmpty() ? part(name, "O") : common;

@@ -10,8 +10,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the one identity there is: a server's to everybody who can use its kind of key, a client's to servers that take certificates of one of its issuers.
- * As Go does. Immutable.
+ * A key manager with a single identity. As in Go, a server presents it to any client that supports its key type, and a
+ * client presents it to servers that accept one of its issuers. Immutable.
  */
 final class OwnKey extends X509ExtendedKeyManager {
 
@@ -23,7 +23,9 @@ final class OwnKey extends X509ExtendedKeyManager {
         this.identity = identity;
     }
 
-    /** @param kinds names of key algorithms, perhaps with that of the issuer's behind an underscore */
+    /**
+     * @param kinds key algorithm names, each optionally followed by an underscore and the issuer's algorithm
+     */
     private @Nullable String choose(String @Nullable [] kinds) {
         String own = identity.chain().getFirst().getPublicKey().getAlgorithm();
         if (kinds != null) {

@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * One block of a PEM file (RFC 7468).
  *
- * @param type what stands behind BEGIN
- * @param encrypted whether headers inside the block say so (RFC 1421)
+ * @param type the label after BEGIN
+ * @param encrypted whether the block's headers mark it as encrypted (RFC 1421)
  * @param bytes the decoded content
  */
 record PemBlock(String type, boolean encrypted, byte[] bytes) {
@@ -19,19 +19,19 @@ record PemBlock(String type, boolean encrypted, byte[] bytes) {
     private static final String END = "-----END ";
     private static final String DASHES = "-----";
 
-    /** What {@code cat} makes of two files when the first one has no line end. */
+    /** The result of concatenating two files when the first lacks a final newline. */
     private static final String JOINED = DASHES + BEGIN;
 
     /**
-     * All whole blocks of a file in their order; what stands around them, and blocks that are broken, is passed over. The file may begin with a byte-order
-     * mark, and blocks may follow each other on one line.
+     * Returns all complete blocks in order, skipping malformed blocks and surrounding text. Allows a byte order mark,
+     * and a block that starts on the line where another ends.
      */
     static List<PemBlock> all(byte[] file) {
         List<PemBlock> blocks = new ArrayList<>();
         String type = "";
         boolean encrypted = false;
         StringBuilder content = new StringBuilder();
-        // What stands around the blocks may be in any encoding.
+        // Text around the blocks may be in any encoding.
         String text = new String(SavedText.withoutMark(file), StandardCharsets.ISO_8859_1);
         for (String untrimmed :
                 text.replace(JOINED, DASHES + "\n" + BEGIN).lines().toList()) {
@@ -56,7 +56,7 @@ record PemBlock(String type, boolean encrypted, byte[] bytes) {
         try {
             blocks.add(new PemBlock(type, encrypted, Base64.getDecoder().decode(content)));
         } catch (IllegalArgumentException broken) {
-            // As Go does: a block that is no base 64 is none.
+            // Like Go, skip a block that is not valid Base64.
         }
     }
 

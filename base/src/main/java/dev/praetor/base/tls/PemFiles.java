@@ -11,7 +11,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 
-/** Reads files, with the errors that Go would name, and certificates. Stateless. */
+/** Reads files and certificates, with Go's error messages. Stateless. */
 final class PemFiles {
 
     private PemFiles() {}
@@ -28,7 +28,7 @@ final class PemFiles {
         }
     }
 
-    /** What the operating system said, in Go's words. */
+    /** Returns the operating system error as Go prints it. */
     static String reason(IOException e) {
         return switch (e) {
             case NoSuchFileException missing -> "no such file or directory";

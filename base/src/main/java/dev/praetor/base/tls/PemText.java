@@ -10,17 +10,18 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.util.io.pem.PemObject;
 
-/** Certificates and keys as the text of PEM files (RFC 7468). Pure. */
+/** Encodes certificates and keys as PEM (RFC 7468). Pure. */
 public final class PemText {
 
     private PemText() {}
 
-    /** A certificate. */
     public static String of(X509Certificate certificate) {
         return write(certificate);
     }
 
-    /** The private one of an EC pair with all that belongs to it ({@code EC PRIVATE KEY}, RFC 5915): curve and public key, without which Go reads none. */
+    /**
+     * Encodes an EC private key ({@code EC PRIVATE KEY}, RFC 5915) with its curve and public key, which Go requires.
+     */
     public static String ofPrivate(KeyPair keys) {
         if (!(keys.getPrivate() instanceof ECPrivateKey key)) {
             throw new IllegalArgumentException("no EC key: " + keys.getPrivate().getAlgorithm());
@@ -39,7 +40,7 @@ public final class PemText {
         }
     }
 
-    /** Whether a text has any block at all. */
+    /** Whether the text contains a PEM block. */
     public static boolean isPem(String text) {
         return !PemBlock.all(text.getBytes(StandardCharsets.UTF_8)).isEmpty();
     }

@@ -4,17 +4,17 @@ import java.util.List;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 
-/** Tells the JDK which server a connection asks for. Stateless. */
+/** Configures SNI and hostname verification in the JDK. Stateless. */
 public final class ServerName {
 
     private ServerName() {}
 
     /**
-     * Sets what is asked for and, where servers are held to their names, that the JDK holds them to these too.
+     * Sets the SNI name and optionally enables the JDK's hostname verification.
      *
-     * @param parameters changed
-     * @param name a name or an address, the same that the connection was made for
-     * @param verify whether the certificate must name it
+     * @param parameters modified in place
+     * @param name the name or address that the connection was created for
+     * @param verify whether the certificate must match the name
      */
     public static void ask(SSLParameters parameters, String name, boolean verify) {
         boolean address = CertificateRules.isAddress(name);
@@ -23,7 +23,7 @@ public final class ServerName {
             parameters.setServerNames(List.of(new SNIHostName(name)));
         }
         if (verify && (address || askable)) {
-            // Other names, such as those with underscores, are beyond the JDK: ServerTrust alone looks for them.
+            // The JDK cannot verify other names, such as those with underscores, so only ServerTrust checks them.
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
     }

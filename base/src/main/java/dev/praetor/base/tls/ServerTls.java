@@ -7,13 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS side of a listener: its certificate, the versions and suites that it speaks, and whom it lets in. Immutable; any thread.
+ * A listener's TLS configuration: its certificate, versions, cipher suites and client verification. Immutable.
  *
- * <p>A listener without a certificate is possible, as in Consul: every handshake with it fails.
+ * <p>As in Consul, a listener may have no certificate, in which case every handshake fails.
  */
 public final class ServerTls {
 
-    /** The application protocols that listeners speak. */
+    /** The ALPN protocols of listeners. */
     public static final String HTTP_1 = "http/1.1";
 
     public static final String HTTP_2 = "h2";
@@ -24,7 +24,7 @@ public final class ServerTls {
         this.listener = listener;
     }
 
-    /** Makes one that speaks HTTP/1.1. */
+    /** Creates a configuration for HTTP/1.1. */
     public static ServerTls of(
             TlsLibrary library,
             @Nullable Identity identity,
@@ -37,17 +37,17 @@ public final class ServerTls {
     }
 
     /**
-     * Makes it.
+     * Creates a configuration.
      *
-     * @param library what speaks it. The JDK does in any case where clients must show certificates, or where the listener's own key is neither RSA nor EC:
-     *     BoringSSL takes no others
-     * @param identity {@code null} for a listener that turns everybody away
-     * @param trusted whose certificates clients may show
-     * @param protocols the JDK's names of versions, lowest first
-     * @param suites names of suites of TLS 1.2, of which those that the JDK lacks are left out; empty for its own choice. Those of TLS 1.3 are always
-     *     there
-     * @param clientCertificates whether clients must show a certificate that is trusted
-     * @param protocol the application protocol that it agrees on where clients ask for one
+     * @param library the preferred implementation. The JDK is always used if client certificates are required or the
+     *     key is neither RSA nor EC, because BoringSSL supports no other keys
+     * @param identity {@code null} to fail every handshake
+     * @param trusted the CAs for client certificates
+     * @param protocols the JDK's version names, lowest first
+     * @param suites the TLS 1.2 cipher suites, ignoring those that the JDK lacks; empty for the defaults. TLS 1.3
+     *     suites are always enabled
+     * @param clientCertificates whether a trusted client certificate is required
+     * @param protocol the ALPN protocol to negotiate
      */
     public static ServerTls of(
             TlsLibrary library,
@@ -72,7 +72,7 @@ public final class ServerTls {
         return new ServerTls(new JdkListenerTls(TlsEngines.resuming(identity, protocols, suites), false, protocol));
     }
 
-    /** A new handler for one connection, which agrees on the application protocol where the client asks; {@code null} without a certificate. */
+    /** Returns a new handler with ALPN for one connection, or {@code null} if there is no certificate. */
     public @Nullable SslHandler handler(ByteBufAllocator allocator) {
         return listener == null ? null : listener.handler(allocator);
     }

@@ -12,11 +12,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client judges a server's certificate, in Go's order and with Go's words: first the {@link CertificateRules}, which ask for its time and its name, then
- * whether an authority that is trusted stands behind it. The name is the peer's of the connection, that is, what the socket or engine was made for. What it refuses
- * it refuses with a {@link CertificateRefusedException}. Immutable; any thread.
+ * Verifies server certificates in Go's order and with Go's messages: first the validity period and name
+ * ({@link CertificateRules}), then the chain to a trusted CA. The expected name is the peer host that the socket or
+ * engine was created for. Failures throw {@link CertificateRefusedException}. Immutable.
  *
- * <p>Whoever checks names should have the JDK check these as well ({@link ServerName}): it is the second lock, as it is for authorities.
+ * <p>Callers that verify names should also enable the JDK's check ({@link ServerName}) as a second line of defense.
  */
 public final class ServerTrust extends X509ExtendedTrustManager {
 
@@ -31,16 +31,16 @@ public final class ServerTrust extends X509ExtendedTrustManager {
     }
 
     /**
-     * Trust in servers by their names.
+     * Verifies the chain and the host name.
      *
-     * @param trusted whose certificates are believed: {@code null} for those of the JDK, empty for nobody's
+     * @param trusted the trusted CAs; {@code null} for the JDK's, empty to trust none
      */
     public static ServerTrust of(@Nullable List<X509Certificate> trusted) throws TlsException {
         return new ServerTrust(
                 new TrustedAuthorities(trusted, CertificateUsage.SERVER, TrustedAuthorities.REFUSED), true);
     }
 
-    /** Trust in servers whatever their names are: {@code verify_outgoing} without {@code verify_server_hostname}. */
+    /** Verifies the chain but not the host name: {@code verify_outgoing} without {@code verify_server_hostname}. */
     public static ServerTrust ofAnyName(List<X509Certificate> trusted) throws TlsException {
         return new ServerTrust(new TrustedAuthorities(trusted, CertificateUsage.SERVER, "x509: "), false);
     }
@@ -62,7 +62,7 @@ public final class ServerTrust extends X509ExtendedTrustManager {
         throw new CertificateException("without a connection there is no name to look for");
     }
 
-    /** The rules for the server's own certificate. A connection that does not say for whom it was made is for nobody. */
+    /** Checks the leaf certificate. A connection without a peer host matches no name. */
     private void checkOwn(X509Certificate certificate, @Nullable SSLSession session) throws CertificateException {
         Instant now = Instant.now();
         String refusal;

@@ -12,16 +12,16 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the JDK's TLS contexts of identities and authorities. Stateless. */
+/** Creates JDK TLS contexts from identities and CAs. Stateless. */
 public final class TlsContexts {
 
     private TlsContexts() {}
 
     /**
-     * A context for servers or clients.
+     * Creates a server or client context.
      *
-     * @param identity what is shown; {@code null} for nothing
-     * @param trusted whose certificates are believed; {@code null} for those of the JDK
+     * @param identity the identity to present; {@code null} for none
+     * @param trusted the trusted CAs; {@code null} for the JDK's
      */
     public static SSLContext of(@Nullable Identity identity, @Nullable List<X509Certificate> trusted)
             throws TlsException {
@@ -29,9 +29,9 @@ public final class TlsContexts {
     }
 
     /**
-     * A context with a trust manager of the caller's.
+     * Creates a context with a custom trust manager.
      *
-     * @param trust {@code null} for that of the JDK
+     * @param trust {@code null} for the JDK's
      */
     public static SSLContext with(@Nullable Identity identity, @Nullable X509ExtendedTrustManager trust)
             throws TlsException {
@@ -48,9 +48,9 @@ public final class TlsContexts {
     }
 
     /**
-     * What believes certificates of authorities.
+     * Creates a trust manager for the given CAs.
      *
-     * @param trusted {@code null} for those of the JDK
+     * @param trusted {@code null} for the JDK's
      */
     public static X509ExtendedTrustManager trust(@Nullable List<X509Certificate> trusted) throws TlsException {
         try {

@@ -10,10 +10,10 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the JDK's engines for connections that speak the configured versions and suites. Immutable; any thread.
+ * Creates JDK TLS engines with the configured versions and cipher suites. Immutable.
  *
- * <p>Only a whole handshake shows certificates. Where the other side's certificate counts, no connection therefore resumes the session of an earlier one: it
- * would go on letting in a client, or believing a server, whose certificate has expired since.
+ * <p>Only a full handshake presents certificates. Sessions are therefore never resumed when the peer's certificate is
+ * verified, because resumption would keep accepting an expired certificate.
  */
 public final class TlsEngines {
 
@@ -22,7 +22,10 @@ public final class TlsEngines {
     private final String[] protocols;
     private final String[] suites;
 
-    /** Whose sessions may be resumed; {@code null} where each connection has a context, and with it sessions, of its own. */
+    /**
+     * The shared context for session resumption; {@code null} if each connection gets its own context and session
+     * cache.
+     */
     private final @Nullable SSLContext shared;
 
     private TlsEngines(
@@ -41,12 +44,12 @@ public final class TlsEngines {
     }
 
     /**
-     * Engines whose connections each judge the certificate of the other side.
+     * Creates engines that verify the peer's certificate on every connection.
      *
-     * @param identity what is shown; {@code null} for nothing
-     * @param protocols the JDK's names of versions, lowest first
-     * @param suites names of suites of TLS 1.2, of which those that the JDK lacks are left out; empty for its own choice. Those of TLS 1.3 are always
-     *     there
+     * @param identity the identity to present; {@code null} for none
+     * @param protocols the JDK's version names, lowest first
+     * @param suites the TLS 1.2 cipher suites, ignoring those that the JDK lacks; empty for the defaults. TLS 1.3
+     *     suites are always enabled
      */
     public static TlsEngines judging(
             @Nullable Identity identity, X509ExtendedTrustManager trust, List<String> protocols, List<String> suites)
@@ -54,7 +57,7 @@ public final class TlsEngines {
         return new TlsEngines(identity, trust, protocols, suites, false);
     }
 
-    /** Engines of a server that asks nobody for a certificate, so that clients may resume their sessions. */
+    /** Creates server engines that request no client certificate and so allow session resumption. */
     static TlsEngines resuming(Identity identity, List<String> protocols, List<String> suites) throws TlsException {
         return new TlsEngines(identity, new TrustAll(), protocols, suites, true);
     }
@@ -76,7 +79,7 @@ public final class TlsEngines {
         return chosen.toArray(new String[0]);
     }
 
-    /** The engine of a connection that came in; clients need no certificate. */
+    /** Returns an engine for an incoming connection. It does not require a client certificate. */
     public SSLEngine server() {
         SSLEngine engine = context().createSSLEngine();
         engine.setUseClientMode(false);
@@ -84,10 +87,10 @@ public final class TlsEngines {
     }
 
     /**
-     * The engine of a connection to a server.
+     * Returns an engine for an outgoing connection.
      *
-     * @param name what is asked for and, by a {@link ServerTrust} of names, expected; may be a name that is not the host's
-     * @param verify whether the JDK holds the server to the name as well
+     * @param name the SNI name, which a name-checking {@link ServerTrust} also verifies; may differ from the host
+     * @param verify whether the JDK also verifies the name
      */
     public SSLEngine client(String name, int port, boolean verify) {
         SSLEngine engine = limited(context().createSSLEngine(name, port));

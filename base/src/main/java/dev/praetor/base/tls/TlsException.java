@@ -1,6 +1,6 @@
 package dev.praetor.base.tls;
 
-/** A file of certificates or keys that cannot be used; the message is Consul's text and names the file or what is wrong in it. */
+/** A certificate or key file is unusable. The message is Consul's and names the file or the problem in it. */
 public final class TlsException extends Exception {
 
     private static final long serialVersionUID = 1;

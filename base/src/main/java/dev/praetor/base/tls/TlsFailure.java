@@ -7,21 +7,21 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** What went wrong with a connection over TLS, in the words of Go's {@code crypto/tls} where there are some. Pure. */
+/** Translates TLS failures to the messages of Go's {@code crypto/tls} where they exist. Pure. */
 public final class TlsFailure {
 
     private static final String PLAIN = "tls: first record does not look like a TLS handshake";
 
-    /** What a server says of a client without a certificate. */
+    /** The server's error for a client without a certificate. */
     static final String NO_CERTIFICATE = "tls: client didn't provide a certificate";
 
-    /** An alert of the other side as the JDK and as BoringSSL tell it; both use the names of RFC 8446. */
+    /** Matches a peer's alert as the JDK or BoringSSL reports it. Both use the names in RFC 8446. */
     private static final Pattern ALERT = Pattern.compile("Received fatal alert: (\\w+)|(?:SSLV3|TLSV1)_ALERT_(\\w+)");
 
-    /** How every error of BoringSSL begins; its name follows, in capital letters. */
+    /** Matches the prefix of a BoringSSL error and captures its uppercase name. */
     private static final Pattern BORINGSSL = Pattern.compile("error:[0-9a-f]+:SSL routines:OPENSSL_internal:(\\w+)");
 
-    /** What a server finds wrong with the first message of a client: parts of the JDK's and BoringSSL's texts, and Go's text. */
+    /** Maps fragments of JDK and BoringSSL errors about a ClientHello to Go's messages. */
     private static final Map<String, String> OFFERS = Map.of(
             "are not accepted by server preferences", "tls: client offered only unsupported versions",
             "UNSUPPORTED_PROTOCOL", "tls: client offered only unsupported versions",
@@ -29,7 +29,7 @@ public final class TlsFailure {
             "Unable to find key material", "tls: no cipher suite supported by both client and server",
             "NO_SHARED_CIPHER", "tls: no cipher suite supported by both client and server");
 
-    /** Alerts of RFC 8446 section 6 by their names, where Go calls them otherwise. */
+    /** The alerts of RFC 8446 section 6 that Go names differently. */
     private static final Map<String, String> ALERTS = Map.ofEntries(
             Map.entry("bad_record_mac", "bad record MAC"),
             Map.entry("certificate_expired", "expired certificate"),
@@ -45,7 +45,7 @@ public final class TlsFailure {
 
     private TlsFailure() {}
 
-    /** Why a handshake failed or a connection broke, on a connection of any protocol. */
+    /** Describes a failed handshake or connection, for any application protocol. */
     public static String text(SSLException failure) {
         String refusal = refusal(failure);
         if (refusal != null) {
@@ -78,7 +78,7 @@ public final class TlsFailure {
         return text.startsWith("tls: ") ? text : "tls: " + text;
     }
 
-    /** The same on a connection of HTTP, where the other side may have answered in plain text. */
+    /** Describes a failure of an HTTPS connection, where the server may have responded in plain HTTP. */
     public static String ofHttp(SSLException failure) {
         String text = text(failure);
         return text.equals(PLAIN) ? "http: server gave HTTP response to HTTPS client" : text;

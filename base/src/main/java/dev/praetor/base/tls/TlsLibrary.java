@@ -2,16 +2,17 @@ package dev.praetor.base.tls;
 
 import io.netty.handler.ssl.OpenSsl;
 
-/** Which implementation of TLS serves the connections of a listener. Certificates are judged by the same rules under both. */
+/** The TLS implementation of a listener. Both verify certificates by the same rules. */
 public enum TlsLibrary {
-    /** The JDK's, which is everywhere. */
+    /** The JDK's implementation, which is always available. */
     JDK,
-    /** BoringSSL through Netty, for which a handshake costs a fraction of what it costs the JDK. For Linux on x86-64 and ARM64. */
+    /** BoringSSL through Netty, with much cheaper handshakes than the JDK. Available on Linux x86-64 and ARM64. */
     BORINGSSL;
 
     /**
-     * BoringSSL where its library can be loaded, and the JDK elsewhere. The first call loads the library, which takes some hundredths of a second, so it
-     * belongs where TLS is certain to be used. The system property {@code io.netty.handler.ssl.noOpenSsl} leaves the library out.
+     * Returns BoringSSL if its library loads, otherwise the JDK. The first call takes tens of milliseconds to load the
+     * library, so call it only when TLS is needed. The system property {@code io.netty.handler.ssl.noOpenSsl} disables
+     * BoringSSL.
      */
     public static TlsLibrary fastest() {
         return OpenSsl.isAvailable() ? BORINGSSL : JDK;

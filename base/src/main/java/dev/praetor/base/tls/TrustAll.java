@@ -5,7 +5,10 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Believes every certificate: for checks that say {@code tls_skip_verify} and clients with {@code CONSUL_HTTP_SSL_VERIFY=false}. Stateless. */
+/**
+ * Trusts every certificate, for checks with {@code tls_skip_verify} and clients with
+ * {@code CONSUL_HTTP_SSL_VERIFY=false}. Stateless.
+ */
 public final class TrustAll extends X509ExtendedTrustManager {
 
     @Override

@@ -7,31 +7,29 @@ import java.util.List;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Two judges of chains of certificates, Go's rules and the JDK; a chain has to please both. Immutable; any thread. */
+/** Verifies certificate chains with both Go's rules and the JDK. A chain must pass both. Immutable. */
 final class TrustedAuthorities {
 
-    /** What Go says in front when its own client or server refuses. */
+    /** The prefix of Go's certificate verification errors. */
     static final String REFUSED = "tls: failed to verify certificate: x509: ";
 
     private static final X509Certificate[] NOBODY = {};
 
-    /** {@code null} when nobody is trusted. */
+    /** {@code null} if no CA is trusted. */
     private final @Nullable X509ExtendedTrustManager platform;
 
     private final CertificateUsage usage;
     private final String prefix;
 
-    /** What the JDK finds. */
+    /** The JDK's verification step. */
     interface Platform {
         void check(X509ExtendedTrustManager manager) throws CertificateException;
     }
 
     /**
-     * Makes them.
-     *
-     * @param trusted whose certificates are believed: {@code null} for those of the JDK, empty for nobody's
-     * @param usage what certificates must be for
-     * @param prefix what stands in front of refusals
+     * @param trusted the trusted CAs; {@code null} for the JDK's, empty to trust none
+     * @param usage the required key usage
+     * @param prefix the prefix of error messages
      */
     TrustedAuthorities(@Nullable List<X509Certificate> trusted, CertificateUsage usage, String prefix)
             throws TlsException {
@@ -44,7 +42,9 @@ final class TrustedAuthorities {
         return platform == null ? NOBODY : platform.getAcceptedIssuers();
     }
 
-    /** @param check asks the JDK, after Go's rules have found an authority */
+    /**
+     * @param check runs the JDK's verification after Go's rules have passed
+     */
     void judge(X509Certificate[] chain, Platform check) throws CertificateRefusedException {
         String refusal = ChainRefusal.of(chain, issuers(), usage, Instant.now());
         if (refusal != null || platform == null) {
@@ -61,7 +61,7 @@ final class TrustedAuthorities {
         }
     }
 
-    /** The refusal of a certificate, as it stands behind {@code x509: }. */
+    /** Creates the exception for a reason, which is the message that follows {@code x509: }. */
     CertificateRefusedException refused(String reason, @Nullable Throwable cause) {
         return new CertificateRefusedException(prefix + reason, cause);
     }

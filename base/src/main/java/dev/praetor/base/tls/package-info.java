@@ -1,4 +1,4 @@
-/** Certificates and keys from PEM files, and TLS made of them (config.md section 4). */
+/** Loads certificates and keys from PEM files and builds TLS configurations from them (config.md section 4). */
 @NullMarked
 package dev.praetor.base.tls;
 

@@ -17,7 +17,7 @@ import dev.praetor.agent.http.handler.session.SessionEndpoints;
 import dev.praetor.agent.http.handler.status.StatusEndpoints;
 import dev.praetor.agent.http.handler.txn.TransactionEndpoint;
 
-/** All endpoints that servers answer through the router. */
+/** Registers all endpoints that are forwarded to the servers. */
 public final class ServerEndpoints {
     private ServerEndpoints() {}
 

@@ -15,16 +15,16 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** Reads the files of the page that comes with the program. Blocks. */
+/** Reads the files of the bundled web UI. Blocks. */
 final class BuiltInFiles {
 
     private BuiltInFiles() {}
 
     /**
-     * All files of a folder of the class path, by their names below it.
+     * Returns all files in a class path directory, keyed by relative name.
      *
-     * @param folder such as {@code dev/praetor/ui/}; it holds an {@code index.html}, by which it is found
-     * @throws IOException also when there is no such folder
+     * @param folder such as {@code dev/praetor/ui/}; located by its {@code index.html}
+     * @throws IOException if the directory is missing or unreadable
      */
     static Map<String, byte[]> read(String folder) throws IOException {
         URL document = BuiltInFiles.class.getClassLoader().getResource(folder + "index.html");
@@ -51,7 +51,7 @@ final class BuiltInFiles {
         return files;
     }
 
-    /** Classes of the source tree lie in a folder. */
+    /** Reads from a plain directory, as when running from the source tree. */
     private static Map<String, byte[]> ofFolder(URL document) throws IOException {
         Path root;
         try {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The page that comes with the program. It needs nothing from other hosts, and its headers allow nothing else. */
+/** The bundled web UI. It loads nothing from other hosts, and its headers enforce that. */
 final class BuiltInSite implements Site {
 
     private static final List<Header> HEADERS = List.of(
@@ -18,14 +18,16 @@ final class BuiltInSite implements Site {
             NO_SNIFFING,
             new Header("Referrer-Policy", "no-referrer"));
 
-    /** Eight characters of a hash before the extension. An ordinary word there has neither digits nor capitals. */
+    /** Matches an eight-character hash before the extension. Unlike a word, a hash has a digit or capital letter. */
     private static final Pattern HASHED =
             Pattern.compile("assets/.*-(?=[a-z_-]*[A-Z0-9])[A-Za-z0-9_-]{8}\\.[a-z0-9.]+");
 
     private final Map<String, Found> files = new HashMap<>();
     private final Found document;
 
-    /** A page of files as they were built, by their names. */
+    /**
+     * @param built the built files by name
+     */
     BuiltInSite(Map<String, byte[]> built, Document settings) {
         built.forEach(this::add);
         add(DOCUMENT, settings.filled(built.getOrDefault(DOCUMENT, new byte[0])));

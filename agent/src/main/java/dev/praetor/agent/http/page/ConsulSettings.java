@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the document of Consul's own page is told, by Consul's names; no secret is among it. */
+/** The settings passed to the index.html of Consul's web UI, under Consul's names. Contains no secrets. */
 final class ConsulSettings {
 
     private ConsulSettings() {}
 
     /**
-     * The values of its template.
+     * Returns the template values.
      *
-     * @param agent with which the agent started
-     * @param ui in force
+     * @param agent the startup configuration
+     * @param ui the current UI configuration
      */
     static Map<String, Object> of(RuntimeConfig agent, UiConfig ui) {
         Map<String, Object> values = new HashMap<>();

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills in the document of Consul's own page, which is a template of Go, as far as that page needs it: values ({@code {{.Name}}}), parts that show when a
- * value is there ({@code {{if .Name}}}), parts for a text in a list ({@code {{range .Name}}}, with {@code {{.}}} for the text), and all values as JSON
- * ({@code {{jsonEncode .}}}). Other words in double braces stay as they are: another page may mean something by them. Immutable.
+ * Renders the subset of Go templates that the index.html of Consul's web UI uses: values ({@code {{.Name}}}),
+ * conditionals ({@code {{if .Name}}}), lists ({@code {{range .Name}}} with {@code {{.}}}) and all values as JSON
+ * ({@code {{jsonEncode .}}}). Anything else in double braces is left alone, because a custom UI may use it. Immutable.
  */
 final class ConsulTemplate {
 
@@ -21,17 +21,21 @@ final class ConsulTemplate {
             "\\{\\{ *(?:(?:if|range) +\\.(?<condition>\\w+)|(?<end>end)|(?<all>jsonEncode +\\.)|\\.(?<value>\\w*))"
                     + " *}}");
 
-    /** A part of the template, between an action and its end. */
+    /** A block between an action and its {@code end}. */
     private record Part(boolean shown, Object item) {}
 
     private final Map<String, Object> values;
 
-    /** @param values texts, flags, maps, and lists of one text, by their names */
+    /**
+     * @param values strings, booleans, maps and single-string lists, by name
+     */
     ConsulTemplate(Map<String, Object> values) {
         this.values = values;
     }
 
-    /** @param html one character for each of its bytes; the result is of that form too */
+    /**
+     * @param html the template decoded as ISO 8859-1; the result uses the same representation
+     */
     String filled(String html) {
         StringBuilder out = new StringBuilder(html.length());
         Deque<Part> parts = new ArrayDeque<>();

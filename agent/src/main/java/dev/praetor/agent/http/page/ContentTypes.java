@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 
-/** Which type files have: by the end of their names, else by how they begin, as in Consul. Pure. */
+/** Detects a file's content type from its extension or else its first bytes, as Consul does. Pure. */
 final class ContentTypes {
 
     private static final String HTML = "text/html; charset=utf-8";

@@ -5,13 +5,13 @@ import dev.praetor.agent.config.UiConfig;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
-/** Fills in what a page's document, {@code index.html}, is told: its address and its settings. Immutable. */
+/** Inserts the base path and settings into the web UI's {@code index.html}. Immutable. */
 final class Document {
 
     private static final String SETTINGS = "<meta name=\"praetor-settings\" content=\"";
     private static final String BASE = "<base href=\"";
 
-    /** One character for each byte: a document of the user's own need not be UTF-8. */
+    /** Preserves every byte, because a custom index.html need not be UTF-8. */
     private static final Charset BYTES = StandardCharsets.ISO_8859_1;
 
     private final String address;
@@ -19,10 +19,8 @@ final class Document {
     private final ConsulTemplate consul;
 
     /**
-     * The settings of an agent.
-     *
-     * @param agent with which it started
-     * @param ui in force
+     * @param agent the startup configuration
+     * @param ui the current UI configuration
      */
     Document(RuntimeConfig agent, UiConfig ui) {
         address = ui.address();
@@ -30,7 +28,7 @@ final class Document {
         consul = new ConsulTemplate(ConsulSettings.of(agent, ui));
     }
 
-    /** A document with its places filled in: those of our page, or those of Consul's page, of which people have copies. */
+    /** Fills in the placeholders of Praetor's web UI, or those of a copy of Consul's. */
     byte[] filled(byte[] html) {
         String text = new String(html, BYTES);
         String filled = text.contains(SETTINGS)
@@ -39,7 +37,7 @@ final class Document {
         return filled.getBytes(BYTES);
     }
 
-    /** Puts a value in place of the one between a beginning and the next quote. */
+    /** Replaces the text between {@code beginning} and the next quote. */
     private static String withValue(String html, String beginning, String value) {
         int start = html.indexOf(beginning);
         int end = start < 0 ? -1 : html.indexOf('"', start + beginning.length());
@@ -49,7 +47,7 @@ final class Document {
         return html.substring(0, start + beginning.length()) + asBytes(escaped(value)) + html.substring(end);
     }
 
-    /** A text in the form of one character for each byte of its UTF-8. */
+    /** Returns a string with one character per UTF-8 byte of the text. */
     static String asBytes(String text) {
         return new String(text.getBytes(StandardCharsets.UTF_8), BYTES);
     }

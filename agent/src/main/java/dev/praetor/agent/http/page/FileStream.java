@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 
-/** Sends a file while it is read, as fast as the client takes it. */
+/** Streams a file as fast as the client reads. */
 record FileStream(Path file, Executor blocking) implements Streaming {
 
     private static final int PIECE = 64 << 10;

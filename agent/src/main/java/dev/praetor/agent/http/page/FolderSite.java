@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A page of the user's own, {@code ui_config.dir}. A file is read when it is asked for, and kept as long as it stays the same and memory lasts. Symbolic links
- * lead wherever their owner wants, as in Consul. What is kept is guarded by this object's lock.
+ * A custom web UI served from {@code ui_config.dir}. Files are read on demand and cached while they are unchanged and
+ * memory allows. As in Consul, symbolic links are followed anywhere. The cache is guarded by this object's lock.
  */
 final class FolderSite implements Site {
 
-    /** Larger files are read anew for each client. */
+    /** Larger files are read again for each request. */
     private static final long MAX_KEPT_BYTES = 8 << 20;
 
     private static final byte[] BINARY = {0};
@@ -31,7 +31,9 @@ final class FolderSite implements Site {
     private final Document settings;
     private final Map<Path, SoftReference<Kept>> files = new HashMap<>();
 
-    /** @param settings for its document */
+    /**
+     * @param settings the settings for index.html
+     */
     FolderSite(Path folder, Document settings) {
         this.folder = folder;
         this.settings = settings;
@@ -83,7 +85,7 @@ final class FolderSite implements Site {
         return new Found.Whole(kept(file, now), false);
     }
 
-    /** One at a time, so that no file is in memory more than once, however many ask for it. */
+    /** Synchronized so that concurrent requests never load a file more than once. */
     private synchronized PageFile kept(Path file, BasicFileAttributes now) throws IOException {
         SoftReference<Kept> reference = files.get(file);
         Kept last = reference == null ? null : reference.get();

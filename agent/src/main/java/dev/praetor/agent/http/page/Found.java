@@ -2,31 +2,31 @@ package dev.praetor.agent.http.page;
 
 import java.nio.file.Path;
 
-/** What an address of the page shows. */
+/** The result of looking up a web UI path. */
 sealed interface Found {
 
     /**
      * A file in memory.
      *
-     * @param lasting whether the bytes of this address never change, so that browsers need not ask again
+     * @param lasting whether the content at this path never changes, so browsers need not revalidate
      */
     record Whole(PageFile file, boolean lasting) implements Found {}
 
     /**
-     * A file that is read while it is sent.
+     * A file that is streamed from disk.
      *
-     * @param tag the value of the header ETag
+     * @param tag the ETag
      */
     record Large(Path file, String contentType, String tag) implements Found {}
 
     /**
-     * A folder with a document of its own, asked for without a slash at the end, which the links in the document need.
+     * A directory with its own index.html, requested without the trailing slash that its relative links need.
      *
-     * @param name the last part of its address
+     * @param name the last path segment
      */
     record Folder(String name) implements Found {}
 
-    /** Nothing; the text says so. */
+    /** Not found, with an error message. */
     record Nothing(String text) implements Found {}
 
     Found NOTHING = new Nothing("404 page not found");

@@ -4,14 +4,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * An address below that of the page. Immutable.
+ * A path relative to the web UI's root. Immutable.
  *
- * @param name its parts between slashes, none of them empty, {@code .} or {@code ..}, so that it never leads out of a folder; empty for the page itself
- * @param asFolder whether it was written with a slash at the end
+ * @param name the normalized path, with no empty, {@code .} or {@code ..} segments, so it cannot escape a directory;
+ *     empty for the root
+ * @param asFolder whether it had a trailing slash
  */
 record PageAddress(String name, boolean asFolder) {
 
-    /** @param path what a client asked for, decoded */
+    /**
+     * @param path the decoded request path
+     */
     static PageAddress of(String path) {
         Deque<String> parts = new ArrayDeque<>();
         for (String part : path.split("/", -1)) {
@@ -24,7 +27,7 @@ record PageAddress(String name, boolean asFolder) {
         return new PageAddress(String.join("/", parts), path.endsWith("/"));
     }
 
-    /** Whether only a file can be there, and no page that a document shows. */
+    /** Whether the path can only be a static file and not a UI route. */
     boolean isAsset() {
         return (name + "/").startsWith(Site.ASSETS);
     }

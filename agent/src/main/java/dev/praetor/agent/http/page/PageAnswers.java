@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
-/** Makes answers of what a page has: with what browsers need to keep it, compressed, or only the news that it has not changed. Any thread. */
+/** Builds responses for web UI files, with cache headers, compression and conditional requests. Thread-safe. */
 final class PageAnswers {
 
     private static final Header KEEP_FOR_A_YEAR = new Header("Cache-Control", "public, max-age=31536000, immutable");
@@ -30,14 +30,16 @@ final class PageAnswers {
         this.blocking = blocking;
     }
 
-    /** @param own headers of the page */
+    /**
+     * @param own the site's headers
+     */
     Response answer(Request request, Found found, List<Header> own) {
         return switch (found) {
             case Found.Whole(PageFile file, boolean lasting) ->
                 whole(request, file, headers(own, lasting ? KEEP_FOR_A_YEAR : ASK_EACH_TIME, BY_ENCODING));
             case Found.Large large -> large(request, large, headers(own, ASK_EACH_TIME));
             case Found.Folder(String name) -> {
-                // Relative, so that it holds behind a proxy that serves the page elsewhere.
+                // Relative, so that it works behind a proxy that serves the UI at another path.
                 String to = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20") + "/";
                 yield new Response(301, null, headers(own, new Header("Location", to)), Body.EMPTY);
             }
@@ -66,7 +68,7 @@ final class PageAnswers {
         return new Response(200, large.contentType(), headers, Body.EMPTY, new FileStream(large.file(), blocking));
     }
 
-    /** The headers without those that the user sets, which the server adds. */
+    /** Returns the headers except those that the user configured, which the server adds. */
     private List<Header> headers(List<Header> own, Header... further) {
         List<Header> configured = settings.get().responseHeaders();
         List<Header> headers = new ArrayList<>();
@@ -77,7 +79,7 @@ final class PageAnswers {
         return headers;
     }
 
-    /** Whether the client has these bytes already. */
+    /** Whether the client's cached copy is current. */
     private static boolean isKnown(Request request, String tag) {
         String known = request.header("If-None-Match");
         boolean reads = request.method().equals("GET") || request.method().equals("HEAD");

@@ -8,19 +8,18 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of the page, ready to be sent. Immutable; its bytes are shared and never changed.
+ * A web UI file that is ready to send. Immutable; its bytes are shared and must not be modified.
  *
- * @param contentType of the header of that name
- * @param compressed the same for clients that take gzip; {@code null} when that would not be smaller
+ * @param compressed the gzip version; {@code null} if it would not be smaller
  */
 record PageFile(String contentType, Form plain, @Nullable Form compressed) {
 
     private static final int TAG_BYTES = 15;
 
     /**
-     * Bytes with the mark that tells them from all others.
+     * One encoding of the file.
      *
-     * @param tag the value of the header ETag
+     * @param tag the ETag
      */
     record Form(byte[] bytes, String tag) {}
 

@@ -9,16 +9,16 @@ import dev.praetor.model.wire.JsonWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** What the page is told about the agent that serves it: one JSON object, which holds no secret. */
+/** The agent settings passed to the web UI as a JSON object. Contains no secrets. */
 final class PageSettings {
 
     private PageSettings() {}
 
     /**
-     * The object as text.
+     * Returns the JSON text.
      *
-     * @param agent with which the agent started
-     * @param ui in force, which a reload may have changed
+     * @param agent the startup configuration
+     * @param ui the current UI configuration, which a reload may have changed
      */
     static String json(RuntimeConfig agent, UiConfig ui) {
         JsonWriter out = new JsonWriter();
@@ -41,7 +41,7 @@ final class PageSettings {
         return new String(out.toByteArray(), StandardCharsets.UTF_8);
     }
 
-    /** The settings of the provider of metrics; the configuration has checked that they are an object, {@code null} or nothing. */
+    /** Returns the metrics provider options, which were validated to be an object, {@code null} or empty. */
     static Object options(UiConfig ui) {
         String given = ui.metricsProviderOptions();
         Object tree = given.isEmpty() ? null : JsonTree.parse(given.getBytes(StandardCharsets.UTF_8));

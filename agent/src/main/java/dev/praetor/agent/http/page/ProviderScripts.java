@@ -14,16 +14,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The scripts of {@code ui_config.metrics_provider_files}, one behind the other in one file. They are read for each client, as in Consul; thread-safe. */
+/**
+ * Concatenates the scripts in {@code ui_config.metrics_provider_files}. As in Consul, they are read for each request.
+ * Thread-safe.
+ */
 final class ProviderScripts implements Site {
 
-    /** Its address below that of the page. */
+    /** The path relative to the web UI's root. */
     static final String NAME = ASSETS + "compiled-metrics-providers.js";
 
     private static final Logger log = LoggerFactory.getLogger("agent.http");
 
     private final List<String> files;
-    /** The newest, so that it is compressed once only. */
+    /** The latest result, cached so that it is compressed only once. */
     private volatile @Nullable PageFile newest;
 
     ProviderScripts(List<String> files) {

@@ -4,26 +4,26 @@ import dev.praetor.agent.http.Response.Header;
 import java.io.IOException;
 import java.util.List;
 
-/** The files of one page, with the settings of one configuration filled in. Any thread. */
+/** The files of a web UI, rendered for one configuration. Thread-safe. */
 interface Site {
 
     String DOCUMENT = "index.html";
 
-    /** Where the files lie that a document loads. */
+    /** The directory of static assets. */
     String ASSETS = "assets/";
 
-    /** Tells browsers to believe the type of a file. */
+    /** Disables content type sniffing in browsers. */
     Header NO_SNIFFING = new Header("X-Content-Type-Options", "nosniff");
 
-    /** Whether {@link #find} only looks into memory. */
+    /** Whether {@link #find} does no I/O. */
     boolean isInMemory();
 
     /**
-     * What an address shows: a file, or the document for an address that is no file, as the page itself tells its addresses apart. Blocks unless the site is in
-     * memory.
+     * Returns the file at a path, or index.html if there is none, because the UI does its own routing. Blocks unless
+     * the site is in memory.
      */
     Found find(PageAddress address) throws IOException;
 
-    /** Headers that every answer carries, unless the configuration sets them. */
+    /** Returns the headers of every response, unless the configuration overrides them. */
     List<Header> headers();
 }

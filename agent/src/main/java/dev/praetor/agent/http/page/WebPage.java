@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the web page below {@code ui_config.content_path}. Its files are read when they are first asked for, on a thread that may block, and again after a
- * reload that changed {@code ui_config}. Thread-safe.
+ * Serves the web UI under {@code ui_config.content_path}. Its files are loaded on a blocking thread at first use, and
+ * again after a reload changes {@code ui_config}. Thread-safe.
  */
 public final class WebPage {
 
@@ -30,7 +30,7 @@ public final class WebPage {
     private static final String ROBOTS = "robots.txt";
     private static final String NO_ROBOTS = "# http://www.robotstxt.org\nUser-agent: *\nDisallow: /\n";
 
-    /** What was made for a configuration. */
+    /** The sites built for one configuration. */
     private record Made(UiConfig config, Site page, Site scripts) {
 
         Site at(PageAddress address) {
@@ -52,10 +52,10 @@ public final class WebPage {
     }
 
     /**
-     * Registers the page where the configuration turns it on.
+     * Registers the web UI if it is enabled.
      *
-     * @param agent with which the agent started: a reload changes neither where the page is served nor whether it is
-     * @param ui in force
+     * @param agent the startup configuration; a reload cannot enable, disable or move the UI
+     * @param ui supplies the current UI configuration
      */
     public static void register(
             Routes routes, RuntimeConfig agent, Supplier<UiConfig> ui, LiveSettings settings, Executor blocking) {
@@ -68,7 +68,7 @@ public final class WebPage {
         }
     }
 
-    /** Search engines are turned away, unless a page of the user's own has a file that says otherwise. */
+    /** Disallows all crawlers, unless a custom UI has its own robots.txt. */
     private Reply<Response> robots(Request request) {
         return ui.get().directory().isEmpty()
                 ? Reply.of(Response.text(200, NO_ROBOTS))

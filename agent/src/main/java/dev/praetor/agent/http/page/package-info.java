@@ -1,4 +1,4 @@
-/** The web page that the agent serves below {@code ui_config.content_path}: its files, and what its document is told. */
+/** Serves the web UI and its settings under {@code ui_config.content_path}. */
 @NullMarked
 package dev.praetor.agent.http.page;
 

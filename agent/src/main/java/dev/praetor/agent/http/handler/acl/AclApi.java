@@ -21,13 +21,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the endpoints of access control share. All refuse while it is off (http-api.md section 2.1).
+ * Helpers shared by the ACL endpoints, all of which reject requests when ACLs are disabled (http-api.md section 2.1).
  *
- * @param guard of what this agent answers itself
+ * @param guard guards the locally served endpoints
  */
 record AclApi(Api api, CommonParameters common, Guard guard) {
 
-    /** Stands before what is wrong with a body. */
+    /** The prefix of body decoding errors. */
     static final String BODY = "Failed to decode request body: ";
 
     private static final String NAMESPACE = "json: unknown field \"Namespace\"";
@@ -36,7 +36,7 @@ record AclApi(Api api, CommonParameters common, Guard guard) {
         this(api, api.parameters(), guard);
     }
 
-    /** An endpoint that refuses while access control is off. */
+    /** Wraps a handler so that it rejects requests when ACLs are disabled. */
     Handler endpoint(Handler handler) {
         return guard.unlessOff(request -> {
             common.refuseEnterprise(request);
@@ -44,8 +44,8 @@ record AclApi(Api api, CommonParameters common, Guard guard) {
         });
     }
 
-    <Q, R> Reply<R> call(Method<Q, R> method, Q question, Request request) {
-        return api.router().call(method, question, common.caller(request)).map(answer -> answer.value());
+    <Q, R> Reply<R> call(Method<Q, R> method, Q args, Request request) {
+        return api.router().call(method, args, common.caller(request)).map(answer -> answer.value());
     }
 
     WriteRequest writer(Request request) {
@@ -57,9 +57,9 @@ record AclApi(Api api, CommonParameters common, Guard guard) {
     }
 
     /**
-     * The value of a body.
+     * Decodes the request body.
      *
-     * @throws HttpError 400 with the prefix and Go's words
+     * @throws HttpError 400 with {@code prefix} and Go's error message
      */
     static <T> T body(Request request, Codec<T> codec, String prefix) {
         try {
@@ -73,19 +73,19 @@ record AclApi(Api api, CommonParameters common, Guard guard) {
     }
 
     /**
-     * Answers a list.
+     * Returns a list response.
      *
-     * @param headers what the answer says of itself
+     * @param headers the query metadata
      */
     static <T> Response list(@Nullable List<T> objects, Codec<T> codec, QueryMeta headers) {
         return Response.json(JsonLists.encode(objects, codec)).with(Meta.headers(headers));
     }
 
     /**
-     * Answers one object.
+     * Returns a response with one object.
      *
-     * @param kind of object, for the refusal
-     * @throws HttpError 404 when there is none
+     * @param kind the object type, for the error message
+     * @throws HttpError 404 if the object is {@code null}
      */
     static <T> Response one(@Nullable T object, Codec<T> codec, QueryMeta headers, String kind) {
         if (object == null) {
@@ -94,18 +94,18 @@ record AclApi(Api api, CommonParameters common, Guard guard) {
         return json(object, codec).with(Meta.headers(headers));
     }
 
-    /** Writes an object and answers it as it is now. */
-    <Q, T> Reply<Response> write(Method<Q, T> method, Q question, Request request, Codec<T> codec) {
-        return call(method, question, request).map(written -> json(written, codec));
+    /** Writes an object and responds with the stored version. */
+    <Q, T> Reply<Response> write(Method<Q, T> method, Q args, Request request, Codec<T> codec) {
+        return call(method, args, request).map(written -> json(written, codec));
     }
 
     /**
      * Deletes an object.
      *
-     * @param kind of object, for the refusal when there is none
+     * @param kind the object type, for the error message if it does not exist
      */
-    <Q, T> Reply<Response> delete(Method<Q, T> method, Q question, Request request, String kind) {
-        return call(method, question, request)
+    <Q, T> Reply<Response> delete(Method<Q, T> method, Q args, Request request, String kind) {
+        return call(method, args, request)
                 .otherwise(cause -> Reply.failed(
                         String.valueOf(cause.getMessage()).endsWith("does not exist: ACL not found")
                                 ? new HttpError(404, "Cannot find " + kind + " to delete")
@@ -113,10 +113,10 @@ record AclApi(Api api, CommonParameters common, Guard guard) {
                 .map(_ -> Answers.TRUE);
     }
 
-    /** The ID of an object that is replaced: that of the path; a body may repeat it. */
-    static String sameId(String ofPath, String ofBody, String refusal) {
+    /** Returns the ID in the path of an update. An ID in the body must match it. */
+    static String sameId(String ofPath, String ofBody, String message) {
         if (!ofBody.isEmpty() && !ofBody.equals(ofPath)) {
-            throw new HttpError(400, refusal);
+            throw new HttpError(400, message);
         }
         return ofPath;
     }

@@ -32,10 +32,10 @@ import dev.praetor.model.wire.Codecs;
 import dev.praetor.server.route.AclMethods;
 import java.util.List;
 
-/** Registers the endpoints of access control; those that are about no object stand here (http-api.md rows 1 to 4 and 37). */
+/** Registers the ACL endpoints, and implements those not tied to an object type (http-api.md rows 1 to 4 and 37). */
 public final class AclRoutes {
 
-    private static final int MOST_QUESTIONS = 64;
+    private static final int MAX_AUTHORIZATIONS = 64;
 
     private final AclApi acl;
 
@@ -44,9 +44,9 @@ public final class AclRoutes {
     }
 
     /**
-     * Adds the routes of access control.
+     * Registers the ACL routes.
      *
-     * @param guard of what this agent answers itself
+     * @param guard guards the locally served endpoints
      */
     public static void register(Routes routes, Api api, Guard guard) {
         AclApi acl = new AclApi(api, guard);
@@ -77,7 +77,7 @@ public final class AclRoutes {
                         new ACLTokenBootstrapped(token.secretId(), token), ACLTokenBootstrappedCodec.INSTANCE));
     }
 
-    /** A second try is no fault of the server. */
+    /** Reports a repeated bootstrap as 403 instead of a server error. */
     private static <T> Reply<T> denied(Throwable cause) {
         return Reply.failed(
                 String.valueOf(cause.getMessage()).contains("ACL bootstrap no longer allowed")
@@ -111,8 +111,8 @@ public final class AclRoutes {
     private Reply<Response> authorize(Request request) {
         List<ACLAuthorizationRequest> questions =
                 AclApi.body(request, Codecs.list(ACLAuthorizationRequestCodec.INSTANCE), AclApi.BODY);
-        if (questions.size() > MOST_QUESTIONS) {
-            throw new HttpError(400, "Refusing to process more than " + MOST_QUESTIONS + " authorizations at once");
+        if (questions.size() > MAX_AUTHORIZATIONS) {
+            throw new HttpError(400, "Refusing to process more than " + MAX_AUTHORIZATIONS + " authorizations at once");
         }
         RemoteACLAuthorizationRequest call = new RemoteACLAuthorizationRequest(
                 acl.common().datacenter(request), questions, acl.common().options(request));

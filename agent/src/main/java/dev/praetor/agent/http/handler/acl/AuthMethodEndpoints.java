@@ -52,7 +52,9 @@ record AuthMethodEndpoints(AclApi acl) {
                         AclApi.one(answer.authMethod(), ACLAuthMethodCodec.INSTANCE, answer.meta(), "auth method")));
     }
 
-    /** @param name of the path; empty where only the body has one */
+    /**
+     * @param name the name in the path; empty if only the body has one
+     */
     private Reply<Response> set(Request request, String name) {
         ACLAuthMethod body = AclApi.body(request, ACLAuthMethodCodec.INSTANCE, "AuthMethod decoding failed: ");
         String written = name.isEmpty()

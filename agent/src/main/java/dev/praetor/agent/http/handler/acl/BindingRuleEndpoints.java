@@ -51,7 +51,9 @@ record BindingRuleEndpoints(AclApi acl) {
                         AclApi.one(answer.bindingRule(), ACLBindingRuleCodec.INSTANCE, answer.meta(), "binding rule")));
     }
 
-    /** @param id of the rule to replace; empty for a new one */
+    /**
+     * @param id the ID of the rule to update; empty to create one
+     */
     private Reply<Response> set(Request request, String id) {
         ACLBindingRule body = AclApi.body(request, ACLBindingRuleCodec.INSTANCE, "BindingRule decoding failed: ");
         AclApi.sameId(id, body.id(), "BindingRule ID in URL and payload do not match");

@@ -53,7 +53,9 @@ record RoleEndpoints(AclApi acl) {
                 .map(answer -> AclApi.one(answer.role(), ACLRoleCodec.INSTANCE, answer.meta(), "role")));
     }
 
-    /** @param id of the role to replace; empty for a new one */
+    /**
+     * @param id the ID of the role to update; empty to create one
+     */
     private Reply<Response> set(Request request, String id) {
         ACLRole body = AclApi.body(request, ACLRoleCodec.INSTANCE, "Role decoding failed: ");
         AclApi.sameId(id, body.id(), "Role ID in URL and payload do not match");

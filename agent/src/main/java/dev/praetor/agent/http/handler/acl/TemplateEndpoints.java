@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** {@code /v1/acl/templated-policy} and {@code /v1/acl/templated-policies} (http-api.md rows 34 to 36). Every agent knows the templates itself. */
+/**
+ * {@code /v1/acl/templated-policy} and {@code /v1/acl/templated-policies} (http-api.md rows 34 to 36). The templates
+ * are built in, so every agent serves them locally.
+ */
 record TemplateEndpoints(AclApi acl) {
 
     private static final String MISSING = "Missing templated policy Name";
@@ -32,7 +35,7 @@ record TemplateEndpoints(AclApi acl) {
                 .route("/v1/acl/templated-policy/preview/", List.of("POST"), behindGuard(TemplateEndpoints::preview));
     }
 
-    /** Consul looks at the token before all else. */
+    /** Checks the token first, as Consul does. */
     private Handler behindGuard(Answer answer) {
         return acl.endpoint(acl.guard().aclRead(request -> Reply.of(answer.to(request))));
     }

@@ -92,7 +92,9 @@ record TokenEndpoints(AclApi acl) {
         return response.with(Meta.headers(answer.meta()));
     }
 
-    /** @param accessor of the token to replace; empty for a new one */
+    /**
+     * @param accessor the accessor ID of the token to update; empty to create one
+     */
     private Reply<Response> set(Request request, String accessor) {
         ACLToken body = AclApi.body(request, ACLTokenCodec.INSTANCE, DECODING);
         boolean create = accessor.isEmpty();

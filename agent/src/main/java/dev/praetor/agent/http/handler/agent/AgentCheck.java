@@ -7,7 +7,10 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A check as {@code agent/health} shows it: not all that is known, and with a definition that is empty but spelled out (http-api.md 3.5). */
+/**
+ * A check as returned by {@code agent/health}: a subset of its fields, plus a definition with all fields present but
+ * empty (http-api.md 3.5).
+ */
 @GoStruct("api.HealthCheck")
 public record AgentCheck(
         String node,

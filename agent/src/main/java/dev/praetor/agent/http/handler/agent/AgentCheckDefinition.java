@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The definition inside an {@link AgentCheck}: always empty, and always all there. */
+/** The definition in an {@link AgentCheck}. Every field is always present and empty. */
 @GoStruct("api.HealthCheckDefinition")
 public record AgentCheckDefinition(
         @DurationString Duration interval,

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the agent says of itself besides its services and checks. Thread-safe; what it answers may change at run time. */
+/** Describes the agent, apart from its services and checks. Thread-safe; the values may change at run time. */
 public interface AgentDescription {
 
     NodeIdentity node();
@@ -17,10 +17,13 @@ public interface AgentDescription {
 
     boolean server();
 
-    /** The gossip pools that it is in, for handlers behind {@link OnceInPools}. */
+    /** Returns the gossip pools. Only for handlers wrapped in {@link OnceInPools}. */
     Pools pools();
 
-    /** Its coordinate in the network; {@code null} where it is configured to have none. For handlers behind {@link OnceInPools}. */
+    /**
+     * Returns the network coordinate, or {@code null} if coordinates are disabled. Only for handlers wrapped in
+     * {@link OnceInPools}.
+     */
     @Nullable
     Coord coordinate();
 
@@ -28,10 +31,11 @@ public interface AgentDescription {
     Reply<byte[]> debugConfig();
 
     /**
-     * The statistics that the agent does not know itself: sections by name, as {@code consul info} prints them. For handlers behind {@link OnceInPools}.
+     * Returns the statistics by section, as {@code consul info} prints them. Only for handlers wrapped in
+     * {@link OnceInPools}.
      */
     SortedMap<String, SortedMap<String, String>> stats();
 
-    /** The port of gRPC without TLS and with TLS, below 1 where it is off. */
+    /** Returns the plaintext and TLS gRPC ports. A value below 1 means disabled. */
     Map.Entry<Integer, Integer> grpcPorts();
 }

@@ -10,19 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the two endpoints of local health have in common. Pure. */
+/** Helpers shared by the two local health endpoints. Pure. */
 final class AgentHealth {
 
     private AgentHealth() {}
 
-    /** The checks that count for a service: its own, then the node's. */
+    /** Returns the checks that apply to a service: its own, then the node's. */
     static List<LocalCheck> checks(LocalSnapshot snapshot, String serviceId) {
         List<LocalCheck> checks = new ArrayList<>(snapshot.checksOf(serviceId));
         checks.addAll(snapshot.checksOf(""));
         return checks;
     }
 
-    /** The worst of the checks; passing when there are none, maintenance above all. */
+    /** Returns the worst status, or passing if there are no checks. Maintenance outranks all others. */
     static String status(List<LocalCheck> checks) {
         String worst = "passing";
         for (LocalCheck check : checks) {
@@ -64,7 +64,7 @@ final class AgentHealth {
         return accept != null && accept.equals("text/plain");
     }
 
-    /** The answer: one word as text, or JSON. */
+    /** Builds the response, as plain text or JSON. */
     static Response answer(Request request, int status, String reason, byte[] json) {
         boolean text = wantsText(request);
         byte[] body = text ? reason.getBytes(StandardCharsets.UTF_8) : json;
@@ -72,7 +72,7 @@ final class AgentHealth {
         return new Response(status, contentType, List.of(new Response.Header("X-Consul-Reason", reason)), body);
     }
 
-    /** What JSON says of one service; nothing but critical when it is not there. */
+    /** Returns the health of one service. A missing service is critical and has no details. */
     static ServiceHealth of(@Nullable AgentService service, @Nullable List<LocalCheck> checks) {
         if (service == null || checks == null) {
             return new ServiceHealth("critical", null, null);

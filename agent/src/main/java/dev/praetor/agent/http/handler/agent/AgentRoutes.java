@@ -19,7 +19,7 @@ public final class AgentRoutes {
 
     private AgentRoutes() {}
 
-    /** The endpoints of services and checks. */
+    /** Registers the service and check endpoints. */
     public static void registerLocal(Routes routes, LocalApi api) {
         Guard guard = api.guard();
         routes.listing("/v1/agent/services", GET, guard.by(new ServiceList(api)))
@@ -40,10 +40,10 @@ public final class AgentRoutes {
     }
 
     /**
-     * The endpoints about the agent as a whole.
+     * Registers the endpoints for the agent itself.
      *
-     * @param logs where {@code /v1/agent/monitor} hears lines
-     * @param blocking runs what blocks
+     * @param logs the log source of {@code /v1/agent/monitor}
+     * @param blocking runs blocking work
      */
     public static void registerSelf(
             Routes routes,

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A service as the agent's endpoints show it (http-api.md 3.3). */
+/** A service as returned by the agent endpoints (http-api.md 3.3). */
 @GoStruct("api.AgentService")
 public record AgentService(
         @OmitEmpty String kind,

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes what clients see of local services. Pure. */
+/** Converts local services to their API representation. Pure. */
 final class AgentServices {
 
-    /** The kinds of service that show their proxy part. */
+    /** The service kinds whose proxy configuration is returned. */
     private static final Set<String> PROXY_KINDS =
             Set.of("connect-proxy", "mesh-gateway", "terminating-gateway", "ingress-gateway", "api-gateway");
 
@@ -50,7 +50,7 @@ final class AgentServices {
                 .build();
     }
 
-    /** A service as filters see it: with the weights that are shown. */
+    /** Returns the service as filters see it, with default weights filled in. */
     static NodeService selectable(LocalService local) {
         NodeService service = local.service();
         return service.weights() != null
@@ -58,7 +58,7 @@ final class AgentServices {
                 : NodeServiceBuilder.from(service).weights(DEFAULT_WEIGHTS).build();
     }
 
-    /** The same with its content hash, which changes with anything in it. */
+    /** Converts a service and adds its content hash. */
     static AgentService hashed(LocalService local, String datacenter) {
         AgentService service = of(local, datacenter);
         return AgentServiceBuilder.from(service)

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.GoStruct;
 @GoStruct("api.AgentToken")
 public record AgentTokenBody(String token) {
 
-    /** Never shows the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "AgentTokenBody[]";

@@ -7,15 +7,15 @@ import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 
-/** Reads the bodies of this package's endpoints. */
+/** Decodes request bodies for this package's endpoints. */
 final class Bodies {
 
     private Bodies() {}
 
     /**
-     * The value of a body.
+     * Decodes the body.
      *
-     * @throws HttpError 400 with Go's words when it is not that
+     * @throws HttpError 400 with Go's error message if it is malformed
      */
     static <T> T read(Request request, Codec<T> codec, JsonMode mode) {
         try {

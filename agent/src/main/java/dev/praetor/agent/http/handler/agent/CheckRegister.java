@@ -18,7 +18,7 @@ import dev.praetor.model.wire.JsonMode;
 import dev.praetor.server.auth.Rights;
 import java.util.function.Function;
 
-/** {@code PUT /v1/agent/check/register}: answers after the push to the catalog. */
+/** {@code PUT /v1/agent/check/register}: responds after the check is synced to the catalog. */
 public final class CheckRegister implements LocalHandler {
 
     private final LocalApi api;
@@ -55,7 +55,7 @@ public final class CheckRegister implements LocalHandler {
         }
     }
 
-    /** It takes the right to write the new check, and the one whose place it takes. */
+    /** Requires write permission on the new check and on any check that it replaces. */
     private void require(Rights rights, CheckDefinition definition) {
         LocalSnapshot snapshot = api.state().snapshot();
         String service = "";

@@ -7,7 +7,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.server.auth.Rights;
 import java.util.function.Function;
 
-/** {@code PUT /v1/agent/check/pass|warn|fail/<id>}: one for each status. */
+/** {@code PUT /v1/agent/check/pass|warn|fail/<id>}. Each status has its own instance. */
 public final class CheckStatus implements LocalHandler {
 
     private final LocalApi api;

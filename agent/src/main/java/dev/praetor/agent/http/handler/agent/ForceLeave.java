@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code PUT /v1/agent/force-leave/<node>}: makes a failed member a left one; http-api.md row 52. A member that is
- * alive refutes it. A server looks in both pools, a client in the local one.
+ * {@code PUT /v1/agent/force-leave/<node>}: marks a failed member as left; http-api.md row 52. A live member refutes
+ * it. A server searches the LAN and WAN pools, a client only the LAN pool.
  */
 public final class ForceLeave implements Handler {
 
@@ -43,7 +43,7 @@ public final class ForceLeave implements Handler {
             if (found) {
                 return Response.empty();
             }
-            // Consul forgets the name on the way to the wide pool.
+            // Consul omits the name from this message for the WAN pool.
             String text = "agent: No node found with name '" + (wan ? "" : name) + "'";
             LOG.atWarn().addKeyValue("node", name).addKeyValue("error", text).log("{}Failed to remove node", pool);
             throw new HttpError(500, text);

@@ -9,7 +9,10 @@ import dev.praetor.base.time.Timers;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for a change of one local service, or for a time. Frees what it holds when it ends or is cancelled. State is guarded by this object's lock. */
+/**
+ * Waits until a local service changes or a timeout expires. Releases its resources on completion or cancellation. State
+ * is guarded by this object's lock.
+ */
 final class HashWait {
 
     private final LocalApi api;
@@ -22,9 +25,7 @@ final class HashWait {
     private boolean ended;
 
     /**
-     * Prepares to wait.
-     *
-     * @param known the service as the client knows it
+     * @param known the version of the service that the client has
      */
     HashWait(LocalApi api, String id, LocalService known, Duration time) {
         this.api = api;
@@ -35,15 +36,15 @@ final class HashWait {
 
     Reply<Done> begin() {
         synchronized (this) {
-            subscription = api.state().listen(change -> look());
+            subscription = api.state().listen(change -> checkForChange());
             timeout = api.timers().schedule(time, this::end);
         }
-        look();
+        checkForChange();
         return reply;
     }
 
-    @SuppressWarnings("ReferenceEquality") // a service that did not change stays the same object
-    private void look() {
+    @SuppressWarnings("ReferenceEquality") // an unchanged service keeps its identity
+    private void checkForChange() {
         if (api.state().snapshot().service(id) != known) {
             end();
         }

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** {@code GET /v1/agent/health/service/name/<name>}: all local instances, and the worst of them as the status. */
+/** {@code GET /v1/agent/health/service/name/<name>}: all local instances. The worst instance determines the status. */
 public final class HealthByName implements LocalHandler {
 
     private final LocalApi api;

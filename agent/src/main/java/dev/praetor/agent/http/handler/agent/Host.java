@@ -14,9 +14,7 @@ public final class Host implements Handler {
     private final Executor executor;
 
     /**
-     * Looks at the machine.
-     *
-     * @param executor for what blocks
+     * @param executor runs blocking work
      */
     public Host(Executor executor) {
         this.executor = executor;

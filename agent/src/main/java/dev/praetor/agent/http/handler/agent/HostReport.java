@@ -15,14 +15,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Figures of the machine, with the names that Consul gives them (http-api.md row 39), read from {@code /proc} on Linux. What cannot be read is left out
- * and stands among the errors. Blocks; one thread.
+ * Collects host statistics from {@code /proc} on Linux, under Consul's field names (http-api.md row 39). Unreadable
+ * values are omitted and listed under {@code Errors}. Blocking and not thread-safe.
  */
 final class HostReport {
 
     private static final long KIBI = 1024;
 
-    /** Which line of meminfo is shown under which name. */
+    /** Maps {@code /proc/meminfo} keys to field names. */
     private static final Map<String, String> MEMORY = Map.of(
             "MemTotal", "total",
             "MemAvailable", "available",

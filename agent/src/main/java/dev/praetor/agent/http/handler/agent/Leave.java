@@ -8,26 +8,25 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 
-/** {@code PUT /v1/agent/leave}: leaves, answers, then has the agent end. */
+/** {@code PUT /v1/agent/leave}: leaves the cluster, responds, then shuts down the agent. */
 public final class Leave implements Handler {
 
-    /** Leaves the cluster and ends the agent. */
+    /** Leaves the cluster and shuts down the agent. */
     public interface Action {
 
-        /** Begins to leave; the reply comes when it is done. May be called again. */
+        /** Starts leaving. The reply completes once the agent has left. May be called repeatedly. */
         Reply<Done> leave();
 
-        /** Begins to shut the agent down and returns. */
+        /** Starts shutting down the agent without waiting. */
         void left();
     }
 
-    /** Long enough for the answer to get out. */
+    /** Long enough to send the response. */
     private static final Duration DELAY = Duration.ofMillis(100);
 
     private final Timers timers;
     private final Action action;
 
-    /** Leaves by the given action. */
     public Leave(Timers timers, Action action) {
         this.timers = timers;
         this.action = action;

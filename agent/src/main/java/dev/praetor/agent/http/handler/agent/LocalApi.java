@@ -15,7 +15,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import java.util.random.RandomGenerator;
 
-/** What the endpoints of local services and checks need besides the request. */
+/** The dependencies of the local service and check endpoints. */
 public record LocalApi(
         CommonParameters parameters,
         Guard guard,
@@ -33,7 +33,7 @@ public record LocalApi(
         return parameters.token(request);
     }
 
-    /** A service of this agent; refuses with 404 when there is none. */
+    /** Returns a local service, or throws a 404. */
     LocalService service(String id) {
         LocalService service = state.snapshot().service(id);
         if (service == null) {
@@ -42,7 +42,7 @@ public record LocalApi(
         return service;
     }
 
-    /** A check of this agent; refuses with 404 when there is none. */
+    /** Returns a local check, or throws a 404. */
     LocalCheck check(String id) {
         LocalCheck check = state.snapshot().check(id);
         if (check == null) {

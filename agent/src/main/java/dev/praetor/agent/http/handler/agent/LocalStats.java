@@ -15,7 +15,6 @@ public final class LocalStats {
     private final LocalState state;
     private final RunningChecks checks;
 
-    /** Tells what these parts are like whenever it is asked. */
     public LocalStats(LocalState state, RunningChecks checks) {
         this.state = state;
         this.checks = checks;

@@ -10,14 +10,17 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.server.auth.Rights;
 
-/** Which rights it takes to change the services and checks of this agent (http-api.md rows 55 to 63). Each method throws Consul's refusal when one is missing. */
+/**
+ * The permissions required to change local services and checks (http-api.md rows 55 to 63). Each method throws Consul's
+ * permission error if one is missing.
+ */
 final class LocalWrites {
 
     private static final String PROXY = "connect-proxy";
 
     private LocalWrites() {}
 
-    /** To change what belongs to a service. */
+    /** Requires write permission on a service. */
     static void service(Rights rights, String name) {
         rights.require(Resource.SERVICE, Access.WRITE, name);
     }
@@ -40,15 +43,13 @@ final class LocalWrites {
         }
     }
 
-    /** To change a check: on its service, or on the node. */
+    /** Requires write permission on the check's service, or on the node for a node check. */
     static void check(Rights rights, HealthCheck check) {
         check(rights, check.serviceName(), check.node());
     }
 
     /**
-     * The same.
-     *
-     * @param service empty for a check of the node
+     * @param service empty for a node check
      */
     static void check(Rights rights, String service, String node) {
         if (service.isEmpty()) {

@@ -6,7 +6,9 @@ import dev.praetor.agent.http.Request;
 /** The parameters of maintenance mode. */
 record MaintenanceParameters(boolean enable, String reason) {
 
-    /** @throws HttpError 400 in Consul's words */
+    /**
+     * @throws HttpError 400 with Consul's message
+     */
     static MaintenanceParameters of(Request request) {
         String enable = request.parameters().first("enable");
         if (enable == null) {
@@ -15,7 +17,7 @@ record MaintenanceParameters(boolean enable, String reason) {
         return new MaintenanceParameters(bool(enable), request.parameters().text("reason"));
     }
 
-    /** As Go's {@code strconv.ParseBool}. */
+    /** Parses a boolean like Go's {@code strconv.ParseBool}. */
     private static boolean bool(String value) {
         return switch (value) {
             case "1", "t", "T", "true", "TRUE", "True" -> true;

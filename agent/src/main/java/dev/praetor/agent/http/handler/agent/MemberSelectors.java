@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The fields of {@link MemberView} that filter expressions may name. Written by hand, as the Go types are narrower than
- * ours: an address is a list of its bytes there.
+ * The fields of {@link MemberView} available to filter expressions. Not generated, because Go's types differ: integers
+ * are narrower and an address is a list of bytes.
  */
 final class MemberSelectors {
 

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A member of the gossip pool as clients see it (http-api.md 3.11).
+ * A gossip member as returned by the API (http-api.md 3.11).
  *
- * @param status the number of its status, 1 for alive
+ * @param status the numeric status; 1 is alive
  */
 @GoStruct("serf.Member")
 public record MemberView(
@@ -27,7 +27,6 @@ public record MemberView(
         int delegateMax,
         int delegateCur) {
 
-    /** A member at this moment. */
     public static MemberView of(Member member) {
         return of(member, PraetorMark.without(member.tags()));
     }

@@ -8,11 +8,14 @@ import dev.praetor.base.reply.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** {@code GET /v1/agent/metrics}: the last interval as JSON, or all since the start in the form of Prometheus (metrics.md section 1). */
+/**
+ * {@code GET /v1/agent/metrics}: the last interval as JSON, or totals since startup in Prometheus format (metrics.md
+ * section 1).
+ */
 public final class MetricsRead implements Handler {
 
     private static final String OFF = "Prometheus is not enabled since its retention time is not positive";
-    /** Consul's answer is empty here. Readers of metrics pass over the line, people who look learn what to do. */
+    /** Consul returns an empty body here. Scrapers skip this comment, and it tells a human what to do. */
     private static final byte[] REMEDY =
             "# There are no metrics for Prometheus: set telemetry.prometheus_retention_time, for example to \"60s\", and start the agent again.\n"
                     .getBytes(StandardCharsets.UTF_8);

@@ -9,7 +9,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.JsonWriter;
 import java.util.Arrays;
 
-/** {@code GET /v1/agent/metrics/stream}: the metrics of each interval when it is complete, as JSON objects one after the other (http-api.md row 45). */
+/** {@code GET /v1/agent/metrics/stream}: streams one JSON object per completed interval (http-api.md row 45). */
 public final class MetricsStream implements Handler {
 
     private final CommonParameters parameters;

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * {@code GET /v1/agent/monitor}: the log from now on, in the level and form that the client asks for (http-api.md row 43). A line that a slow client has
- * no room for is dropped; the agent's own log tells how many were when the client is gone, as in Consul.
+ * {@code GET /v1/agent/monitor}: streams the log at the requested level and format (http-api.md row 43). Lines are
+ * dropped if the client is too slow. As in Consul, the agent logs the number dropped when the client disconnects.
  */
 public final class Monitor implements Handler {
 

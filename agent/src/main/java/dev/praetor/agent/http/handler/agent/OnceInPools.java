@@ -10,13 +10,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A handler that needs the gossip pools: requests that come while the agent still opens them wait for that.
+ * Delays requests to a handler until the agent has opened its gossip pools.
  *
- * @param pools done once they are there
+ * @param pools completes once the pools are open
  */
 record OnceInPools(Supplier<? extends Reply<?>> pools, Handler handler) implements Handler {
 
-    /** The same for an endpoint that looks at rights. */
+    /** Wraps a {@link LocalHandler} in the same way. */
     static LocalHandler before(Supplier<? extends Reply<?>> pools, LocalHandler handler) {
         return request -> {
             Function<Rights, Reply<Response>> answer = handler.handle(request);

@@ -11,13 +11,14 @@ import java.util.concurrent.Executor;
 /** {@code PUT /v1/agent/reload}. */
 public final class Reload implements Handler {
 
-    /** Reads the configuration again and applies what may change at run time. Blocks. */
+    /** Rereads the configuration and applies the reloadable settings. Blocks. */
     public interface Action {
 
         /**
-         * Reloads.
+         * Reloads the configuration.
          *
-         * @throws RuntimeException with the text for the client when the configuration is wrong; nothing changed then
+         * @throws RuntimeException with a message for the client if the configuration is invalid, in which case nothing
+         *     changes
          */
         void reload();
 
@@ -31,9 +32,7 @@ public final class Reload implements Handler {
     private final Action action;
 
     /**
-     * Reloads by the given action.
-     *
-     * @param executor for what blocks
+     * @param executor runs blocking work
      */
     public Reload(Executor executor, Action action) {
         this.executor = executor;

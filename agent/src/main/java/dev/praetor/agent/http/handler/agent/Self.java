@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** {@code GET /v1/agent/self}: who this agent is, how it is configured and how it fares. */
+/** {@code GET /v1/agent/self}: the agent's identity, configuration and statistics. */
 public final class Self implements Handler {
 
     private static final List<String> ENVOY_VERSIONS = List.of("1.34.1", "1.33.2", "1.32.5", "1.31.8");
@@ -67,7 +67,7 @@ public final class Self implements Handler {
         out.string(value);
     }
 
-    /** What proxies are served with; nothing when gRPC is off. */
+    /** Writes the xDS section, unless gRPC is disabled. */
     private void writeProxies(JsonWriter out) {
         Map.Entry<Integer, Integer> ports = agent.grpcPorts();
         if (ports.getKey() <= 0 && ports.getValue() <= 0) {

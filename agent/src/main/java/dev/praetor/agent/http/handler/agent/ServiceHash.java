@@ -7,15 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * The content hash of a service, which clients wait with (http-api.md 3.3): the one that Consul gives for the same content, so that a client that moves
- * over need not be told of a change. Where the instance has its datacenter and its place is none of its content. Only the proxy part is hashed in a way of our
- * own, by its JSON.
+ * Computes the content hash used for hash-based blocking queries (http-api.md 3.3). It equals Consul's hash of the same
+ * content, so clients see no change when they migrate. The datacenter and locality are not hashed. Only the proxy
+ * configuration is hashed differently, from its JSON.
  */
 final class ServiceHash {
 
     private ServiceHash() {}
 
-    /** In hexadecimal digits, without leading zeros. */
+    /** Returns the hash in hexadecimal, without leading zeros. */
     static String of(AgentService service) {
         Map<String, ServiceAddress> tagged = service.taggedAddresses();
         AgentProxy proxy = service.proxy();

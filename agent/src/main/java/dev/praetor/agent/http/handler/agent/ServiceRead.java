@@ -13,7 +13,9 @@ import dev.praetor.server.auth.Rights;
 import java.time.Duration;
 import java.util.function.Function;
 
-/** {@code GET /v1/agent/service/<id>}: with the hash of what the client knows it waits for a change of the service (semantics.md 1.11). */
+/**
+ * {@code GET /v1/agent/service/<id>}: blocks while the service matches the {@code hash} parameter (semantics.md 1.11).
+ */
 public final class ServiceRead implements LocalHandler {
 
     private final LocalApi api;

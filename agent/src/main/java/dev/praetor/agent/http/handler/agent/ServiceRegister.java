@@ -15,7 +15,7 @@ import dev.praetor.server.auth.Rights;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** {@code PUT /v1/agent/service/register}: answers after the push to the catalog. */
+/** {@code PUT /v1/agent/service/register}: responds after the service is synced to the catalog. */
 public final class ServiceRegister implements LocalHandler {
 
     private final LocalApi api;

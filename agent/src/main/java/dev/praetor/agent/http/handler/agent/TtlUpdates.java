@@ -8,12 +8,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.server.auth.Rights;
 import java.util.function.Function;
 
-/** Tells TTL checks their status, for the endpoints that do. */
+/** Updates the status of TTL checks. */
 final class TtlUpdates {
 
     private TtlUpdates() {}
 
-    /** Refuses with 404 when there is no such check, with 500 when it is not a TTL check. */
+    /** Fails with 404 if the check does not exist, or 500 if it is not a TTL check. */
     static Function<Rights, Reply<Response>> update(LocalApi api, Request request, String status, String output) {
         api.parameters().refuseEnterprise(request);
         String id = request.argumentText();

@@ -7,15 +7,15 @@ import dev.praetor.base.go.GoParseException;
 import dev.praetor.server.route.QueryTimes;
 import java.time.Duration;
 
-/** How long a read that waits for another hash may wait (semantics.md 1.7 and 1.11). Pure. */
+/** Parses the wait time of a hash-based blocking query (semantics.md 1.7 and 1.11). Pure. */
 final class WaitParameters {
 
     private WaitParameters() {}
 
     /**
-     * The time asked for, in its bounds.
+     * Returns the requested wait time, clamped to its limits.
      *
-     * @throws HttpError 400 when a parameter is malformed
+     * @throws HttpError 400 if a parameter is malformed
      */
     static Duration of(Request request, QueryTimes times) {
         Duration asked = parse(request.parameters().text("wait"));
@@ -34,7 +34,7 @@ final class WaitParameters {
         }
     }
 
-    /** An index means nothing here, but a bad one is refused all the same. */
+    /** The index is unused here, but a malformed one is still rejected. */
     private static void checkIndex(String index) {
         try {
             if (!index.isEmpty()) {

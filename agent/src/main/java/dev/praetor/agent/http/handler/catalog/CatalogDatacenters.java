@@ -20,8 +20,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * {@code GET /v1/catalog/datacenters}: the known datacenters, the nearest first; row 70. Index, wait, datacenter and namespace are ignored. A contradiction
- * of consistency parameters is answered together with the list, as Consul does. With {@code cached} the last list is answered while it is young enough.
+ * {@code GET /v1/catalog/datacenters}: the known datacenters, nearest first; row 70. Ignores the index, wait,
+ * datacenter and namespace. As in Consul, an error about conflicting consistency parameters is followed by the list.
+ * With {@code cached}, returns the cached list while it is fresh.
  */
 final class CatalogDatacenters implements Handler {
     private static final Question<DatacentersRequest, List<String>> QUESTION =
@@ -66,7 +67,7 @@ final class CatalogDatacenters implements Handler {
         return Response.text(error.status(), error.getMessage() + new String(list, StandardCharsets.UTF_8));
     }
 
-    /** The list as the client may have it; only bodies of successes are indented for every endpoint. */
+    /** Indents the list if requested. The server does this only for successful responses. */
     private byte[] shown(Request request, byte[] list) {
         boolean pretty = api.settings().alwaysPretty() || request.parameters().has("pretty");
         return pretty ? JsonWriter.indent(list, "    ") : list;

@@ -15,7 +15,10 @@ import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.server.route.Methods;
 
-/** {@code GET /v1/catalog/gateway-services/<gateway>}: the services of a gateway; row 77. There are no gateways yet, so it answers what Consul answers for one it does not know. */
+/**
+ * {@code GET /v1/catalog/gateway-services/<gateway>}: the services of a gateway; row 77. Gateways are not implemented
+ * yet, so this returns Consul's response for an unknown gateway.
+ */
 final class CatalogGatewayServices implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -15,7 +15,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
 
-/** {@code GET /v1/catalog/nodes}: all nodes; row 71. A namespace is ignored, a partition refused. */
+/** {@code GET /v1/catalog/nodes}: all nodes; row 71. Ignores a namespace and rejects a partition. */
 final class CatalogNodes implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -74,7 +74,7 @@ final class CatalogServiceNodes implements Handler {
                 .with(Meta.headers(answer.value().meta(), options));
     }
 
-    /** Without tags and metadata that are null. */
+    /** Replaces null tags and metadata with empty ones. */
     private static ServiceNode shown(ServiceNode node) {
         if (node.serviceTags() != null && node.serviceMeta() != null) {
             return node;

@@ -2,7 +2,7 @@ package dev.praetor.agent.http.handler.catalog;
 
 import dev.praetor.agent.http.HttpError;
 
-/** Names the reason why a body may not speak of namespaces. */
+/** Explains that namespaces need Consul Enterprise when a body has a {@code Namespace} field. */
 final class EnterpriseFields {
     private static final String NAMESPACE = "json: unknown field \"Namespace\"";
 

@@ -1,4 +1,4 @@
-/** Endpoints about the catalog, one class each. */
+/** The catalog endpoints. */
 @NullMarked
 package dev.praetor.agent.http.handler.catalog;
 

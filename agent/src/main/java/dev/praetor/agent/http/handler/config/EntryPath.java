@@ -4,10 +4,10 @@ import dev.praetor.agent.http.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the path of a request names.
+ * The config entry kind and name in a request path.
  *
  * @param kind may be empty
- * @param name all behind the slash after the kind, further slashes too; null when there is no slash
+ * @param name everything after the first slash, including further slashes; null if there is no slash
  */
 record EntryPath(String kind, @Nullable String name) {
 

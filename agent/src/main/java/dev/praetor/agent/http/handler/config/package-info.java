@@ -1,4 +1,4 @@
-/** Endpoints of configuration entries (http-api.md section 2.8). */
+/** The config entry endpoints (http-api.md section 2.8). */
 @NullMarked
 package dev.praetor.agent.http.handler.config;
 

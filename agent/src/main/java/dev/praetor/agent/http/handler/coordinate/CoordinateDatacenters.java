@@ -12,8 +12,8 @@ import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.Nothing;
 
 /**
- * {@code GET /v1/coordinate/datacenters}: where the servers of all datacenters are; row 103. All parameters are
- * ignored.
+ * {@code GET /v1/coordinate/datacenters}: the coordinates of the servers in all datacenters; row 103. Ignores all
+ * parameters.
  */
 final class CoordinateDatacenters implements Handler {
     private final Api api;

@@ -10,7 +10,6 @@ import java.util.List;
 public final class CoordinateEndpoints {
     private CoordinateEndpoints() {}
 
-    /** Registers the endpoints. */
     public static void register(Routes routes, Api api) {
         routes.route("/v1/coordinate/datacenters", List.of("GET"), new CoordinateDatacenters(api));
         routes.route("/v1/coordinate/nodes", List.of("GET"), new CoordinateNodes(api));
@@ -18,7 +17,7 @@ public final class CoordinateEndpoints {
         routes.route("/v1/coordinate/update", List.of("PUT"), new CoordinateUpdate(api));
     }
 
-    /** Registers what answers that this agent is configured to have none ({@code disable_coordinates}). */
+    /** Registers handlers that report that coordinates are disabled ({@code disable_coordinates}). */
     public static void registerDisabled(Routes routes) {
         Handler disabled = request -> {
             throw new HttpError(401, "Coordinate support disabled");

@@ -28,7 +28,7 @@ final class CoordinateNodes implements Handler {
         this.common = api.parameters();
     }
 
-    /** Names what is encoded: the segment, empty for all. */
+    /** The key of a cached encoding. An empty segment means all segments. */
     private record Form(String segment) {}
 
     @Override
@@ -51,7 +51,7 @@ final class CoordinateNodes implements Handler {
                 .with(Meta.headers(answer.value().meta()));
     }
 
-    /** The coordinates in a segment; all of them when none is named. */
+    /** Returns the coordinates in a segment, or all of them if the segment is empty. */
     static List<Coordinate> in(String segment, @Nullable List<Coordinate> coordinates) {
         if (coordinates == null) {
             return List.of();

@@ -17,8 +17,8 @@ import dev.praetor.server.route.Methods;
 import java.util.List;
 
 /**
- * {@code GET /v1/coordinate/node/<name>}: the coordinates of a node, in all segments of the network or one; row 105.
- * The node is shown under the name that it was asked for by. A node without one is answered 404.
+ * {@code GET /v1/coordinate/node/<name>}: a node's coordinates, in one network segment or all; row 105. The response
+ * spells the node name as the request did. Returns 404 if there are no coordinates.
  */
 final class CoordinateOfNode implements Handler {
     private final Api api;

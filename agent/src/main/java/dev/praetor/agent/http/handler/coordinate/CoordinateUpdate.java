@@ -12,7 +12,9 @@ import dev.praetor.model.coordinate.CoordinateUpdateRequestCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.server.route.Methods;
 
-/** {@code PUT /v1/coordinate/update}: tells the coordinate of a node; row 106. It is seen a while later. */
+/**
+ * {@code PUT /v1/coordinate/update}: updates a node's coordinate; row 106. The update becomes visible after a delay.
+ */
 final class CoordinateUpdate implements Handler {
     private final Api api;
     private final CommonParameters common;
@@ -38,7 +40,7 @@ final class CoordinateUpdate implements Handler {
                 .map(answer -> Response.empty());
     }
 
-    /** The parameter counts more than the body. */
+    /** The query parameter takes precedence over the body. */
     private String datacenter(Request request, CoordinateUpdateRequest body) {
         boolean named = !request.parameters().text("dc").isEmpty()
                 || !request.parameters().text("datacenter").isEmpty();

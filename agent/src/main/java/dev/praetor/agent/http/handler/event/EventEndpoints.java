@@ -13,7 +13,7 @@ public final class EventEndpoints {
     /**
      * Registers the endpoints.
      *
-     * @param events those that reached this agent
+     * @param events the events that this agent has received
      */
     public static void register(Routes routes, Api api, UserEvents events, Guard guard) {
         routes.route("/v1/event/fire/", List.of("PUT"), new EventFire(api));

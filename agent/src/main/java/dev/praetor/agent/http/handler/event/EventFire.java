@@ -20,7 +20,7 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.route.Methods;
 import java.util.UUID;
 
-/** {@code PUT /v1/event/fire/<name>}: tells an event to all agents of a datacenter; row 94. */
+/** {@code PUT /v1/event/fire/<name>}: broadcasts an event to all agents in a datacenter; row 94. */
 final class EventFire implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * {@code GET /v1/event/list}: the events that reached this agent, of one name or all; row 95. With an index it waits
- * until the last one has another index, for it is no count: another one may be lower.
+ * {@code GET /v1/event/list}: the events that this agent has received, optionally filtered by name; row 95. A blocking
+ * query waits for the latest event's index to differ, because event indexes are not monotonic.
  */
 final class EventListing implements LocalHandler {
     private final UserEvents events;

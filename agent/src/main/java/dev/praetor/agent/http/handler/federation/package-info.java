@@ -1,4 +1,4 @@
-/** The endpoints about what datacenters know of each other. */
+/** The federation state endpoints. */
 @NullMarked
 package dev.praetor.agent.http.handler.federation;
 

@@ -8,7 +8,7 @@ import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.server.route.Answer;
 
-/** Lists of checks as the API shows them. */
+/** Builds responses that list health checks. */
 final class CheckLists {
 
     private enum Form {

@@ -31,7 +31,11 @@ import dev.praetor.server.route.Methods;
 import java.util.List;
 import java.util.Set;
 
-/** {@code GET /v1/health/service/<name>}, {@code /v1/health/connect/<name>} and {@code /v1/health/ingress/<name>}: the instances of a service, its mesh endpoints or the ingress gateways before it (there are none yet), with nodes and checks; rows 81 to 83. */
+/**
+ * {@code GET /v1/health/service/<name>}, {@code /v1/health/connect/<name>} and {@code /v1/health/ingress/<name>}: a
+ * service's instances, mesh endpoints or ingress gateways (not implemented yet), with their nodes and checks; rows 81
+ * to 83.
+ */
 final class HealthService implements Handler {
     private final Api api;
     private final CommonParameters common;
@@ -46,15 +50,15 @@ final class HealthService implements Handler {
     private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
     private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False");
 
-    /** Which instances are meant. */
+    /** Selects the instances to return. */
     enum Kind {
         SERVICE,
         CONNECT,
         INGRESS
     }
 
-    /** What tells apart cached answers to equal calls. */
-    private record Variety(Kind kind, String service, boolean streaming) {}
+    /** Distinguishes the cache entries of otherwise equal requests. */
+    private record CacheVariant(Kind kind, String service, boolean streaming) {}
 
     private enum Form {
         INSTANCES
@@ -90,16 +94,16 @@ final class HealthService implements Handler {
                 Methods.HEALTH_SERVICE_NODES,
                 with -> ServiceSpecificRequestBuilder.from(call).options(with).build(),
                 nodes -> nodes.meta().index(),
-                new Variety(kind, service, streaming));
+                new CacheVariant(kind, service, streaming));
         return Reads.answer(api, question, options, common.caller(request), answer -> answer(answer, options));
     }
 
-    /** Whether Consul answers from a view that follows changes and says so in the headers (semantics.md 1.12). */
+    /** Whether Consul would use its streaming backend and report that in the headers (semantics.md 1.12). */
     private boolean mayStream(Parameters parameters) {
         return kind != Kind.INGRESS && parameters.text("near").isEmpty() && !parameters.has("merge-central-config");
     }
 
-    /** Where Consul streams, the refusal of a filter has no prefix (http-api.md 1.2). */
+    /** With Consul's streaming backend, filter errors have no prefix (http-api.md 1.2). */
     private static void checkFilter(QueryOptions options) {
         try {
             Filter.compile(options.filter(), CheckServiceNodeSelectors.ALL);
@@ -143,7 +147,7 @@ final class HealthService implements Handler {
                                 : Meta.headers(meta, options));
     }
 
-    /** Without lists that are null. */
+    /** Replaces null lists with empty ones. */
     private static CheckServiceNode shown(CheckServiceNode instance) {
         List<HealthCheck> checks = instance.checks();
         return new CheckServiceNode(

@@ -1,4 +1,4 @@
-/** Endpoints about health, one class each. */
+/** The health endpoints. */
 @NullMarked
 package dev.praetor.agent.http.handler.health;
 

@@ -33,7 +33,7 @@ final class CheckRead implements Handler {
         List<String> types = request.parameters().all("source-type");
         String type = types.isEmpty() ? Intention.CONSUL : types.getFirst();
         Ends ends = Ends.of(request);
-        // Names of sources of other types, which servers refuse, could have slashes.
+        // Other source types may have slashes in their names. The servers reject those types.
         NamedService source =
                 type.equals(Intention.CONSUL) ? ends.source(false) : new NamedService("", "", "", ends.source());
         NamedService destination = ends.target();

@@ -4,15 +4,17 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Request;
 import java.util.List;
 
-/** The two services that a request names in its parameters, as they were written. */
+/** The raw {@code source} and {@code destination} parameters of a request. */
 record Ends(String source, String destination) {
 
-    /** @throws HttpError 500 when one is not there just once */
+    /**
+     * @throws HttpError 500 unless each appears exactly once
+     */
     static Ends of(Request request) {
         return new Ends(only(request, "source"), only(request, "destination"));
     }
 
-    /** The same where an empty name counts as none. */
+    /** Like {@link #of}, but treats an empty name as missing. */
     static Ends named(Request request) {
         Ends ends = of(request);
         if (ends.source.isEmpty() || ends.destination.isEmpty()) {
@@ -21,7 +23,7 @@ record Ends(String source, String destination) {
         return ends;
     }
 
-    /** The source, which may be in another cluster only where that is said. */
+    /** Parses the source, which may name a peer only if {@code mayBeElsewhere} is set. */
     NamedService source(boolean mayBeElsewhere) {
         return NamedService.of("source", source, mayBeElsewhere);
     }

@@ -12,7 +12,10 @@ import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionRequest;
 
-/** {@code PUT /v1/connect/intentions/exact?source=&destination=}: writes the intention between two services; row 131. Names in the body do not count. */
+/**
+ * {@code PUT /v1/connect/intentions/exact?source=&destination=}: writes the intention between two services; row 131.
+ * Names in the body are ignored.
+ */
 final class ExactWrite implements Handler {
 
     private final Api api;

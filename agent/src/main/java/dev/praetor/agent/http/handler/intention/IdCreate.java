@@ -11,7 +11,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionRequest;
 
-/** {@code POST /v1/connect/intentions}: writes an intention that gets an ID, and answers that; row 127. */
+/** {@code POST /v1/connect/intentions}: creates an intention and returns its ID; row 127. */
 final class IdCreate implements Handler {
 
     private final Api api;
@@ -33,7 +33,7 @@ final class IdCreate implements Handler {
                 .map(Response::id);
     }
 
-    /** Unlike elsewhere, a malformed body is answered as a failure of the server. */
+    /** Unlike in other endpoints, a malformed body returns 500. */
     private static IntentionBody body(Request request) {
         try {
             return JsonBody.strict(request, IntentionBodyCodec.INSTANCE, "Failed to decode request body: ");

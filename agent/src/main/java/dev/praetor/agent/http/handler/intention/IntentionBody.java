@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An intention as clients send it. What only servers know of one may stand there and does not count. */
+/** An intention in a request body. Fields that the servers set are accepted and ignored. */
 @GoStruct(
         value = "Intention",
         ownDecoder = true,

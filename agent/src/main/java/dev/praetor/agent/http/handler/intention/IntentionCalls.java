@@ -17,12 +17,12 @@ import dev.praetor.server.route.IntentionMethods;
 import dev.praetor.server.route.RpcException;
 import java.util.List;
 
-/** What the endpoints of intentions share. */
+/** Helpers shared by the intention endpoints. */
 final class IntentionCalls {
 
     private IntentionCalls() {}
 
-    /** Writes or deletes an intention; answers the ID of one that has one. */
+    /** Writes or deletes an intention and returns its ID, if it has one. */
     static Reply<String> apply(
             Api api, CommonParameters common, Request request, String operation, Intention intention) {
         IntentionRequest call = new IntentionRequest(
@@ -32,7 +32,10 @@ final class IntentionCalls {
                 .map(answer -> answer.value());
     }
 
-    /** Answers one intention, without any header about the read; 404 when there is none, 400 when an ID is none. */
+    /**
+     * Responds with one intention, without query metadata headers. Returns 404 if it does not exist, or 400 for a
+     * malformed ID.
+     */
     static Reply<Response> read(Api api, CommonParameters common, Request request, IntentionQueryRequest question) {
         return api.router()
                 .call(IntentionMethods.GET, question, common.caller(request))
@@ -47,7 +50,7 @@ final class IntentionCalls {
                 : Response.json(JsonWriter.encode(intentions.getFirst(), IntentionCodec.INSTANCE));
     }
 
-    /** Calls to servers bring only the text of an error. */
+    /** Derives the status from the message, which is all that an RPC error carries. */
     private static Throwable withStatus(Throwable failure) {
         String text = String.valueOf(failure.getMessage());
         if (!(failure instanceof RpcException)) {

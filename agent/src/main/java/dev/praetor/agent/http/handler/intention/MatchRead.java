@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code GET /v1/connect/intentions/match?by=&name=}: the intentions that are about services, by their names; row 128. */
+/** {@code GET /v1/connect/intentions/match?by=&name=}: the intentions that match each named service; row 128. */
 final class MatchRead implements Handler {
 
     private final Api api;
@@ -38,7 +38,7 @@ final class MatchRead implements Handler {
         this.common = api.parameters();
     }
 
-    /** Names what is encoded: the names as they were written. */
+    /** The key of a cached encoding: the names as the request spelled them. */
     private record Form(List<String> names) {}
 
     @Override

@@ -4,8 +4,8 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.base.go.GoQuote;
 
 /**
- * A service as a parameter names it: {@code name}, {@code namespace/name} or {@code partition/namespace/name}. In place of a partition may stand {@code peer:} with
- * the name of another cluster.
+ * A service named in a parameter as {@code name}, {@code namespace/name} or {@code partition/namespace/name}. The
+ * partition may be replaced by {@code peer:} and a peer name.
  *
  * @param peer empty for this cluster
  */
@@ -14,11 +14,11 @@ record NamedService(String peer, String partition, String namespace, String name
     private static final String PEER = "peer:";
 
     /**
-     * The service that a text names.
+     * Parses a service name.
      *
-     * @param place what the text is called in errors
-     * @param mayBeElsewhere whether it may be in another cluster
-     * @throws HttpError 500 when it names none
+     * @param place the parameter name, for error messages
+     * @param mayBeElsewhere whether a peer is allowed
+     * @throws HttpError 500 if the name is invalid
      */
     static NamedService of(String place, String text, boolean mayBeElsewhere) {
         boolean elsewhere = text.startsWith(PEER);

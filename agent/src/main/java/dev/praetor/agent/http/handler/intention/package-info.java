@@ -1,4 +1,4 @@
-/** Endpoints about intentions, one class each. */
+/** The intention endpoints. */
 @NullMarked
 package dev.praetor.agent.http.handler.intention;
 

@@ -3,11 +3,11 @@ package dev.praetor.agent.http.handler.kv;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Parameters;
 
-/** Parameters that exclude each other. */
+/** Checks mutually exclusive parameters. */
 final class Conflicts {
     private Conflicts() {}
 
-    /** Refuses more than one of some parameters, naming the whole query. */
+    /** Rejects a request with more than one of the given parameters. The error quotes the whole query. */
     static void refuse(Parameters parameters, String... exclusive) {
         int found = 0;
         for (String name : exclusive) {

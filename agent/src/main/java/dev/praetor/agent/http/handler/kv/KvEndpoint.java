@@ -8,7 +8,7 @@ import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
 import java.util.List;
 
-/** {@code /v1/kv/<key>}: hands each method to its handler. */
+/** {@code /v1/kv/<key>}: dispatches by HTTP method. */
 public final class KvEndpoint implements Handler {
     private final KvGet get;
     private final KvPut put;

@@ -104,7 +104,7 @@ final class KvGet implements Handler {
             return miss(meta);
         }
         if (entries.size() == 1 && answer.encodings().equals(Encodings.NONE)) {
-            // Its length is then known to the server, which compresses a large value elsewhere.
+            // Encode now, so that the server knows the length and can compress a large value on a worker.
             return Response.json(JsonLists.encode(entries, DirEntryCodec.INSTANCE))
                     .with(Meta.headers(meta));
         }

@@ -1,4 +1,4 @@
-/** Endpoints about keys and values, one class each. */
+/** The KV store endpoints. */
 @NullMarked
 package dev.praetor.agent.http.handler.kv;
 

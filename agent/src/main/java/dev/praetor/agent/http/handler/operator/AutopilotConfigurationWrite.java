@@ -17,8 +17,10 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.server.route.Methods;
 
-/** {@code PUT /v1/operator/autopilot/configuration}: replaces the settings of autopilot; what the body does not name
- * takes its default (row 120). */
+/**
+ * {@code PUT /v1/operator/autopilot/configuration}: replaces the autopilot configuration; row 120. Omitted fields take
+ * their defaults.
+ */
 final class AutopilotConfigurationWrite implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -11,8 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** The answer of {@code GET /v1/operator/autopilot/health}: how the servers are, with status 429 when not all of them are healthy
- * (row 121). */
+/** The response of {@code GET /v1/operator/autopilot/health}; row 121. The status is 429 if any server is unhealthy. */
 final class AutopilotHealthForm {
 
     private AutopilotHealthForm() {}
@@ -28,7 +27,7 @@ final class AutopilotHealthForm {
         writeServers(reply.servers() == null ? List.of() : reply.servers(), out);
         RaftClustersForm.write(reply.raftClusters(), out);
         out.endObject();
-        // As Consul says the status before it knows that JSON follows.
+        // Consul writes the 429 status before it sets the JSON content type.
         return reply.healthy()
                 ? Response.json(out.toByteArray())
                 : new Response(429, Response.TEXT, List.of(), out.toByteArray());
@@ -65,7 +64,7 @@ final class AutopilotHealthForm {
         out.endObject();
     }
 
-    /** To whole seconds, half ones up. */
+    /** Rounds half up to whole seconds. */
     private static Instant rounded(Instant time) {
         return time.plus(Duration.ofMillis(500)).truncatedTo(ChronoUnit.SECONDS);
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The answer of {@code GET /v1/operator/autopilot/state}: all that autopilot knows of the servers; row 122. */
+/** The response of {@code GET /v1/operator/autopilot/state}; row 122. */
 final class AutopilotStateForm {
 
     private AutopilotStateForm() {}
@@ -22,7 +22,7 @@ final class AutopilotStateForm {
         flag(out, "Healthy", state.healthy());
         out.key("FailureTolerance");
         out.int32(state.failureTolerance());
-        // Without redundancy zones, which are of Consul Enterprise, it is the same.
+        // Equal to FailureTolerance without redundancy zones, a Consul Enterprise feature.
         out.key("OptimisticFailureTolerance");
         out.int32(state.failureTolerance());
         out.key("Servers");

@@ -11,7 +11,10 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.server.route.Methods;
 import java.nio.charset.StandardCharsets;
 
-/** {@code POST /v1/operator/raft/transfer-leader}: has another server lead; row 112. Always of this datacenter. */
+/**
+ * {@code POST /v1/operator/raft/transfer-leader}: transfers leadership to another server; row 112. Always applies to
+ * the local datacenter.
+ */
 final class LeaderTransfer implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -17,7 +17,7 @@ import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.route.Methods;
 
-/** {@code GET /v1/operator/usage}: how much is in the catalog; row 118. The datacenter that is asked for is ignored. */
+/** {@code GET /v1/operator/usage}: catalog usage counts; row 118. Ignores the requested datacenter. */
 final class UsageRead implements Handler {
     private final Api api;
     private final CommonParameters common;

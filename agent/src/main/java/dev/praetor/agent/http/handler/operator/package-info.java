@@ -1,4 +1,4 @@
-/** Endpoints about operators, one class each. */
+/** The operator endpoints. */
 @NullMarked
 package dev.praetor.agent.http.handler.operator;
 

@@ -20,7 +20,10 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.route.PraetorMethods;
 import java.util.List;
 
-/** {@code /v1/praetor/explain/access}: why a token may do something or not. A body may ask for several things at once. */
+/**
+ * {@code /v1/praetor/explain/access}: explains why a token is allowed or denied access. A body may hold several
+ * queries.
+ */
 record ExplainAccess(OwnCalls calls) implements Handler {
 
     private static final String UNKNOWN_TOKEN = "does not exist: ACL not found";
@@ -53,7 +56,7 @@ record ExplainAccess(OwnCalls calls) implements Handler {
                 request, Codecs.list(ACLAuthorizationRequestCodec.INSTANCE), "Failed to decode request body: ");
     }
 
-    /** Servers check this too, but their refusal would be a fault of theirs. */
+    /** The servers validate this too, but their error would become a 500. */
     private static void check(List<ACLAuthorizationRequest> questions) {
         try {
             ExplainLimits.check(questions);

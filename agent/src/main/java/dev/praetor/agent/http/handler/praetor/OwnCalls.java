@@ -10,7 +10,7 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Method;
 
-/** Calls methods that not every server has: those of Consul and of older versions refuse them. */
+/** Calls Praetor-only RPC methods, which Consul servers and older Praetor servers reject. */
 record OwnCalls(Api api, CommonParameters common) {
 
     private static final String UNKNOWN = "rpc: can't find ";
@@ -19,7 +19,7 @@ record OwnCalls(Api api, CommonParameters common) {
         this(api, api.parameters());
     }
 
-    /** The options of a read that never waits for a change. */
+    /** Returns the options of a non-blocking query. */
     QueryOptions options(Request request) {
         common.refuseEnterprise(request);
         return QueryOptionsBuilder.from(common.options(request))

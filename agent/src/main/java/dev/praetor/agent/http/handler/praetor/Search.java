@@ -16,10 +16,10 @@ import dev.praetor.server.route.PraetorMethods;
 import dev.praetor.state.search.Question;
 import java.util.List;
 
-/** {@code GET /v1/praetor/search}: what has a text in it. */
+/** {@code GET /v1/praetor/search}: finds objects that contain a string. */
 record Search(OwnCalls calls) implements Handler {
 
-    private static final int USUAL_LIMIT = 50;
+    private static final int DEFAULT_LIMIT = 50;
 
     @Override
     public Reply<Response> handle(Request request) {
@@ -41,13 +41,13 @@ record Search(OwnCalls calls) implements Handler {
 
     private static int limit(String text) {
         try {
-            return text.isEmpty() ? USUAL_LIMIT : Integer.parseInt(text);
+            return text.isEmpty() ? DEFAULT_LIMIT : Integer.parseInt(text);
         } catch (NumberFormatException noNumber) {
             throw new HttpError(400, "Invalid limit \"" + text + "\"");
         }
     }
 
-    /** Servers check this too, but their refusal would be a fault of theirs. */
+    /** The servers validate this too, but their error would become a 500. */
     private static void check(String text, List<String> in, int limit, String after) {
         try {
             Question.of(text, in, limit, after);

@@ -7,7 +7,7 @@ import dev.praetor.base.go.GoAddress;
 import dev.praetor.model.request.QuerySource;
 import java.net.InetAddress;
 
-/** Where whoever asks is, for answers that begin with the nearest instance. */
+/** Determines the origin of a request, for sorting results by distance. */
 final class Asker {
     private Asker() {}
 
@@ -22,7 +22,7 @@ final class Asker {
                 address(request));
     }
 
-    /** That of the client; behind a proxy the first one that {@code X-Forwarded-For} names. */
+    /** Returns the first address in {@code X-Forwarded-For}, or else the client's address. */
     private static String address(Request request) {
         String forwarded = request.header("X-Forwarded-For");
         InetAddress named = forwarded == null ? null : GoAddress.parse(forwarded.split(",", 2)[0].strip());

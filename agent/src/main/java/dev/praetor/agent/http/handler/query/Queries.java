@@ -19,7 +19,7 @@ import dev.praetor.model.request.QuerySource;
 import dev.praetor.server.route.Answer;
 import java.util.List;
 
-/** What the endpoints of queries share. */
+/** Helpers shared by the prepared query endpoints. */
 final class Queries {
     private enum Form {
         QUERIES
@@ -35,9 +35,9 @@ final class Queries {
     }
 
     /**
-     * The question of a request that executes or explains a query.
+     * Builds the RPC request that executes or explains a query.
      *
-     * @param ending of the path behind the ID or name
+     * @param ending the path suffix after the ID or name
      */
     static PreparedQueryExecuteRequest execution(
             Api api, CommonParameters common, Request request, String ending, QueryOptions options) {
@@ -64,7 +64,7 @@ final class Queries {
         }
     }
 
-    /** The same with the consistency that was asked for, which these answers tell in their bodies too. */
+    /** Adds the requested consistency level, which these responses also report in their bodies. */
     static QueryMeta told(QueryMeta meta, QueryOptions options) {
         String level = options.allowStale() ? "stale" : "leader";
         return new QueryMeta(

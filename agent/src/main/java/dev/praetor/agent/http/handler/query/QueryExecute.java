@@ -42,7 +42,7 @@ final class QueryExecute implements Handler {
         PreparedQueryExecuteRequest call = PreparedQueryExecuteRequestBuilder.from(asked)
                 .connect(connect(request.parameters().text("connect")))
                 .build();
-        // What a query finds depends on the token, so that tokens do not share answers.
+        // The result depends on the token, so tokens do not share cache entries.
         Question<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> question = new Question<>(
                 QueryMethods.EXECUTE,
                 with -> PreparedQueryExecuteRequestBuilder.from(call)
@@ -63,7 +63,7 @@ final class QueryExecute implements Handler {
         }
     }
 
-    /** Unlike elsewhere, an instance without checks has no list of them. */
+    /** Unlike in other endpoints, an instance without checks has a null check list. */
     private static List<CheckServiceNode> shown(@Nullable List<CheckServiceNode> instances) {
         return instances == null
                 ? List.of()

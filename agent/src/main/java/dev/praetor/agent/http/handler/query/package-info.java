@@ -1,4 +1,4 @@
-/** Endpoints about prepared queries, one class each. */
+/** The prepared query endpoints. */
 @NullMarked
 package dev.praetor.agent.http.handler.query;
 

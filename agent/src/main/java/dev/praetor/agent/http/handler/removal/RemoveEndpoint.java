@@ -19,7 +19,7 @@ import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.RpcException;
 import java.util.List;
 
-/** {@code PUT /v1/praetor/remove}: takes an instance of a service or a node out for good. */
+/** {@code PUT /v1/praetor/remove}: permanently removes a service instance or a node. */
 public final class RemoveEndpoint implements Handler {
     private static final String UNKNOWN_TO_SERVERS =
             "The servers of this datacenter do not know this request: they are not Praetor's, or of an older version.";

@@ -17,7 +17,9 @@ import dev.praetor.server.route.Methods;
 import java.time.Duration;
 import java.util.List;
 
-/** {@code PUT /v1/session/create}: creates a session and answers its ID; row 87. Unknown keys of the body are ignored. */
+/**
+ * {@code PUT /v1/session/create}: creates a session and returns its ID; row 87. Unknown keys in the body are ignored.
+ */
 final class SessionCreate implements Handler {
     private static final Duration DEFAULT_LOCK_DELAY = Duration.ofSeconds(15);
     private static final List<String> SERF_HEALTH = List.of("serfHealth");
@@ -52,7 +54,9 @@ final class SessionCreate implements Handler {
         return SessionBuilder.from(given).id("").raftIndex(defaults.raftIndex()).build();
     }
 
-    /** What holds for keys that a body does not give (semantics.md 3.1): released when it ends, bound to the health of the agent's own node. */
+    /**
+     * The defaults for omitted fields (semantics.md 3.1): the release behavior, tied to the health of the agent's node.
+     */
     private Session defaults() {
         return new SessionBuilder()
                 .node(api.nodeName())

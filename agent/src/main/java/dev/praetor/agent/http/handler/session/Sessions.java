@@ -10,7 +10,7 @@ import dev.praetor.server.route.Answer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How sessions are answered. */
+/** Builds session responses. */
 final class Sessions {
     private enum Form {
         SESSIONS

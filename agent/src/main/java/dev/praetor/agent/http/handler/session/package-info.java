@@ -1,4 +1,4 @@
-/** Endpoints about sessions, one class each. */
+/** The session endpoints. */
 @NullMarked
 package dev.praetor.agent.http.handler.session;
 

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends an archive while it is made, on a thread of its own that waits for a slow client. An archive that cannot be
- * completed breaks the connection off: the client must not take a part for the whole.
+ * Streams a snapshot as it is written, on a dedicated thread that blocks on a slow client. On failure it aborts the
+ * connection, so that the client does not mistake a partial snapshot for a complete one.
  */
 final class ArchiveStream implements Streaming {
 
@@ -23,7 +23,9 @@ final class ArchiveStream implements Streaming {
     private final SavedSnapshot.Archive archive;
     private final boolean wrapped;
 
-    /** @param wrapped whether the client expects the encoding gzip around the archive */
+    /**
+     * @param wrapped whether the client expects gzip content encoding around the snapshot
+     */
     ArchiveStream(SavedSnapshot.Archive archive, boolean wrapped) {
         this.archive = archive;
         this.wrapped = wrapped;
@@ -60,7 +62,7 @@ final class ArchiveStream implements Streaming {
         private static final long serialVersionUID = 1;
     }
 
-    /** The encoding gzip without compressing again what is compressed. */
+    /** Gzip framing without compression, because the snapshot is already compressed. */
     private static final class Stored extends GZIPOutputStream {
 
         Stored(OutputStream out) throws IOException {
@@ -68,12 +70,12 @@ final class ArchiveStream implements Streaming {
             def.setLevel(Deflater.NO_COMPRESSION);
         }
 
-        /** The archive's own flushes mean nothing here. */
+        /** Ignores the snapshot writer's flushes. */
         @Override
         public void flush() {}
     }
 
-    /** Gathers bytes to pieces; flushing sends none that is not full. */
+    /** Buffers bytes into chunks. Flushing does not send a partial chunk. */
     private static final class Pieces extends OutputStream {
 
         private final Output output;

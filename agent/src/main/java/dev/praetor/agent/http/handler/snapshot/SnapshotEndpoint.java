@@ -17,13 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sends the whole state as an archive, or takes one in its place (http-api.md rows 109 and 110). Of all parameters only
- * the datacenter, the token and {@code stale} count; others are passed over, even malformed ones.
+ * Saves and restores snapshots (http-api.md rows 109 and 110). Only the datacenter, token and {@code stale} parameters
+ * apply; others are ignored even if malformed.
  */
 public final class SnapshotEndpoint implements Handler {
 
     private static final String GZIP = "application/x-gzip";
-    /** Of the empty answer to a restore (measured with a real Consul). */
+    /** The content type of Consul's empty restore response. */
     private static final String NO_TYPE = "application/octet-stream";
 
     private final CommonParameters parameters;
@@ -49,7 +49,7 @@ public final class SnapshotEndpoint implements Handler {
                 .map(saved -> answer(saved, Gzip.isAccepted(request.header("Accept-Encoding"))));
     }
 
-    /** As Consul's server compresses all, it compresses archives once more for those who take that; here they are only wrapped. */
+    /** Consul compresses a snapshot a second time for clients that accept gzip. Praetor only adds the gzip framing. */
     private static Response answer(SavedSnapshot saved, boolean wrapped) {
         List<Response.Header> headers = new ArrayList<>(Meta.headers(saved.meta()));
         if (wrapped) {

@@ -10,7 +10,9 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.route.Methods;
 import java.util.List;
 
-/** {@code /v1/status}: the address of the leader, empty when there is none, and those of all servers; rows 107 and 108. */
+/**
+ * {@code /v1/status}: the leader's address (empty if there is none) and the addresses of all servers; rows 107 and 108.
+ */
 public final class StatusEndpoints {
     private StatusEndpoints() {}
 

@@ -1,4 +1,4 @@
-/** Endpoints about the servers' status, one class each. */
+/** The status endpoints. */
 @NullMarked
 package dev.praetor.agent.http.handler.status;
 

@@ -10,13 +10,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of a transaction, those without content left out.
+ * The non-empty operations of a transaction.
  *
- * @param list in order; of an operation that names two families only the first one is kept
- * @param onlyReads whether nothing is written
+ * @param list the operations in order; if one names two types, only the first is kept
+ * @param onlyReads whether the transaction is read-only
  */
 record Operations(List<TxnOp> list, boolean onlyReads) {
-    /** What writes a key; Consul takes every other verb, unknown ones too, for a read. */
+    /** The KV verbs that write. Consul treats every other verb as a read, even an unknown one. */
     private static final Set<String> KEY_WRITES =
             Set.of("set", "cas", "lock", "unlock", "delete", "delete-cas", "delete-tree");
 
@@ -46,7 +46,7 @@ record Operations(List<TxnOp> list, boolean onlyReads) {
         return given.check() == null ? null : new TxnOp(null, null, null, given.check(), null);
     }
 
-    /** A node that names no datacenter is in the agent's own. */
+    /** Defaults a node's datacenter to the agent's. */
     private static TxnNodeOp placed(TxnNodeOp operation, String datacenter) {
         Node node = operation.node();
         if (!node.datacenter().isEmpty()) {

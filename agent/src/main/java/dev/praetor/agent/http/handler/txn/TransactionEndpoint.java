@@ -31,7 +31,8 @@ import dev.praetor.server.route.Methods;
 import java.util.List;
 
 /**
- * {@code PUT /v1/txn}: operations that take place together or not at all; row 93. Consistency parameters are only looked at when all of them are reads.
+ * {@code PUT /v1/txn}: applies operations atomically; row 93. Consistency parameters apply only to read-only
+ * transactions.
  */
 public final class TransactionEndpoint implements Handler {
     private static final int MAX_OPERATIONS = 128;
@@ -94,7 +95,7 @@ public final class TransactionEndpoint implements Handler {
         });
     }
 
-    /** Consul sets no index here: it is the least one, or none when the operations were refused before they ran. */
+    /** Consul sets no index here, so it is 1, or 0 if the operations were rejected before they ran. */
     private static QueryMeta meta(QueryMeta meta) {
         return QueryMetaBuilder.from(meta)
                 .index(meta.knownLeader() ? 1 : 0)
@@ -102,7 +103,7 @@ public final class TransactionEndpoint implements Handler {
                 .build();
     }
 
-    /** Results are null just when there are errors, errors just when there are none. */
+    /** Sets the results to null if there are errors, and the errors to null otherwise. */
     private static TxnResponse shown(TxnResponse response) {
         List<TxnError> errors = response.errors();
         if (errors != null && !errors.isEmpty()) {

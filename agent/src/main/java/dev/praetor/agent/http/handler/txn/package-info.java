@@ -1,4 +1,4 @@
-/** Endpoints about transactions, one class each. */
+/** The transaction endpoint. */
 @NullMarked
 package dev.praetor.agent.http.handler.txn;
 

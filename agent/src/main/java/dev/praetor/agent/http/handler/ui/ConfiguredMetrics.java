@@ -13,7 +13,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** {@code GET /v1/internal/ui/metrics-proxy/}, as the configuration in force says; what asks is made anew after a reload that changed that. Thread-safe. */
+/**
+ * {@code GET /v1/internal/ui/metrics-proxy/} with the current configuration. The proxy is recreated when a reload
+ * changes it. Thread-safe.
+ */
 final class ConfiguredMetrics implements LocalHandler {
 
     private record Made(UiConfig config, LocalHandler handler) {}

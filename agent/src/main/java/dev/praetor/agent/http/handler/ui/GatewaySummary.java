@@ -5,9 +5,7 @@ import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a gateway leads to, or how a service is reached through one; empty as long as no gateway can be configured.
- */
+/** A gateway's services, or the gateway addresses of a service. Always empty until gateways are implemented. */
 @GoStruct("GatewayConfig")
 record GatewaySummary(
         @OmitEmpty int associatedServiceCount,

@@ -7,6 +7,6 @@ import dev.praetor.model.wire.GoStruct;
 record IntentionSummary(
         boolean allowed, boolean hasPermissions, String externalSource, boolean hasExact, boolean defaultAllow) {
 
-    /** Everybody may connect to everybody: nobody looks at intentions for it yet. */
+    /** Allows every connection. Intentions are not evaluated here yet. */
     static final IntentionSummary ALLOWED = new IntentionSummary(true, false, "", false, true);
 }

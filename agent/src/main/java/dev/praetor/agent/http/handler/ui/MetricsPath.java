@@ -7,31 +7,33 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which path of the metrics' server a request means, and whether it may be asked (http-api.md row 159; measured with a
- * real Consul). Immutable.
+ * Resolves a request to a path on the metrics server and checks it against the allowlist, as Consul does (http-api.md
+ * row 159). Immutable.
  */
 final class MetricsPath {
 
-    /** What Prometheus answers the web UI, when nothing else is allowed. */
+    /** The default allowlist for Prometheus. */
     private static final List<String> OF_PROMETHEUS = List.of("/api/v1/query", "/api/v1/query_range");
 
     private final String base;
     private final Set<String> allowed;
 
-    /** What became of a path. */
+    /** The result of resolving a path. */
     sealed interface Verdict {
 
-        /** May be asked, not escaped. */
+        /** An allowed path, unescaped. */
         record Allowed(String path) implements Verdict {}
 
-        /** Not among those that are allowed. */
+        /** The path is not in the allowlist. */
         record Forbidden() implements Verdict {}
 
-        /** Leads out of the part of the server that is configured. */
+        /** The path escapes the configured base path. */
         record Invalid() implements Verdict {}
     }
 
-    /** Paths below a base; all of them when none are listed. */
+    /**
+     * @param allowed the allowed paths; empty allows every path below {@code base}
+     */
     MetricsPath(String base, List<String> allowed) {
         this.base = base.isEmpty() ? "/" : base;
         this.allowed = Set.copyOf(allowed);
@@ -43,7 +45,7 @@ final class MetricsPath {
                 base, allowed.isEmpty() && ui.metricsProvider().equals("prometheus") ? OF_PROMETHEUS : allowed);
     }
 
-    /** The path that a part of a request means, which is not escaped any more. */
+    /** Resolves the decoded path suffix of a request. */
     Verdict of(String part) {
         String path = clean(base + "/" + part);
         if (!allowed.isEmpty() && !allowed.contains(path)) {
@@ -53,7 +55,7 @@ final class MetricsPath {
         return below ? new Verdict.Allowed(path) : new Verdict.Invalid();
     }
 
-    /** The shortest path that means the same, without a slash at its end. */
+    /** Normalizes a path and removes any trailing slash. */
     private static String clean(String path) {
         Deque<String> parts = new ArrayDeque<>();
         for (String part : path.split("/", -1)) {

@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service that another one connects to, or is connected from.
+ * An upstream or downstream of a service.
  *
- * @param source how that is known: {@code proxy-registration} or {@code default-allow}
+ * @param source the origin of the link: {@code proxy-registration} or {@code default-allow}
  */
 @GoStruct("ServiceTopologySummary")
 record NeighbourSummary(

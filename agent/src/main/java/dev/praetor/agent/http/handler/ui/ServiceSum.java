@@ -12,7 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of one service so far, while its instances are summed up. Owned by the call that sums. */
+/** Accumulates the summary of one service from its instances. Not thread-safe. */
 final class ServiceSum {
 
     static final String PROXY = "connect-proxy";
@@ -52,7 +52,7 @@ final class ServiceSum {
         checks.forEach(this::count);
     }
 
-    /** A proxy before the service: its checks count for both. */
+    /** Adds a proxy of the service. Its checks count for both. */
     void addProxy(NodeService proxy, List<HealthCheck> checks) {
         proxies++;
         if (proxy.proxy().mode().equals(TRANSPARENT)) {
@@ -86,12 +86,12 @@ final class ServiceSum {
         return proxies > 0;
     }
 
-    /** Whether every proxy before it takes all that the service sends. */
+    /** Whether the service has proxies and all of them are transparent. */
     boolean isTransparent() {
         return proxies > 0 && proxies == transparentProxies;
     }
 
-    /** Whether an instance of it can reach services that are not named as its upstreams. */
+    /** Whether an instance can reach services that are not among its upstreams. */
     boolean reachesAll() {
         return isNative || transparentProxies > 0;
     }

@@ -10,21 +10,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Sums up service instances by the name of their service (http-api.md row 153; measured with a real Consul). A service
- * before which only a proxy stands is there too, without instances. Pure.
+ * Summarizes instances by service name, as Consul does (http-api.md row 153). A service that has only a proxy is listed
+ * with no instances. Pure.
  */
 final class ServiceSummaries {
 
     private ServiceSummaries() {}
 
-    /** The services of these instances, by name. */
+    /** Returns the summaries, sorted by service name. */
     static List<ServiceSummary> of(List<CheckServiceNode> instances) {
         List<ServiceSummary> summaries = new ArrayList<>();
         sums(instances).forEach((name, sum) -> summaries.add(sum.summary(name)));
         return summaries;
     }
 
-    /** What is known of each service. */
+    /** Returns the accumulated data of each service. */
     static SortedMap<String, ServiceSum> sums(List<CheckServiceNode> instances) {
         SortedMap<String, ServiceSum> sums = new TreeMap<>();
         for (CheckServiceNode instance : instances) {

@@ -6,16 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service with its instances and their checks in numbers.
+ * The instance and check counts of a service.
  *
- * @param kind that of its last instance
- * @param tags of all instances, sorted, each once
- * @param nodes on which instances stand, sorted, each once
- * @param externalSources what the instances were registered by, each once
- * @param checksPassing a check of a node counts once, however many instances stand there
- * @param transparentProxy whether all proxies before it are transparent
- * @param connectedWithProxy whether a sidecar proxy stands before it
- * @param connectedWithGateway whether a gateway leads to it
+ * @param kind the kind of its last instance
+ * @param tags the distinct tags of all instances, sorted
+ * @param nodes the distinct nodes with instances, sorted
+ * @param externalSources the distinct external sources that registered instances
+ * @param checksPassing counts a node check once, however many instances the node has
+ * @param transparentProxy whether all of its proxies are transparent
+ * @param connectedWithProxy whether it has a sidecar proxy
+ * @param connectedWithGateway whether a gateway routes to it
  */
 @GoStruct("ServiceListingSummary")
 record ServiceSummary(

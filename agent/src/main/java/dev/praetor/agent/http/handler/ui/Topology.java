@@ -12,9 +12,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Which services connect to which (http-api.md row 158; measured with a real Consul without intentions). What a proxy
- * names as an upstream is connected; besides, a service that is native, or has a transparent proxy, may connect to all,
- * as everything is allowed. Upstreams elsewhere count as those of the same name here. Pure.
+ * Computes which services connect to each other, as Consul does without intentions (http-api.md row 158). A service
+ * connects to its proxy's upstreams. A native service, or one with a transparent proxy, may connect to every service.
+ * Remote upstreams are treated as the local service of the same name. Pure.
  */
 final class Topology {
 
@@ -26,7 +26,9 @@ final class Topology {
     private final SortedMap<String, ServiceSum> sums;
     private final List<NodeService> proxies = new ArrayList<>();
 
-    /** The topology of these instances, which are all there are. */
+    /**
+     * @param instances all instances in the catalog
+     */
     Topology(List<CheckServiceNode> instances) {
         sums = ServiceSummaries.sums(instances);
         for (CheckServiceNode instance : instances) {
@@ -37,7 +39,7 @@ final class Topology {
         }
     }
 
-    /** An ordinary service, or an ingress gateway of that name, with those around it. */
+    /** Returns the upstreams and downstreams of a service or ingress gateway. */
     TopologySummary around(String service, boolean gateway) {
         ServiceSum own = sums.getOrDefault(service, new ServiceSum());
         SortedSet<String> upstreams = new TreeSet<>();

@@ -5,11 +5,11 @@ import dev.praetor.model.wire.Key;
 import java.util.List;
 
 /**
- * A service and those around it.
+ * A service's upstreams and downstreams.
  *
  * @param protocol {@code tcp}; empty for a gateway
- * @param upstreams those that it connects to, by name
- * @param downstreams those that connect to it, by name
+ * @param upstreams sorted by name
+ * @param downstreams sorted by name
  */
 @GoStruct("ServiceTopology")
 record TopologySummary(

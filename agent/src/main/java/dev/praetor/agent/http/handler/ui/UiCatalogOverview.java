@@ -13,8 +13,7 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.route.Methods;
 
 /**
- * {@code GET /v1/internal/ui/catalog-overview}: the catalog in numbers, as it is now; row 155. Namespace and partition
- * are ignored.
+ * {@code GET /v1/internal/ui/catalog-overview}: current catalog counts; row 155. Ignores the namespace and partition.
  */
 final class UiCatalogOverview implements Handler {
     private final Api api;

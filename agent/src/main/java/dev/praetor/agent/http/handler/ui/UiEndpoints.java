@@ -19,11 +19,11 @@ public final class UiEndpoints {
     /**
      * Registers the endpoints.
      *
-     * @param ui the configuration in force
-     * @param blocking runs what answers of the server of metrics are read with
+     * @param ui supplies the current configuration
+     * @param blocking reads responses from the metrics server
      */
     public static void register(Routes routes, Api api, Supplier<UiConfig> ui, Executor blocking, Guard guard) {
-        // A token in the query is one for the server of metrics.
+        // A token in the query is meant for the metrics server.
         Guard ofHeaders = guard.withToken(CommonParameters::headerToken);
         routes.listing(PREFIX + "nodes", GET, new UiNodes(api))
                 .listing(PREFIX + "node/", GET, new UiNode(api))

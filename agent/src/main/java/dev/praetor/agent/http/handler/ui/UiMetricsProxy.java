@@ -37,9 +37,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code GET /v1/internal/ui/metrics-proxy/<path>}: asks the server of metrics for the web UI; row 159. Answers go
- * through as they come, up to 8 MiB; the client's token does not. One that cannot be asked is 502. The client is made
- * with the first question.
+ * {@code GET /v1/internal/ui/metrics-proxy/<path>}: proxies web UI requests to the metrics server; row 159. Responses
+ * are streamed, up to 8 MiB. The client's token is not forwarded. Returns 502 if the server is unreachable. The HTTP
+ * client is created on first use.
  */
 final class UiMetricsProxy implements LocalHandler {
     private static final Logger log = LoggerFactory.getLogger("agent.ui_metrics_proxy");
@@ -47,10 +47,10 @@ final class UiMetricsProxy implements LocalHandler {
     private static final Duration TIME = Duration.ofSeconds(60);
     private static final long LARGEST = 8L << 20;
 
-    /** What of a request goes on to the server. */
+    /** The request headers that are forwarded. */
     private static final List<String> PASSED = List.of("Accept", "Cookie", "User-Agent");
 
-    /** What concerns a connection, or is set anew. */
+    /** Headers that are hop-by-hop or that the agent sets itself. */
     private static final Set<String> OWN = Set.of(
             "connection",
             "content-length",
@@ -70,10 +70,10 @@ final class UiMetricsProxy implements LocalHandler {
     private volatile @Nullable HttpClient client;
 
     /**
-     * Asks the configured server.
+     * Creates a proxy for the configured server.
      *
-     * @param executor runs what the answer is read with
-     * @throws IllegalArgumentException when its address is none
+     * @param executor reads the responses
+     * @throws IllegalArgumentException if the server's URL is invalid
      */
     UiMetricsProxy(UiConfig ui, Executor executor) {
         base = URI.create(ui.metricsProxy().baseUrl());
@@ -85,7 +85,7 @@ final class UiMetricsProxy implements LocalHandler {
         this.executor = executor;
     }
 
-    /** Some headers belong to the JDK's client alone, such as {@code Host}. */
+    /** The JDK's client reserves some headers, such as {@code Host}. */
     private static boolean mayBeSet(UiConfig.Header header) {
         try {
             HttpRequest.newBuilder().setHeader(header.name(), header.value());
@@ -96,7 +96,7 @@ final class UiMetricsProxy implements LocalHandler {
         }
     }
 
-    /** It takes the right to read all nodes and services, as metrics tell of all. */
+    /** Requires read permission on all nodes and services, because metrics cover all of them. */
     @Override
     public Function<Rights, Reply<Response>> handle(Request request) {
         return rights -> {
@@ -135,7 +135,7 @@ final class UiMetricsProxy implements LocalHandler {
     private Reply<Response> ask(URI target, Request request) {
         HttpClient client;
         try {
-            // The client looks the host up by itself.
+            // The HTTP client does its own name resolution.
             GoHosts.refuseNumber(String.valueOf(target.getHost()));
             client = client();
         } catch (UnknownHostException | TlsException e) {

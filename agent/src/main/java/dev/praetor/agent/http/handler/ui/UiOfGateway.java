@@ -18,8 +18,7 @@ import dev.praetor.server.route.Methods;
 
 /**
  * {@code GET /v1/internal/ui/gateway-services-nodes/<gateway>} and {@code gateway-intentions/<gateway>}; rows 156 and
- * 157. There are no gateways yet, so that they answer what Consul answers about one that it does not know. A filter is
- * ignored.
+ * 157. Gateways are not implemented yet, so both return Consul's response for an unknown gateway. Ignores filters.
  */
 final class UiOfGateway implements Handler {
     private final Api api;

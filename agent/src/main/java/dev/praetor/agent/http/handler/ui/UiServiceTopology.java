@@ -21,9 +21,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /v1/internal/ui/service-topology/<service>?kind=}: the services that one connects to and those that
- * connect to it; row 158. A filter is ignored. The agent makes it of all instances, and looks neither at intentions nor
- * at configuration entries, which servers would have to be asked about.
+ * {@code GET /v1/internal/ui/service-topology/<service>?kind=}: a service's upstreams and downstreams; row 158. Ignores
+ * filters. The agent computes the result from all instances and does not query the servers for intentions or config
+ * entries.
  */
 final class UiServiceTopology implements Handler {
     private static final String INGRESS = "ingress-gateway";
@@ -37,7 +37,7 @@ final class UiServiceTopology implements Handler {
         this.common = api.parameters();
     }
 
-    /** Names what is encoded. */
+    /** The key of a cached encoding. */
     private record Form(String service, String kind) {}
 
     @Override
@@ -84,7 +84,7 @@ final class UiServiceTopology implements Handler {
                                 new Topology(instances == null ? List.of() : instances)
                                         .around(service, kind.equals(INGRESS)),
                                 TopologySummaryCodec.INSTANCE))
-                // What is hidden in the dump need not have to do with this service.
+                // The rows that ACLs removed from the dump may be unrelated to this service.
                 .with(Meta.headers(answer.value().meta().filteredByAcls(false)));
     }
 }

@@ -16,7 +16,7 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
 import java.util.List;
 
-/** {@code GET /v1/internal/ui/services}: all services in numbers; row 153. A filter is over their instances. */
+/** {@code GET /v1/internal/ui/services}: summaries of all services; row 153. A filter applies to their instances. */
 final class UiServices implements Handler {
     private final Api api;
     private final CommonParameters common;
