@@ -94,7 +94,7 @@ class TemplatesTest {
     @Test
     void rejectsExcessiveNesting() {
         String deep = "{{ " + "(".repeat(100_000) + " }}";
-        assertThatThrownBy(() -> new Templates(HOST).expand(deep)).hasMessageContaining("more than 50 blocks");
+        assertThatThrownBy(() -> new Templates(HOST).expand(deep)).hasMessageContaining("more than 50 nested blocks");
     }
 
     @Test
