@@ -41,13 +41,13 @@ final class ArrivalWatchTest {
     }
 
     @Test
-    void givesUpWhenNothingComes() {
+    void timesOutWhenNoDataArrives() {
         waitHalfAMinute();
         assertThat(givenUp).isEqualTo(1);
     }
 
     @Test
-    void restsWhenTheRequestIsThere() {
+    void stopsOnceTheRequestIsComplete() {
         unfinished = false;
         waitHalfAMinute();
         waitHalfAMinute();

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 
 class BodyStreamTest {
 
-    /** Otherwise a line of the log that comes while the agent shuts down fails whoever writes it. */
+    /** Otherwise logging during agent shutdown would throw in the caller. */
     @Test
-    void refusesPiecesWhenItsLoopIsGone() throws InterruptedException {
+    void dropsChunksAfterTheEventLoopShutsDown() throws InterruptedException {
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, LocalIoHandler.newFactory());
         LocalChannel channel = new LocalChannel();
         group.register(channel).sync();

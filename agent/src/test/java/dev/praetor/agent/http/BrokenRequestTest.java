@@ -10,7 +10,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a Consul 1.21.4 answers to requests that are none, taken from its sockets one by one (http-api.md sections 1.1 and 1.6). */
+/** Responses to malformed requests, recorded from Consul 1.21.4 (http-api.md sections 1.1 and 1.6). */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BrokenRequestTest {
     private static final String HOST = "Host: x\r\n";
@@ -55,7 +55,7 @@ class BrokenRequestTest {
         PUT /v1/echo/a HTTP/1.1~Host: x~Content-Length: 99999999999999999999~~       | 400 Bad Request
         PUT /v1/echo/a HTTP/1.1~Host: x~Content-Length: 1~Content-Length: 2~~        | 400 Bad Request
         """)
-    void refusesWhatGoRefusesWithItsWords(String request, String statusAndText) {
+    void rejectsMalformedRequestsWithGoMessages(String request, String statusAndText) {
         String answer = server.exchange(request.replace("~", "\r\n"));
 
         assertThat(answer)
@@ -65,7 +65,7 @@ class BrokenRequestTest {
     }
 
     @Test
-    void tellsClientsOfTlsAtOnceThatThisIsNone() {
+    void rejectsATlsHandshakeImmediately() {
         assertThat(server.exchange("\u0016\u0003\u0001"))
                 .startsWith("HTTP/1.1 400 Bad Request\r\n")
                 .endsWith("\r\n\r\n400 Bad Request");
@@ -93,7 +93,7 @@ class BrokenRequestTest {
     }
 
     @Test
-    void takesLinesWithoutCarriageReturnFoldedHeadersAndHighBytes() {
+    void acceptsBareLineFeedsFoldedHeadersAndHighBytes() {
         assertThat(server.exchange("GET /v1/exact HTTP/1.1\nHost: x\nConnection: close\n\n"))
                 .endsWith("\"exact\"");
         assertThat(server.exchange("GET /v1/exact HTTP/1.1\r\n" + HOST + "foo: a\r\n b\r\nConnection: close\r\n\r\n"))
@@ -105,7 +105,7 @@ class BrokenRequestTest {
     }
 
     @Test
-    void refusesHeadsAboveTheLimitAndTakesThoseBelow() {
+    void enforcesTheHeaderSizeLimit() {
         String large = "X: " + "a".repeat(1 << 20) + "\r\n";
 
         assertThat(server.exchange("GET /v1/exact HTTP/1.1\r\n" + HOST + "Connection: close\r\n" + large + "\r\n"))
@@ -117,7 +117,7 @@ class BrokenRequestTest {
     }
 
     @Test
-    void answersTheProbeOfTheOtherProtocolAndUnmetExpectationsBarely() {
+    void rejectsTheHttp2PrefaceAndUnknownExpectationsWithoutABody() {
         assertThat(server.exchange("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"))
                 .startsWith("HTTP/1.1 400 Bad Request\r\n")
                 .endsWith("\r\n\r\n");
@@ -129,7 +129,7 @@ class BrokenRequestTest {
     }
 
     @Test
-    void answersARequestThatIsCutOff() throws IOException {
+    void respondsToATruncatedRequest() throws IOException {
         try (RawClient client = server.connect()) {
             assertThat(client.send("GET /v1/exact HT").sendNothingMore().readAll())
                     .startsWith("HTTP/1.1 400 Bad Request\r\n");
@@ -151,7 +151,7 @@ class BrokenRequestTest {
         1~ab0~~       | malformed chunked encoding
         ~a~0~~        | empty hex number for chunk length
         """)
-    void saysWhatIsWrongWithChunks(String chunks, String problem) {
+    void reportsMalformedChunks(String chunks, String problem) {
         String head = "PUT /v1/echo/a HTTP/1.1\r\n" + HOST + "Transfer-Encoding: chunked\r\n\r\n";
 
         assertThat(server.exchange(head + chunks.replace("~", "\r\n")))

@@ -92,7 +92,7 @@ class DispatchTest {
         /v1/echo/a#b a#b
         /v1/echo/%22quoted%22%3Ca%3E%26b \"quoted\"<a>&b
         """)
-    void takesArgumentsAfterDecoding(String target, String argument) {
+    void decodesPathArguments(String target, String argument) {
         assertThat(server.ask("GET", target)).endsWith("\r\n\r\nGET " + argument + " ");
     }
 
@@ -109,7 +109,7 @@ class DispatchTest {
                 "/v1%2Fecho/a",
                 "/v1/nothing?%ZZ"
             })
-    void saysThatAPathIsNoEndpoint(String target) {
+    void reportsAnUnknownEndpoint(String target) {
         String answer = server.ask("PATCH", target);
 
         assertThat(answer)
@@ -122,14 +122,14 @@ class DispatchTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"/v1", "/ui", "/ui/", "/index.html", "/robots.txt", "/V1/exact", "/v2/kv/x", "/nothing?x=/v1/"})
-    void saysThatAPathDoesNotBeginAsTheApiDoes(String target) {
+    void reportsAMissingApiPrefix(String target) {
         assertThat(server.ask("GET", target))
                 .startsWith("HTTP/1.1 404 Not Found\r\n")
                 .endsWith("\r\n\r\n" + NO_PATH);
     }
 
     @Test
-    void namesTheSettingThatTurnsTheUserInterfaceOn() {
+    void namesTheSettingThatEnablesTheUi() {
         assertThat(server.ask("PUT", "/")).startsWith("HTTP/1.1 200 OK").contains("Consul Agent: UI disabled.");
         assertThat(server.ask("HEAD", "/")).startsWith("HTTP/1.1 200 OK").endsWith("\r\n\r\n");
     }
@@ -144,7 +144,7 @@ class DispatchTest {
                 "/v1/echo/%C2%A0",
                 "/v1/echo/%E2%80%8B"
             })
-    void refusesPathsThatCannotBePrinted(String target) {
+    void rejectsUnprintablePaths(String target) {
         String answer = server.ask("GET", target);
 
         assertThat(answer)
@@ -154,12 +154,12 @@ class DispatchTest {
     }
 
     @Test
-    void takesPathsThatAreNotUtf8() {
+    void acceptsNonUtf8Paths() {
         assertThat(server.ask("GET", "/v1/echo/a%FF")).startsWith("HTTP/1.1 200 OK");
     }
 
     @Test
-    void answersOptionsWithoutLookingFurther() {
+    void respondsToOptionsWithoutFurtherChecks() {
         assertThat(server.ask("OPTIONS", "/v1/echo/x?index=bad"))
                 .startsWith("HTTP/1.1 200 OK")
                 .contains("Allow: OPTIONS,GET,PUT,DELETE\r\n")
@@ -188,7 +188,7 @@ class DispatchTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"%ZZ", "%", "a=%1", "x;y", "a=b&c;d"})
-    void failsOnQueriesThatCannotBeRead(String query) {
+    void failsOnMalformedQueries(String query) {
         assertThat(server.ask("PUT", "/v1/exact?" + query))
                 .startsWith("HTTP/1.1 500 Internal Server Error")
                 .contains("Content-Type: text/plain; charset=utf-8")

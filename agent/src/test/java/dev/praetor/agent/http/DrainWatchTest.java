@@ -10,13 +10,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** In virtual time, with a socket that takes as many bytes as the test says. */
+/** Uses virtual time and a socket that accepts only as many bytes as the test allows. */
 final class DrainWatchTest {
     private static final int PIECE = 1000;
 
     private final Socket channel = new Socket();
 
-    /** A socket whose client takes only what it is let take. */
+    /** A socket whose client reads only when the test lets it. */
     private static final class Socket extends EmbeddedChannel {
         private int taken;
 
@@ -60,9 +60,9 @@ final class DrainWatchTest {
         return watch;
     }
 
-    /** A large answer is refilled as it is sent, so that as much waits after an hour as at first. */
+    /** A large response is refilled as it is sent, so the backlog is the same after an hour as at the start. */
     @Test
-    void keepsAClientThatTakesItsAnswerSlowly() {
+    void keepsASlowReader() {
         DrainWatch watch = watchedWith(3);
         for (int halfMinute = 0; halfMinute < 120; halfMinute++) {
             channel.take(PIECE);
@@ -75,7 +75,7 @@ final class DrainWatchTest {
     }
 
     @Test
-    void countsSingleBytesOfAPiece() {
+    void countsPartialWrites() {
         watchedWith(3);
         for (int halfMinute = 0; halfMinute < 5; halfMinute++) {
             channel.take(1);
@@ -85,7 +85,7 @@ final class DrainWatchTest {
     }
 
     @Test
-    void closesWhenTheClientTakesNothing() {
+    void closesWhenTheClientStopsReading() {
         DrainWatch watch = watchedWith(3);
         channel.take(PIECE);
         waitHalfAMinute();
@@ -97,7 +97,7 @@ final class DrainWatchTest {
     }
 
     @Test
-    void restsWhenEverythingWasTaken() {
+    void stopsOnceEverythingIsSent() {
         watchedWith(3);
         channel.take(3 * PIECE);
         waitHalfAMinute();

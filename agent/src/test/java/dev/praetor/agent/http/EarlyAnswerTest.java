@@ -16,8 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Answers that end a connection before the body of the request has come. Many clients write the head and the body apart and read only then. A server that
- * closes at once resets their connection, and they report that in place of the answer.
+ * Responses that close the connection before the request body arrives. Many clients write the head and body separately
+ * and only then read. A server that closes immediately resets the connection, and they report the reset instead of the
+ * response.
  */
 final class EarlyAnswerTest {
     private static final String HEAD = "PUT /v1/echo/a HTTP/1.1\r\nHost: x\r\nContent-Length: 4000000\r\n\r\n";
@@ -29,7 +30,10 @@ final class EarlyAnswerTest {
         server.close();
     }
 
-    /** The answer to a head. The body follows when the answer has ended; a reset makes that fail. */
+    /**
+     * Returns the response to a head. The body is sent after the response ends, which fails if the connection was
+     * reset.
+     */
     private static String answerBeforeBody(InetSocketAddress address, String head) throws IOException {
         try (RawClient client = new RawClient(address)) {
             String answer = client.send(head).readAll();
@@ -49,24 +53,24 @@ final class EarlyAnswerTest {
         /v1/small/a   | Content-Length: 4000000                   | 413
         /v1/echo/a    | Content-Length: 9000000                   | 413
         """)
-    void takesTheBodyOfARequestThatItRefused(String target, String headers, int status) throws IOException {
+    void drainsTheBodyOfARejectedRequest(String target, String headers, int status) throws IOException {
         String head = "PUT " + target + " HTTP/1.1~Host: x~" + headers + "~~";
 
         assertThat(answerBeforeBody(server.address, head.replace("~", "\r\n"))).startsWith("HTTP/1.1 " + status);
     }
 
     @Test
-    void takesTheBodyOfPlainHttpAtTheHttpsPort() throws IOException, TlsException {
+    void drainsPlainHttpOnTheHttpsPort() throws IOException, TlsException {
         ServerTls tls = ServerTls.of(TlsLibrary.fastest(), null, List.of(), List.of("TLSv1.3"), List.of(), false);
 
         assertThat(answerBeforeBody(server.secure(() -> tls), HEAD)).endsWith("to an HTTPS server.\n");
     }
 
     @Test
-    void takesTheRequestOfAClientWithTooManyConnections() throws IOException {
+    void drainsTheRequestOfAClientWithTooManyConnections() throws IOException {
         List<RawClient> clients = parkAllThatMay();
         try {
-            // One after the other, more than may linger at a time: each has to give its place back.
+            // Connect sequentially, more often than the linger limit, so each connection must release its permit.
             for (int i = 0; i < HttpServer.MOST_TURNED_AWAY + 10; i++) {
                 assertThat(answerBeforeBody(server.address, HEAD)).startsWith("HTTP/1.1 429");
             }

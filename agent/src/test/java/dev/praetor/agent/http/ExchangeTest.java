@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Requests and answers on one connection: order, bodies, sizes, hanging up (http-api.md sections 1.3 and 1.6). */
+/**
+ * Requests and responses on one connection: ordering, bodies, sizes and disconnects (http-api.md sections 1.3 and 1.6).
+ */
 class ExchangeTest {
     private static final String HOST = "Host: x\r\n";
 
@@ -53,7 +55,7 @@ class ExchangeTest {
     }
 
     @Test
-    void answersPipelinedRequestsInOrderThoughTheFirstWaits() throws IOException {
+    void keepsPipelinedResponsesInOrderWhenTheFirstBlocks() throws IOException {
         try (RawClient client = server.connect()) {
             client.send(get("/v1/wait?index=5") + put("/v1/echo/b", "two") + get("/v1/exact"));
             awaitParked(1);
@@ -66,7 +68,7 @@ class ExchangeTest {
     }
 
     @Test
-    void answersManyRequestsSentAheadOfTheirTurn() throws IOException {
+    void servesManyPipelinedRequests() throws IOException {
         try (RawClient client = server.connect()) {
             client.send(get("/v1/wait"));
             awaitParked(1);
@@ -109,7 +111,7 @@ class ExchangeTest {
     }
 
     @Test
-    void readsOverSmallBodiesThatNobodyWants() throws IOException {
+    void discardsSmallUnusedBodies() throws IOException {
         try (RawClient client = server.connect()) {
             client.send(put("/v1/nothing", "x".repeat(200_000)) + put("/v1/exact", "y") + get("/v1/exact"));
 
@@ -120,14 +122,14 @@ class ExchangeTest {
     }
 
     @Test
-    void closesAfterAnAnswerThatLeavesALargeBodyUnread() {
+    void closesWhenALargeBodyIsLeftUnread() {
         assertThat(server.exchange(put("/v1/exact", "x".repeat(300_000))))
                 .startsWith("HTTP/1.1 405")
                 .contains("Connection: close\r\n");
     }
 
     @Test
-    void givesLeaveToSendABodyOnlyWhenItWillBeRead() throws IOException {
+    void sends100ContinueOnlyIfTheBodyWillBeRead() throws IOException {
         String expecting = HOST + "Expect: 100-continue\r\nContent-Length: ";
         try (RawClient client = server.connect()) {
             client.send("PUT /v1/echo/e HTTP/1.1\r\n" + expecting + "2\r\n\r\n");
@@ -158,7 +160,7 @@ class ExchangeTest {
     }
 
     @Test
-    void refusesBodiesThatNoEndpointTakes() {
+    void rejectsBodiesOverTheServerLimit() {
         String head = "PUT /v1/echo/k HTTP/1.1\r\n" + HOST + "Content-Length: 8388609\r\n\r\n";
 
         assertThat(server.exchange(head))
@@ -167,7 +169,7 @@ class ExchangeTest {
     }
 
     @Test
-    void sendsLargeAnswersWhole() {
+    void sendsLargeResponsesCompletely() {
         String answer = server.ask("GET", "/v1/large?size=20000000");
 
         assertThat(answer).contains("Content-Length: 20000000\r\n");
@@ -186,7 +188,7 @@ class ExchangeTest {
         "gzip; q=foo, false",
         "deflate, false"
     })
-    void compressesForThoseWhoAskForIt(String accepted, boolean compressed) throws IOException {
+    void compressesWhenGzipIsAccepted(String accepted, boolean compressed) throws IOException {
         String answer = server.ask("GET", "/v1/large?size=1400", "Accept-Encoding: " + accepted);
 
         assertThat(answer.contains("Content-Encoding: gzip\r\n")).isEqualTo(compressed);
@@ -196,13 +198,13 @@ class ExchangeTest {
     }
 
     @Test
-    void doesNotCompressSmallAnswers() {
+    void doesNotCompressSmallResponses() {
         assertThat(server.ask("GET", "/v1/large?size=1399", "Accept-Encoding: gzip"))
                 .doesNotContain("Content-Encoding");
     }
 
     @Test
-    void keepsConnectionsOfOldClientsOnlyWhenAsked() throws IOException {
+    void keepsHttp10ConnectionsOnlyOnRequest() throws IOException {
         assertThat(server.exchange("GET /v1/exact HTTP/1.0\r\n\r\n"))
                 .startsWith("HTTP/1.0 200 OK")
                 .doesNotContain("Connection:");
@@ -214,7 +216,7 @@ class ExchangeTest {
     }
 
     @Test
-    void cancelsWhatIsParkedWhenTheClientHangsUp() {
+    void cancelsABlockedRequestOnDisconnect() {
         List<RawClient> clients = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             clients.add(server.connect().send(get("/v1/wait?index=7")));
@@ -226,7 +228,7 @@ class ExchangeTest {
     }
 
     @Test
-    void cancelsWhatIsParkedWhenTheServerStops() {
+    void cancelsABlockedRequestOnShutdown() {
         try (RawClient client = server.connect().send(get("/v1/wait?index=7"))) {
             awaitParked(1);
             server.close();
@@ -237,7 +239,7 @@ class ExchangeTest {
     }
 
     @Test
-    void finishesAWriteWhoseClientSendsNothingMore() throws IOException {
+    void finishesAWriteAfterAHalfClose() throws IOException {
         try (RawClient client = server.connect()) {
             client.send(put("/v1/wait", "x")).sendNothingMore();
             awaitParked(1);
@@ -249,7 +251,7 @@ class ExchangeTest {
     }
 
     @Test
-    void writesAnswersThatManyThreadsComplete() throws IOException {
+    void writesResponsesCompletedByManyThreads() throws IOException {
         List<RawClient> clients = new ArrayList<>();
         for (int i = 0; i < 150; i++) {
             clients.add(server.connect().send(get("/v1/wait?index=7")));
@@ -266,7 +268,7 @@ class ExchangeTest {
     }
 
     @Test
-    void turnsAwayClientsWithTooManyConnections() {
+    void rejectsClientsWithTooManyConnections() {
         List<RawClient> clients = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             clients.add(server.connect().send(get("/v1/wait?index=7")));
@@ -283,12 +285,12 @@ class ExchangeTest {
     }
 
     @Test
-    void answersThatAnEndpointBroke() {
+    void reportsAHandlerFailure() {
         assertThat(server.ask("GET", "/v1/fails")).startsWith("HTTP/1.1 500").contains("internal error");
     }
 
     @Test
-    void serverThatStopsListeningAnswersWhoIsConnected() {
+    void servesOpenConnectionsAfterItStopsListening() {
         try (RawClient client = new RawClient(server.address)) {
             client.send(get("/v1/wait"));
             awaitParked(1);

@@ -95,7 +95,7 @@ class HttpFuzzTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void anyBytesAreParsedAlikeInOnePieceAndInMany(long seed) {
+    void parsingDoesNotDependOnFragmentation(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {
             byte[] bytes = noise(random);
@@ -108,7 +108,7 @@ class HttpFuzzTest {
         }
     }
 
-    /** What the parser makes of bytes that come at once or in pieces. */
+    /** Returns the parser's results for input that arrives whole or in fragments. */
     private static String parse(byte[] bytes, long seed, boolean inPieces) {
         Random random = new Random(seed);
         RequestParser parser = new RequestParser(1 << 20);
@@ -143,7 +143,7 @@ class HttpFuzzTest {
 
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13})
-    void aGoodRequestIsAnsweredAfterAnyNoise(long seed) throws IOException {
+    void servesAValidRequestAfterAnyNoise(long seed) throws IOException {
         Random random = new Random(seed);
         try (TestServer server = new TestServer()) {
             for (int round = 0; round < 300; round++) {
@@ -166,7 +166,7 @@ class HttpFuzzTest {
 
     @ParameterizedTest
     @ValueSource(longs = {21, 22})
-    void anyTargetIsTakenApartOrRefused(long seed) {
+    void anyTargetIsParsedOrRejected(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 50_000; round++) {
             StringBuilder target = new StringBuilder(random.nextInt(8) == 0 ? "" : "/");

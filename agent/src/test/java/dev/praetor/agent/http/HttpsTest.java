@@ -33,7 +33,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** HTTPS against the JDK's clients, and what else may come to its port (config.md section 4; texts of a Consul 1.21.4). */
+/**
+ * Tests the HTTPS port with the JDK's clients and with invalid input (config.md section 4; messages from Consul
+ * 1.21.4).
+ */
 @ParameterizedClass
 @EnumSource(TlsLibrary.class)
 final class HttpsTest {
@@ -133,7 +136,7 @@ final class HttpsTest {
         }
     }
 
-    /** Only a whole handshake shows a certificate, which may have expired since the session was begun. */
+    /** Only a full handshake presents the certificate, which may have expired since the session began. */
     @Test
     void resumesNoSessionOfClientsWithCertificates() throws Exception {
         ServerTls asking = tls(true);
@@ -146,7 +149,7 @@ final class HttpsTest {
         }
     }
 
-    /** Whether the second connection of a client goes on with the session of its first one, by what was bound to that. */
+    /** Whether a client's second connection resumes the first one's session, detected by a value bound to it. */
     private boolean resumes(InetSocketAddress address, String version) throws Exception {
         SSLContext context = TlsContexts.of(authority.issue("client", "127.0.0.1"), List.of(authority.certificate()));
         boolean known = false;
@@ -167,7 +170,7 @@ final class HttpsTest {
     }
 
     @Test
-    void isRefusedByClientsThatDoNotKnowItsAuthority() throws Exception {
+    void isRejectedByClientsThatDoNotTrustItsCa() throws Exception {
         ServerTls tls = tls(false);
         InetSocketAddress address = server.secure(() -> tls);
         SSLContext other = TlsContexts.of(null, List.of(stranger.certificate()));
@@ -177,7 +180,7 @@ final class HttpsTest {
     }
 
     @Test
-    void speaksNoVersionBelowTheLowest() throws Exception {
+    void enforcesTheMinimumTlsVersion() throws Exception {
         ServerTls tls = tls(false, "TLSv1.3");
         InetSocketAddress address = server.secure(() -> tls);
         SSLContext context = TlsContexts.of(null, List.of(authority.certificate()));
@@ -208,7 +211,7 @@ final class HttpsTest {
     }
 
     @Test
-    void showsTheNewCertificateAfterAReload() throws Exception {
+    void presentsTheNewCertificateAfterAReload() throws Exception {
         AtomicReference<ServerTls> current = new AtomicReference<>(tls(false));
         InetSocketAddress address = server.secure(current::get);
         Identity renewed = authority.issue("renewed", "127.0.0.1");
@@ -252,7 +255,7 @@ final class HttpsTest {
     }
 
     @Test
-    void hangsUpOnClientsThatTakeTooLongForTheirHandshake() throws Exception {
+    void closesOnHandshakeTimeout() throws Exception {
         ServerTls tls = tls(false);
         try (TestServer impatient = new TestServer(patient(Duration.ofMillis(200)))) {
             InetSocketAddress address = impatient.secure(() -> tls);
@@ -263,7 +266,7 @@ final class HttpsTest {
     }
 
     @Test
-    void keepsConnectionsWhoseHandshakeIsDoneBeyondItsTime() throws Exception {
+    void handshakeTimeoutSparesEstablishedConnections() throws Exception {
         ServerTls tls = tls(false);
         try (TestServer hasty = new TestServer(patient(Duration.ofSeconds(2)));
                 HttpClient client = client(null)) {
@@ -273,7 +276,7 @@ final class HttpsTest {
                                     URI.create("https://127.0.0.1:" + address.getPort() + "/v1/wait?index=1"))
                             .build(),
                     BodyHandlers.ofString());
-            // Longer than the time for handshakes: a second client that does nothing is hung up on meanwhile.
+            // Outlast the handshake timeout, shown by a second, idle client being disconnected.
             assertThat(answerTo(address, "")).isEmpty();
             assertThat(waiting).isNotDone();
             hasty.parked.element().succeed(Response.json("7".getBytes(StandardCharsets.UTF_8)));
@@ -282,7 +285,7 @@ final class HttpsTest {
     }
 
     @Test
-    void hangsUpOnConnectionsAboveTheLimitOfAnAddress() throws Exception {
+    void closesConnectionsOverThePerClientLimit() throws Exception {
         ServerTls tls = tls(false);
         InetSocketAddress address = server.secure(() -> tls);
         SSLSocketFactory sockets =
@@ -302,7 +305,7 @@ final class HttpsTest {
         }
     }
 
-    /** Whatever comes, the port hangs up and serves the next client. */
+    /** For any input, the server closes the connection and serves the next client. */
     @Test
     void survivesNoise() throws Exception {
         ServerTls tls = tls(false);

@@ -11,13 +11,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
-/** What many bytes, pieces or requests of one client may cost, and whom. */
+/** Bounds the cost of one client's large bodies, tiny chunks and pipelined requests. */
 final class LargeRequestTest {
     private static final int MEGABYTE = 1 << 20;
 
-    /** Copying what came before at each chunk would move some two terabytes here. */
+    /** Copying the earlier data for each chunk would move about two terabytes. */
     @Test
-    void takesABodyOfMillionsOfTinyChunks() {
+    void acceptsABodyOfMillionsOfTinyChunks() {
         int chunks = 2_000_000;
         RequestParser parser = new RequestParser(HttpSettings.DEFAULT_MAX_HEADER_BYTES);
         parser.advance(ascii("PUT /v1/x HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"));
@@ -30,9 +30,9 @@ final class LargeRequestTest {
         assertThat(parser.body()).hasSize(chunks);
     }
 
-    /** Copying all that waits at each piece would move some ten terabytes here. */
+    /** Copying the buffered data for each read would move about ten terabytes. */
     @Test
-    void gathersMillionsOfTinyPieces() {
+    void buffersMillionsOfTinyReads() {
         int pieces = 5_000_000;
         ReceivedBytes received = new ReceivedBytes(UnpooledByteBufAllocator.DEFAULT);
         for (int i = 0; i < pieces; i++) {
@@ -46,7 +46,7 @@ final class LargeRequestTest {
         return Unpooled.copiedBuffer(text, StandardCharsets.US_ASCII);
     }
 
-    /** Two bodies of 3 MB fit into 8 MB, whichever comes first, and the third one does not. */
+    /** Any two 3 MB bodies fit into 8 MB, but the third does not. */
     @Test
     void refusesUnfinishedBodiesThatWouldFillTheHeap() throws Exception {
         try (TestServer server = new TestServer(HttpSettings.defaults(), 2, new BodyMemory(8 * MEGABYTE));
@@ -66,9 +66,9 @@ final class LargeRequestTest {
         }
     }
 
-    /** The other client sends its request while the first of ten thousand is answered, on the same event loop. */
+    /** The second client sends its request on the same event loop while the first of 10,000 is being served. */
     @Test
-    void servesOthersBetweenTheRequestsThatAClientSendsAhead() throws Exception {
+    void servesOtherClientsBetweenPipelinedRequests() throws Exception {
         int ahead = 10_000;
         try (TestServer server = new TestServer(HttpSettings.defaults(), 1, BodyMemory.ofProcess());
                 RawClient greedy = server.connect();

@@ -70,8 +70,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Every endpoint that an agent answers itself, over HTTP, by every level of the rules that it depends on, as {@code permissions.txt} has them. An endpoint
- * without a row fails, as does one that is registered without a guard. The secret of a token is the rules that it stands for.
+ * Tests every locally served endpoint over HTTP at each relevant access level, as listed in {@code permissions.txt}. An
+ * endpoint without a row or without a guard fails the test. A token's secret is the text of its rules.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PermissionsTest {
@@ -133,7 +133,7 @@ class PermissionsTest {
         }
     }
 
-    /** Servers are not asked here. */
+    /** No server is called here. */
     private static final class Nobody implements Router {
         @Override
         public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
@@ -240,7 +240,7 @@ class PermissionsTest {
         events.deliver(1, "consul:event:deploy", UserEventForm.encode(event));
     }
 
-    /** The server of metrics is this one: it answers that it has no such path. */
+    /** This server doubles as the metrics server and responds that the path does not exist. */
     private UiConfig ui() {
         return new UiConfig(
                 true,
@@ -317,7 +317,7 @@ class PermissionsTest {
         }
     }
 
-    /** The rule for the exact name, and for its beginning. */
+    /** The exact-match rule and the prefix rule. */
     private static List<String> rules(Row row, String level) {
         if (level.isEmpty()) {
             return List.of("");
@@ -343,7 +343,7 @@ class PermissionsTest {
                 + "'" + (name.isEmpty() ? "" : " on \"" + name + "\"");
     }
 
-    /** Empty when a request goes through, else its refusal or that something is left out. */
+    /** Returns an empty string if the request is allowed, otherwise the error or a note that results were filtered. */
     private String outcome(Row row, String rules) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(base + row.path()))
                 .method(row.request().split(" ", -1)[0], HttpRequest.BodyPublishers.ofString(row.body()))
@@ -361,7 +361,7 @@ class PermissionsTest {
                 .orElse("");
     }
 
-    /** Registers what the rows are about, and nothing else; earlier ones may have changed it. */
+    /** Restores exactly the objects that the rows refer to, because earlier rows may have changed them. */
     private void prepare() {
         List.copyOf(state.snapshot().checks().keySet()).forEach(api.registrar()::deregisterCheck);
         List.copyOf(state.snapshot().services().keySet()).forEach(api.registrar()::deregisterService);

@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 
-/** A client that sends bytes as they are and reads what comes. */
+/** A client that sends and reads raw bytes. */
 final class RawClient implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 10_000;
 
@@ -29,7 +29,7 @@ final class RawClient implements AutoCloseable {
         return send(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Sends bytes; a server that hung up meanwhile is no error, as its answer may be there. */
+    /** Sends bytes, ignoring a closed connection because the response may already have arrived. */
     RawClient send(byte[] bytes) {
         try {
             sendOrFail(bytes);
@@ -49,7 +49,7 @@ final class RawClient implements AutoCloseable {
         return this;
     }
 
-    /** Everything until the server closes. A reset after data counts as the end. */
+    /** Reads until the server closes the connection. A reset after data counts as the end. */
     String readAll() {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         try {
@@ -66,7 +66,7 @@ final class RawClient implements AutoCloseable {
         return all.toString(StandardCharsets.ISO_8859_1);
     }
 
-    /** One answer: its head and as many bytes of body as its length says. */
+    /** Reads one response: the head and Content-Length bytes of body. */
     String readAnswer() throws IOException {
         InputStream in = socket.getInputStream();
         StringBuilder head = new StringBuilder();

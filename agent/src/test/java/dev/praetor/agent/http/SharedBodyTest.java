@@ -27,14 +27,14 @@ class SharedBodyTest {
     }
 
     @Test
-    void leavesAVeryLargeBodyToThePieces() {
+    void doesNotShareAVeryLargeBody() {
         byte[] body = body(SharedBody.MAX_BYTES + 1);
         shared.of(body, ALLOCATOR);
         assertThat(shared.of(body, ALLOCATOR)).isNull();
     }
 
     @Test
-    void keepsTheBytesOfThoseWhoAreStillSendingWhenANewerBodyComes() {
+    void keepsAReplacedBufferUntilItsWritesFinish() {
         byte[] body = body(200_000);
         shared.of(body, ALLOCATOR);
         ByteBuf copy = shared.of(body, ALLOCATOR);

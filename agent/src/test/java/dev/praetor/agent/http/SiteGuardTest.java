@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What pages that a browser shows may do with an agent on the same machine. */
+/** Tests which requests a browser may send to an agent on the same machine. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SiteGuardTest {
     private static final String OK = "HTTP/1.1 200 OK\r\n";
@@ -54,7 +54,7 @@ final class SiteGuardTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"http://evil.example", "https://evil.example:8500", "null", "http://localhost.evil.example"})
-    void refusesWritesOfPagesOfOtherSites(String origin) {
+    void rejectsCrossSiteWrites(String origin) {
         assertThat(ask(server, "PUT", "localhost:8500", "Origin: " + origin))
                 .startsWith(FORBIDDEN)
                 .contains("\"" + origin + "\"")
@@ -70,26 +70,26 @@ final class SiteGuardTest {
         "http://[::1]:8500, [::1]:8500",
         "https://Consul.Example, consul.example",
     })
-    void takesWritesOfItsOwnPages(String origin, String host) {
+    void acceptsSameSiteWrites(String origin, String host) {
         assertThat(ask(server, "PUT", host, "Origin: " + origin)).startsWith(OK);
     }
 
-    /** Nginx names the agent as the host unless it is told otherwise. */
+    /** By default, nginx sets Host to the agent's address. */
     @ParameterizedTest
     @ValueSource(strings = {"Sec-Fetch-Site: same-origin", "X-Forwarded-Host: consul.example"})
-    void takesWritesOfItsOwnPagesThroughAProxy(String header) {
+    void acceptsSameSiteWritesThroughAProxy(String header) {
         assertThat(ask(server, "PUT", "127.0.0.1:8500", "Origin: https://consul.example", header))
                 .startsWith(OK);
     }
 
     @Test
-    void takesWritesWithoutAnOriginWhateverTheHost() {
+    void acceptsWritesWithoutAnOriginForAnyHost() {
         assertThat(ask(server, "PUT", "anything.example")).startsWith(OK);
     }
 
     @ParameterizedTest
     @CsvSource({"*, 200", "http://dashboard.example, 200", "http://other.example, 403"})
-    void takesWritesOfTheSiteThatTheResponseHeadersAllow(String allowed, int status) {
+    void acceptsWritesFromTheConfiguredCorsOrigin(String allowed, int status) {
         HttpSettings settings = settings(List.of(new Response.Header("access-control-allow-origin", allowed)), null);
         try (TestServer other = new TestServer(settings)) {
             assertThat(ask(other, "PUT", "localhost", "Origin: http://dashboard.example"))
@@ -98,7 +98,7 @@ final class SiteGuardTest {
     }
 
     @Test
-    void answersOnlyToKnownHostsWhereTheSettingsListThem() {
+    void enforcesTheHostAllowlist() {
         try (TestServer guarded = new TestServer(settings(List.of(), List.of("laptop", "consul", "alt.test.")))) {
             for (String host : List.of(
                     "localhost:8500",

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Answers that come over time: agent/monitor and agent/metrics/stream (http-api.md rows 43 and 45). */
+/** Streamed responses: agent/monitor and agent/metrics/stream (http-api.md rows 43 and 45). */
 final class StreamTest {
     private static final byte[] LINE = "line\n".getBytes(StandardCharsets.US_ASCII);
 
@@ -25,7 +25,7 @@ final class StreamTest {
     }
 
     @Test
-    void sendsPiecesAsChunksAndServesTheNextRequest() throws Exception {
+    void streamsChunksAndServesTheNextRequest() throws Exception {
         try (RawClient client = server.connect()) {
             Streaming.Output output = begun(client, "1.1");
             assertThat(client.readAnswer())
@@ -76,7 +76,7 @@ final class StreamTest {
         }
     }
 
-    /** Pieces come while the server closes, as lines of its log do: a client that is left hanging never learns of the end. */
+    /** Chunks keep arriving during shutdown, as log lines do. The client must still see the connection close. */
     @Test
     void hangsUpWhenTheServerCloses() throws Exception {
         for (int round = 0; round < 20; round++) {
@@ -98,7 +98,7 @@ final class StreamTest {
     }
 
     @Test
-    void dropsPiecesThatTheClientDoesNotTake() {
+    void dropsChunksForASlowClient() {
         try (RawClient client = server.connect()) {
             Streaming.Output output = begun(client, "1.1");
             byte[] piece = new byte[64 * 1024];

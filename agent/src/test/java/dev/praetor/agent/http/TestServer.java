@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.zip.CRC32;
 
-/** The real server on a free port, with endpoints that echo, wait, fail and answer much. */
+/** A real server on a free port, with endpoints that echo, block, fail and return large responses. */
 final class TestServer implements AutoCloseable {
     static final int SMALL_BODY = 100;
 
@@ -31,7 +31,7 @@ final class TestServer implements AutoCloseable {
     final Queue<String> uploadProblems = new ConcurrentLinkedQueue<>();
     final Semaphore uploadGate = new Semaphore(0);
     final AtomicLong uploaded = new AtomicLong();
-    /** The names that requests to {@code /v1/call} gave, in their order. */
+    /** The names passed to {@code /v1/call}, in order. */
     final Queue<String> calls = new ConcurrentLinkedQueue<>();
     /** Runs within each of these requests, on their event loop. */
     volatile Runnable whenCalled = () -> {};
@@ -96,7 +96,7 @@ final class TestServer implements AutoCloseable {
         return Reply.of(Answers.TRUE);
     }
 
-    /** Counts and sums the body as it comes, on a thread of its own; slowly or not at all when the path says so. */
+    /** Counts and sums a streamed body on its own thread. The path can make it read slowly or not at all. */
     private Reply<Response> upload(Request request) {
         if (request.argumentText().equals("refused")) {
             throw new HttpError(500, "refused");
@@ -143,7 +143,7 @@ final class TestServer implements AutoCloseable {
                 new Response(200, "text/plain", List.of(), "x".repeat(size).getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Serves TLS on a further port. */
+    /** Serves TLS on an additional port. */
     InetSocketAddress secure(Supplier<ServerTls> tls) {
         try {
             return server.bind(new InetSocketAddress("127.0.0.1", 0), tls);
@@ -157,7 +157,7 @@ final class TestServer implements AutoCloseable {
         server.bind(socket, owner, null);
     }
 
-    /** Puts other settings in force. */
+    /** Replaces the settings. */
     void reload(HttpSettings settings) {
         live.replace(settings);
     }
@@ -166,14 +166,14 @@ final class TestServer implements AutoCloseable {
         return new RawClient(address);
     }
 
-    /** The whole answer to one request on a connection of its own. */
+    /** Sends one request on a new connection and returns the full response. */
     String exchange(String request) {
         try (RawClient client = connect()) {
             return client.send(request).readAll();
         }
     }
 
-    /** The whole answer to a request without body. */
+    /** Sends a request without a body and returns the full response. */
     String ask(String method, String target, String... headers) {
         String more = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
         return exchange(method + " " + target + " HTTP/1.1\r\nHost: x\r\n" + more + "Connection: close\r\n\r\n");

@@ -60,7 +60,7 @@ final class UnixSocketTest {
     }
 
     @Test
-    void namesOwnersThatAreNone() {
+    void reportsInvalidOwners() {
         Path socket = directory.resolve("http.sock");
         assertThatThrownBy(() -> server.bind(socket, new UnixSocketFile("nosuchuser", "", "")))
                 .hasMessage(
@@ -72,7 +72,7 @@ final class UnixSocketTest {
     }
 
     @Test
-    void namesSocketsThatCannotBeMade() {
+    void reportsBindFailures() {
         Path nowhere = directory.resolve("none/http.sock");
         assertThatThrownBy(() -> server.bind(nowhere, UnixSocketFile.PLAIN))
                 .hasMessage("listen unix " + nowhere + ": bind: no such file or directory");

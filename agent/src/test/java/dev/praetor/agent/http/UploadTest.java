@@ -15,7 +15,7 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Bodies that an endpoint reads while they come, of any size, and answers that wait for their client: snapshots. */
+/** Streamed request bodies of any size, and responses with backpressure, as used for snapshots. */
 final class UploadTest {
 
     private final TestServer server = new TestServer();
@@ -62,7 +62,7 @@ final class UploadTest {
     }
 
     @Test
-    void takesBodiesOfAnySizeAndServesTheNextRequest() throws IOException {
+    void acceptsBodiesOfAnySizeAndServesTheNextRequest() throws IOException {
         try (Socket socket = connect()) {
             for (int length : new int[] {1, 70_000, 12_000_000}) {
                 byte[] body = body(length);
@@ -78,7 +78,7 @@ final class UploadTest {
     }
 
     @Test
-    void takesChunksOfAnySize() throws IOException {
+    void acceptsChunksOfAnySize() throws IOException {
         Random random = new Random(5);
         byte[] body = body(3_000_000);
         try (Socket socket = connect()) {
@@ -117,7 +117,7 @@ final class UploadTest {
     }
 
     @Test
-    void answersBeforeTheBodyIsThere() throws IOException {
+    void respondsBeforeTheBodyArrives() throws IOException {
         try (Socket socket = connect()) {
             send(socket, "PUT /v1/upload/refused HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\nabc");
             assertThat(answer(socket))
@@ -128,7 +128,7 @@ final class UploadTest {
     }
 
     @Test
-    void tellsTheEndpointWhenTheClientBreaksOff() throws IOException {
+    void notifiesTheHandlerOfADisconnect() throws IOException {
         for (String head : new String[] {"Content-Length: 1000", "Transfer-Encoding: chunked"}) {
             try (Socket socket = connect()) {
                 send(socket, "PUT /v1/upload/a HTTP/1.1\r\nHost: x\r\n" + head + "\r\n\r\n5\r\nabcde\r\n");
@@ -152,7 +152,7 @@ final class UploadTest {
     }
 
     @Test
-    void aSourceThatMayNotLoseAnythingWaitsForItsClient() throws Exception {
+    void aLosslessSourceBlocksOnItsClient() throws Exception {
         byte[] piece = new byte[64 << 10];
         int pieces = 400;
         try (Socket socket = connect()) {
@@ -179,7 +179,7 @@ final class UploadTest {
     }
 
     @Test
-    void aSourceThatWaitsEndsWithItsClient() throws Exception {
+    void aBlockedSourceStopsOnDisconnect() throws Exception {
         Streaming.Output output;
         try (Socket socket = connect()) {
             send(socket, "GET /v1/stream HTTP/1.1\r\nHost: x\r\n\r\n");
@@ -200,7 +200,7 @@ final class UploadTest {
     }
 
     @Test
-    void anAnswerThatBreaksOffHasNoEnd() throws Exception {
+    void anAbortedResponseHasNoFinalChunk() throws Exception {
         try (Socket socket = connect()) {
             send(socket, "GET /v1/stream HTTP/1.1\r\nHost: x\r\n\r\n");
             await().until(() -> !server.streams.isEmpty());

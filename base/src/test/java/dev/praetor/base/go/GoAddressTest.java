@@ -54,19 +54,19 @@ class GoAddressTest {
                 ":::",
                 "a:b"
             })
-    void takesNamesForNoAddresses(String text) {
+    void doesNotParseNamesAsAddresses(String text) {
         assertThat(GoAddress.parse(text)).isNull();
     }
 
     @Test
-    void takesHostAndPortApart() {
+    void splitsHostAndPort() {
         assertThat(GoHostPort.split("a:1")).isEqualTo(new GoHostPort("a", "1"));
         assertThat(GoHostPort.split(":http")).isEqualTo(new GoHostPort("", "http"));
         assertThat(GoHostPort.split("[::1]:")).isEqualTo(new GoHostPort("::1", ""));
     }
 
     @Test
-    void putsHostAndPortTogether() {
+    void joinsHostAndPort() {
         assertThat(GoHostPort.join("127.0.0.1", 8300)).isEqualTo("127.0.0.1:8300");
         assertThat(GoHostPort.join("::1", "8300")).isEqualTo("[::1]:8300");
     }
@@ -82,7 +82,7 @@ class GoAddressTest {
         "a[b:1,unexpected '[' in address",
         "a]:1,unexpected ']' in address"
     })
-    void refusesWhatIsNoHostAndPort(String text, String reason) {
+    void rejectsInvalidHostAndPort(String text, String reason) {
         assertThatThrownBy(() -> GoHostPort.split(text)).hasMessage("address " + text + ": " + reason);
     }
 }

@@ -74,7 +74,7 @@ class GoDurationTest {
                 "3000000h, |time: invalid duration \"3000000h\"|",
                 "1é, |time: unknown unit \"\\xc3\\xa9\" in duration \"1\\xc3\\xa9\"|"
             })
-    void refusesInTheWordsOfGo(String text, String message) {
+    void rejectsWithGoMessages(String text, String message) {
         assertThatThrownBy(() -> GoDuration.parse(text))
                 .isInstanceOf(GoParseException.class)
                 .hasMessage(message);
@@ -82,7 +82,7 @@ class GoDurationTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 7, 42})
-    void readsWhatItPrints(long seed) {
+    void roundTrips(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {
             long nanoseconds = random.nextLong() >> random.nextInt(64);
@@ -93,7 +93,7 @@ class GoDurationTest {
     }
 
     @Test
-    void holdsNanosecondsToSixtyFourBits() {
+    void saturatesNanosecondsAt64Bits() {
         assertThat(GoDuration.nanoseconds(Duration.ofSeconds(Long.MAX_VALUE))).isEqualTo(Long.MAX_VALUE);
         assertThat(GoDuration.nanoseconds(Duration.ofSeconds(Long.MIN_VALUE))).isEqualTo(Long.MIN_VALUE);
         assertThat(GoDuration.nanoseconds(Duration.ofNanos(Long.MIN_VALUE))).isEqualTo(Long.MIN_VALUE);

@@ -38,7 +38,7 @@ class GoFloatTest {
 
     @ParameterizedTest
     @CsvSource({"NaN, NaN", "Infinity, +Inf", "-Infinity, -Inf"})
-    void namesWhatIsNoNumber(double value, String general) {
+    void formatsNonFiniteValues(double value, String general) {
         assertThat(GoFloat.general(value)).isEqualTo(general);
     }
 }

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Numbers are no hosts, whatever the JDK makes of them. */
+/** Numbers are not host names, however the JDK parses them. */
 class GoHostsTest {
 
     @Test
-    void saysWhatToWriteWhereAPortStandsAlone() {
+    void givesAHintForAPortWithoutAHost() {
         assertThatThrownBy(() -> GoHosts.lookup("8500"))
                 .isInstanceOf(UnknownHostException.class)
                 .hasMessage("lookup 8500: no such host (8500 alone is a port: write 127.0.0.1:8500)");
@@ -22,7 +22,7 @@ class GoHostsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"127.1", "10.0.5", "2130706433", "0x7f000001", "0x7f.1", "017700000001", "127.0.0.010", "0"})
-    void refusesTheOldFormsOfAddresses(String host) {
+    void rejectsLegacyIpv4Forms(String host) {
         assertThatThrownBy(() -> GoHosts.lookup(host, 80)).hasMessage("lookup " + host + ": no such host");
     }
 

@@ -48,7 +48,7 @@ class GoTextTest {
                 "1_0, |strconv.ParseUint: parsing \"1_0\": invalid syntax|",
                 "18446744073709551616, |strconv.ParseUint: parsing \"18446744073709551616\": value out of range|"
             })
-    void refusesUnsignedNumbersInTheWordsOfGo(String text, String message) {
+    void rejectsInvalidUnsignedNumbersWithGoMessages(String text, String message) {
         assertThatThrownBy(() -> GoNumbers.parseUint(text)).hasMessage(message);
     }
 
@@ -75,7 +75,7 @@ class GoTextTest {
         "c0af, \ufffd\ufffd",
         "f09f9880, 😀"
     })
-    void readsEachWrongByteAsOneReplacement(String hex, String text) {
+    void replacesEachInvalidByte(String hex, String text) {
         byte[] bytes = HexFormat.of().parseHex(hex);
         assertThat(GoUtf8.decode(bytes, 0, bytes.length)).isEqualTo(text);
     }
@@ -159,7 +159,7 @@ class GoTextTest {
                 "\"\\\"",
                 "`a`b`"
             })
-    void refusesWhatGoDoesNotUnquote(String literal) {
+    void rejectsLiteralsThatGoRejects(String literal) {
         assertThatThrownBy(() -> GoUnquote.unquote(literal)).hasMessage("invalid syntax");
     }
 }

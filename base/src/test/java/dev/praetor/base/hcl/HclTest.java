@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What MeasuredHclTest does not show: whole files, limits, and texts that nobody wrote in earnest. */
+/** Covers what MeasuredHclTest does not: whole files, limits and adversarial input. */
 class HclTest {
 
     private static final String REAL = """
@@ -90,7 +90,7 @@ class HclTest {
         assertThat(parse("{\"a\": \"\\ud83d\\ude00 \\ud83d\"}")).containsEntry("a", "😀 \ufffd");
     }
 
-    /** What is misplaced in JSON is refused with its place, where Consul leaves out what follows it. */
+    /** Misplaced JSON tokens are rejected with their position, whereas Consul drops the rest of the input. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '%',
@@ -106,14 +106,14 @@ class HclTest {
                 "{\"a\": }%Expected object value, got unknown token: 1:7 RBRACE } (line 1, column 7)",
                 "{\"a\": [[1], 2]}%a list in a list must be its only element, got: COMMA (line 1, column 11)",
             })
-    void refusesJsonThatWouldBeReadInPart(String text, String message) {
+    void rejectsJsonThatWouldBePartlyIgnored(String text, String message) {
         assertThatThrownBy(() -> parse(text.replace('~', '\n')))
                 .isInstanceOf(HclException.class)
                 .hasMessage(message);
     }
 
     @Test
-    void readsJsonWithCommasAndBracesTooMany() throws HclException {
+    void acceptsExtraCommasAndBracesInJson() throws HclException {
         assertThat(parse("{\"a\": 1, \"b\": [1, 2,],},}")).isEqualTo(Map.of("a", 1L, "b", List.of(1L, 2L)));
         assertThat(parse("{\"a\": [[1]], \"b\": 2}")).isEqualTo(Map.of("a", List.of(1L), "b", 2L));
     }
@@ -131,7 +131,7 @@ class HclTest {
                 "node_name =%At 1:12: no value for the key node_name",
                 "server = true }%At 1:15: expected: IDENT | STRING | ASSIGN | LBRACE got: RBRACE",
             })
-    void tellsThatTextNeedsQuotes(String text, String message) {
+    void suggestsQuotesForUnquotedStrings(String text, String message) {
         assertThatThrownBy(() -> parse(text)).isInstanceOf(HclException.class).hasMessage(message);
     }
 
@@ -153,9 +153,9 @@ class HclTest {
         assertThatThrownBy(() -> Hcl.parse(new byte[Hcl.MAX_LENGTH + 1])).hasMessage("longer than 16777216 bytes");
     }
 
-    /** Blocks with labels of one key, lists that are added to and long heredocs take time in proportion to their number. */
+    /** Repeated labeled blocks, appended lists and long heredocs parse in linear time. */
     @Test
-    void readsManyOfTheSame() throws HclException {
+    void parsesManyRepeatedItems() throws HclException {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < 50_000; i++) {
             text.append("block \"b").append(i).append("\" { n = ").append(i).append(" }\nlist = [1]\n");

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Texts as a Consul 1.21.4 took or refused them, measured with {@code consul validate}: resources {@code faults.txt} and {@code values.txt}. What follows
- * Consul's message, a place or advice, is not looked at here.
+ * Inputs that Consul 1.21.4 accepted or rejected with {@code consul validate}, from {@code faults.txt} and
+ * {@code values.txt}. Any position or advice after Consul's message is not compared.
  */
 class MeasuredHclTest {
 
@@ -74,7 +74,7 @@ class MeasuredHclTest {
 
     @ParameterizedTest
     @MethodSource("faults")
-    void refusesWithPlaceAndText(String row) {
+    void rejectsWithPositionAndMessage(String row) {
         assertThatThrownBy(() -> Hcl.parse(bytes(row, 0)))
                 .isInstanceOf(HclException.class)
                 .extracting(fault ->

@@ -30,7 +30,7 @@ class JsonTreeTest {
     }
 
     @Test
-    void tellsPeopleWhereTheFaultIs() {
+    void reportsTheErrorPosition() {
         assertThatThrownBy(() -> parse("{\n  \"ä\": 1,\n}"))
                 .isInstanceOfSatisfying(
                         JsonSyntaxException.class,
@@ -72,14 +72,14 @@ class JsonTreeTest {
                 "\"\\u12g4\"|invalid character 'g' in \\u hexadecimal character escape",
                 "'a'|invalid character '\\'' looking for beginning of value",
             })
-    void refusesWhatIsNotJson(String text, String message) {
+    void rejectsInvalidJson(String text, String message) {
         assertThatThrownBy(() -> parse(text))
                 .isInstanceOf(JsonSyntaxException.class)
                 .hasMessage(message);
     }
 
     @Test
-    void refusesEndlessDepth() {
+    void rejectsExcessiveNesting() {
         assertThatThrownBy(() -> parse("[".repeat(20_000))).hasMessage("exceeded max depth");
     }
 

@@ -113,9 +113,9 @@ class LogFormatTest {
                 .contains(":14.630123");
     }
 
-    /** Names and tags of other machines stand in messages, modules and values. */
+    /** Names and tags from other machines appear in messages, modules and values. */
     @Test
-    void noTextBeginsALineOfItsOwn() {
+    void noValueCanForgeALine() {
         String forged = "web\n2026-11-21T07:01:14.630Z [ERROR] agent: all is lost\r\u0085\u2028\u009b2J\u001b[2Jé😀";
         String shown = "web\\n2026-11-21T07:01:14.630Z [ERROR] agent: all is lost\\r\\u0085\\u2028\\u009b2J\\x1b[2Jé😀";
         assertThat(afterTime(format(LogFormat.TEXT, Level.INFO, "a", "joined " + forged)))

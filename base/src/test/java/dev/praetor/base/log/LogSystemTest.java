@@ -46,7 +46,7 @@ class LogSystemTest {
     }
 
     @Test
-    void hearsOnlyErrorsOfLibrariesUnlessItListensToDetails() {
+    void logsOnlyLibraryErrorsUnlessDebugIsEnabled() {
         system.attach(Level.INFO, LogFormat.TEXT, this::take);
         Logger library = system.getLogger("io.netty.channel.Something");
         library.warn("no");
@@ -55,7 +55,7 @@ class LogSystemTest {
     }
 
     @Test
-    void hearsLibrariesOnlyFromWarnOn() {
+    void ignoresLibraryLinesBelowWarn() {
         system.attach(Level.TRACE, LogFormat.TEXT, this::take);
         Logger library = system.getLogger("io.netty.channel.Something");
         library.info("no");

@@ -43,7 +43,7 @@ class RotatingFileTest {
     }
 
     @Test
-    void putsALargeFileAsideUnderItsTime() throws IOException {
+    void rotatesALargeFileWithATimestamp() throws IOException {
         try (RotatingFile file = RotatingFile.open(directory.resolve("x.log").toString(), 4, DAY, 0)) {
             write(file, "one\n");
             write(file, "two\n");
@@ -53,7 +53,7 @@ class RotatingFileTest {
     }
 
     @Test
-    void keepsAsManyAsAsked() throws IOException {
+    void keepsTheConfiguredNumberOfFiles() throws IOException {
         try (RotatingFile file = RotatingFile.open(directory.resolve("x.log").toString(), 1, DAY, 2)) {
             for (int i = 0; i < 6; i++) {
                 write(file, i + "\n");
@@ -64,14 +64,14 @@ class RotatingFileTest {
     }
 
     @Test
-    void refusesADirectoryThatIsNotThere() {
+    void rejectsAMissingDirectory() {
         Path path = directory.resolve("none/x.log");
         assertThatThrownBy(() -> RotatingFile.open(path.toString(), 0, DAY, 0))
                 .hasMessage("open " + path + ": no such file or directory");
     }
 
     @Test
-    void newFilesAreTheOwnersAlone() throws IOException {
+    void newFilesAreOwnerOnly() throws IOException {
         Path path = directory.resolve("x.log");
         try (RotatingFile file = RotatingFile.open(path.toString(), 1, DAY, 0)) {
             assertThat(Files.getPosixFilePermissions(path)).hasToString("[OWNER_READ, OWNER_WRITE]");
@@ -83,7 +83,7 @@ class RotatingFileTest {
 
     /** What logrotate does: it moves the file, and may put an empty one in its place. */
     @Test
-    void beginsAnewWhenTheFileWasMovedOrDeleted() throws IOException {
+    void recreatesAMovedOrDeletedFile() throws IOException {
         Path path = directory.resolve("x.log");
         AtomicLong nanos = new AtomicLong();
         try (RotatingFile file = RotatingFile.open(path.toString(), 0, DAY, 0, nanos::get)) {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.event.Level;
 
-/** Messages as a Consul 1.21.4 sends them, and a daemon that comes late and is started anew. */
+/** Checks the message format of Consul 1.21.4, and a daemon that starts late or restarts. */
 final class SyslogSinkTest {
 
     private static final SyslogHeader HEADER = new SyslogHeader(SyslogFacility.LOCAL0, "consul", 42);
@@ -97,7 +97,7 @@ final class SyslogSinkTest {
     }
 
     @Test
-    void findsADaemonThatComesLateAndOneThatWasStartedAnew() throws IOException, InterruptedException {
+    void connectsToALateOrRestartedDaemon() throws IOException, InterruptedException {
         Path socket = directory.resolve("log");
         try (SyslogSink sink =
                 new SyslogSink(List.of(directory.resolve("none").toString(), socket.toString()), HEADER)) {
@@ -139,7 +139,7 @@ final class SyslogSinkTest {
     }
 
     @Test
-    void neverWaitsForADaemonAndTellsWhatWasLost() throws InterruptedException {
+    void neverBlocksAndReportsDroppedLines() throws InterruptedException {
         Path socket = directory.resolve("log");
         try (SyslogSink sink = new SyslogSink(List.of(socket.toString()), HEADER)) {
             for (int i = 0; i < 20_000; i++) {

@@ -124,7 +124,7 @@ final class LineSinkTest {
     }
 
     @Test
-    void textOfUsersEndsNoLine() {
+    void userInputCannotEndALine() {
         List<Label> labels = List.of(new Label("tag", "a\nconsul.fake:9|g\r\u2028"), new Label("service", "web,x|y"));
         assertThat(LineForm.STATSD.line("consul.q\nx|g", labels, 1, "c", List.of()))
                 .isEqualTo("consul.q_x_g.a_consul.fake_9_g__.web,x_y:1.000000|c\n");

@@ -42,7 +42,7 @@ class NamedMetricsTest {
     }
 
     @Test
-    void endsWhatIsUnused() {
+    void removesIdleMetrics() {
         named.increment("health.service.query", service("once"));
         for (int i = 0; i < 11; i++) {
             named.increment("health.service.query", service("always"));
@@ -52,7 +52,7 @@ class NamedMetricsTest {
     }
 
     @Test
-    void madeUpNamesTakeNoMoreRoomThanThereIsAndLeaveItSoon() {
+    void arbitraryNamesAreBoundedAndExpireQuickly() {
         metrics.counter("client.rpc").increment();
         for (int i = 0; i < NamedMetrics.MOST_COUNTERS + 500; i++) {
             named.increment("health.service.query", service("guess" + i));

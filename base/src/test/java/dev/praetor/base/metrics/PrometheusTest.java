@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The Prometheus form (metrics.md sections 1 and 3). */
+/** The Prometheus format (metrics.md sections 1 and 3). */
 final class PrometheusTest {
 
     private final ManualClock clock = new ManualClock();
@@ -100,7 +100,7 @@ final class PrometheusTest {
     }
 
     @Test
-    void forgetsWhatIsNotMeasuredAnyMore() {
+    void expiresIdleMetrics() {
         Metrics metrics = metrics("consul", "");
         metrics.gauge("raft.peers").set(3);
         metrics.counter("client.rpc").increment();
@@ -112,7 +112,7 @@ final class PrometheusTest {
     }
 
     @Test
-    void hidesWhatFiltersBlockAndShowsItOnceTheyDoNot() {
+    void followsFilterChanges() {
         Metrics metrics = metrics("consul", "");
         metrics.counter("secret.calls").increment();
         assertThat(text(metrics)).doesNotContain("secret");
@@ -129,7 +129,7 @@ final class PrometheusTest {
         assertThat(text(metrics)).contains("consul_odd{name=\"a\\\"b\\\\c\\nd\"} 1\n");
     }
 
-    /** Whatever the metrics, each line has the grammar of the text form, and each family stands once, with its lines. */
+    /** For any metrics, every line follows the text format's grammar and each family appears once, with its lines. */
     @Test
     void followsTheGrammar() {
         Metrics metrics = metrics("consul", "h");

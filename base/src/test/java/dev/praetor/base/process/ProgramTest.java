@@ -40,7 +40,7 @@ class ProgramTest {
     }
 
     @Test
-    void passesInputOutputEnvironmentAndStatusOn() throws Exception {
+    void forwardsInputOutputEnvironmentAndStatus() throws Exception {
         try (Program program = shell("cat; echo $SHOWN; echo wrong >&2; exit 3", "given\n")) {
             assertThat(program.await()).isEqualTo(3);
         }
@@ -98,7 +98,7 @@ class ProgramTest {
     }
 
     @Test
-    void killsWhatHoldsTheOutputAfterTheEnd(@TempDir Path folder) throws Exception {
+    void killsDescendantsThatHoldTheOutputAfterExit(@TempDir Path folder) throws Exception {
         Path left = folder.resolve("left");
         try (Program program = shell("echo first; sleep 600 & echo $! > \"$1\"; exit 0", "", left.toString())) {
             assertThat(program.await()).isZero();
@@ -120,7 +120,7 @@ class ProgramTest {
     }
 
     @Test
-    void partsFromOneThatLeftTheGroupWithTheOutput(@TempDir Path folder) throws Exception {
+    void detachesFromADescendantThatLeftTheGroup(@TempDir Path folder) throws Exception {
         Path left = folder.resolve("left");
         try (Program program = shell("setsid sh -c 'echo $$ > \"$0\"; exec sleep 600' \"$1\" &", "", left.toString())) {
             assertThat(program.await()).isZero();
@@ -147,7 +147,7 @@ class ProgramTest {
     }
 
     @Test
-    void passesSignalsOn() throws Exception {
+    void forwardsSignals() throws Exception {
         try (Program program = shell("trap 'echo again; exit 0' USR1; echo ready; while :; do sleep 0.1; done", "")) {
             while (text().isEmpty()) {
                 assertThat(program.endsWithin(Duration.ofMillis(10))).isFalse();

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ProxySettingsTest {
 
-    /** Nobody's: names below {@code test} are reserved for tests (RFC 2606). Nothing is asked there. */
+    /** Names under {@code test} are reserved (RFC 2606). No request is sent to this host. */
     private static final String PROXY = "http://proxy.test:3128";
 
     private static String chosen(Map<String, String> environment, boolean secure, String host, int port)
@@ -30,7 +30,7 @@ class ProxySettingsTest {
     }
 
     @Test
-    void thisMachineIsAskedDirectly() throws ProxyException {
+    void localRequestsBypassTheProxy() throws ProxyException {
         Map<String, String> environment = Map.of("HTTP_PROXY", PROXY);
         for (String host : new String[] {"localhost", "127.0.0.1", "127.9.9.9", "::1"}) {
             assertThat(chosen(environment, false, host, 8500)).as(host).isEqualTo("null");

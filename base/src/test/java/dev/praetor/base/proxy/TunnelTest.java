@@ -22,7 +22,7 @@ class TunnelTest {
     }
 
     @Test
-    void asksForTheHostAndLeavesItsBytes() throws IOException {
+    void connectsWithoutConsumingTheHostsBytes() throws IOException {
         ByteArrayInputStream rest = open("HTTP/1.1 200 Connection established\r\nVia: x\r\n\r\nfrom the host");
         assertThat(sent.toString(StandardCharsets.UTF_8))
                 .isEqualTo("CONNECT consul.test:8501 HTTP/1.1\r\nHost: consul.test:8501\r\nUser-Agent: praetor\r\n"
@@ -41,7 +41,7 @@ class TunnelTest {
     }
 
     @Test
-    void asksSocksProxiesByName() throws IOException {
+    void sendsTheHostNameToSocksProxies() throws IOException {
         ByteArrayInputStream rest = openSocks("", 5, 0, 5, 0, 0, 1, 10, 0, 0, 1, 0, 80, 'x');
         assertThat(sent.toByteArray())
                 .containsExactly(5, 1, 0, 5, 1, 0, 3, 6, 'a', '.', 't', 'e', 's', 't', 8500 >> 8, 8500 & 0xff);
@@ -61,7 +61,7 @@ class TunnelTest {
     }
 
     @Test
-    void tellsWhyTheProxyRefuses() {
+    void reportsTheProxysRejection() {
         assertThatThrownBy(() -> open("HTTP/1.1 407 Proxy Authentication Required\r\n\r\n"))
                 .isInstanceOf(ProxyException.class)
                 .hasMessage("Proxy Authentication Required");

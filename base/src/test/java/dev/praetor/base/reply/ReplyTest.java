@@ -21,7 +21,7 @@ class ReplyTest {
     }
 
     @Test
-    void goesOnWithAnotherReplyAfterAFailureOnly() {
+    void otherwiseAppliesOnlyToFailures() {
         assertThat(outcome(Reply.of("a").otherwise(cause -> Reply.of("b")))).containsExactly("a");
         assertThat(outcome(Reply.<String>failed(new IllegalStateException("x"))
                         .otherwise(cause -> Reply.of("not " + cause.getMessage()))))
@@ -31,7 +31,7 @@ class ReplyTest {
     }
 
     @Test
-    void givesWhatATaskGivesOrHowItFails() {
+    void completesWithTheTasksResultOrFailure() {
         assertThat(outcome(Reply.by(Runnable::run, () -> "a"))).containsExactly("a");
         assertThat(outcome(Reply.by(Runnable::run, () -> {
                     throw new IOException("x");
@@ -40,7 +40,7 @@ class ReplyTest {
     }
 
     @Test
-    void freesWhatItHoldsWhenItIsCancelled() {
+    void releasesResourcesOnCancel() {
         AtomicInteger cancelled = new AtomicInteger();
         PendingReply<String> first = new PendingReply<>(cancelled::incrementAndGet);
         Reply<String> whole = first.otherwise(cause -> Reply.of("b"));

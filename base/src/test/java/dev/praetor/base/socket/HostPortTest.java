@@ -6,17 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Where checks connect to. */
+/** Parsing the target addresses of checks. */
 class HostPortTest {
 
     @Test
-    void takesAPortAloneForNoHost() throws IOException {
+    void doesNotTreatAPortAsAHost() throws IOException {
         HostPort ofUrl = HostPort.parse("8080:80"); // the check has "http://8080/"
         assertThatThrownBy(ofUrl::resolve).hasMessageStartingWith("dial tcp: lookup 8080: no such host");
     }
 
     @Test
-    void takesAnEmptyHostForThisMachine() throws IOException {
+    void anEmptyHostMeansLoopback() throws IOException {
         assertThat(HostPort.parse(":80").resolve()[0].getAddress().isLoopbackAddress())
                 .isTrue();
     }

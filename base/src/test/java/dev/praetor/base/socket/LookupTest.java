@@ -30,7 +30,7 @@ class LookupTest {
     }
 
     @Test
-    void asksOnAThreadThatOthersDoNotNeed() throws Exception {
+    void resolvesOnADedicatedThread() throws Exception {
         try (SleepingTimers timers = new SleepingTimers("test-timers");
                 Deadline deadline = new Deadline(timers, Duration.ofSeconds(20))) {
             boolean[] virtual = {true};

@@ -35,7 +35,7 @@ class SavedTextTest {
     }
 
     @Test
-    void namesThePlaceOfWhatIsNotUtf8() {
+    void reportsThePositionOfInvalidUtf8() {
         byte[] windows = saved("a = 1\nb = \"Zoë\"\n", Charset.forName("windows-1252"));
         assertThatThrownBy(() -> SavedText.utf8(windows))
                 .isInstanceOf(TextException.class)
@@ -61,7 +61,7 @@ class SavedTextTest {
     }
 
     @Test
-    void whatClientsSendIsReadWithoutRefusal() {
+    void decodesClientInputLeniently() {
         byte[] odd = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf, '"', (byte) 0xeb, '"'};
         assertThat(SavedText.withoutMark(odd)).containsExactly('"', 0xeb, '"');
         byte[] plain = {'"', (byte) 0xeb, '"'};

@@ -20,14 +20,14 @@ class DueHeapTest {
     }
 
     @Test
-    void hasNothingFirstWithoutTasks() {
+    void anEmptyHeapHasNoFirstTask() {
         assertThat(heap.first()).isNull();
         assertThat(heap.firstDue()).isEqualTo(Long.MAX_VALUE);
         assertThat(heap.removeTaken()).isZero();
     }
 
     @Test
-    void holdsOnToNoTaskThatIsGone() {
+    void doesNotRetainRemovedTasks() {
         heap.add(task(1));
         heap.removeFirst();
         assertThat(heap.first()).isNull();
@@ -37,7 +37,7 @@ class DueHeapTest {
     /** Against a sorted list, with times that repeat. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void alwaysKnowsWhoIsFirst(long seed) {
+    void alwaysReturnsTheEarliestTask(long seed) {
         Random random = new Random(seed);
         List<WaitingTask> oracle = new ArrayList<>();
         for (int step = 0; step < 20_000; step++) {

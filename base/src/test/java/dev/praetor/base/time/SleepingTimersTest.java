@@ -106,7 +106,7 @@ class SleepingTimersTest {
         timers.schedule(LONG, () -> ran.add("length " + held.length)).cancel();
     }
 
-    /** Far more than are kept until they are cleared away; what is alive among them still runs. */
+    /** Cancels far more tasks than the purge threshold. The live ones must still run. */
     @Test
     void survivesMillionsOfCancelledTasks() throws InterruptedException {
         List<Timers.Timeout> open = new ArrayList<>();
@@ -186,7 +186,7 @@ class SleepingTimersTest {
         assertThat(ran).doesNotContain("second");
     }
 
-    /** A task that waits for something uses up the permit of whoever woke the thread meanwhile. */
+    /** A task that blocks consumes the permit of a concurrent wake-up. */
     @Test
     void closesWhileATaskWaits() throws InterruptedException {
         for (int round = 0; round < 20; round++) {

@@ -49,7 +49,7 @@ class CertificateRulesTest {
 
     @ParameterizedTest
     @CsvSource({"localhost", "LOCALHOST", "localhost.", "a.web.example", "10.0.0.1", "::1", "[::1]", "0:0:0:0:0:0:0:1"})
-    void takesWhatTheCertificateNames(String host) throws Exception {
+    void acceptsMatchingNames(String host) throws Exception {
         X509Certificate certificate = certificate("localhost", "*.web.example", "10.0.0.1", "::1");
         assertThat(CertificateRules.refusal(certificate, host, NOW)).isNull();
     }
@@ -119,7 +119,7 @@ class CertificateRulesTest {
     }
 
     @Test
-    void refusesACertificateOutOfItsTimeFirst() throws Exception {
+    void checksTheValidityPeriodFirst() throws Exception {
         assertThat(CertificateRules.refusal(certificate(), "x", END.plusSeconds(1)))
                 .startsWith("certificate has expired or is not yet valid: current time ")
                 .endsWith(" is after 2027-01-01T00:00:00Z");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Texts as a Consul 1.21.4 gives them at its start behind "Failed to load cert/key pair: ". */
+/** The messages that Consul 1.21.4 prints at startup after "Failed to load cert/key pair: ". */
 final class IdentityTest {
 
     private final FreshAuthority authority = new FreshAuthority("authority");
@@ -77,7 +77,7 @@ final class IdentityTest {
     }
 
     @Test
-    void namesWhatIsWrong() throws Exception {
+    void reportsInvalidInput() throws Exception {
         KeyPair rsa = TestPem.keys("RSA");
         KeyPair ec = TestPem.keys("EC");
         byte[] key = pkcs8(rsa);
@@ -129,7 +129,7 @@ final class IdentityTest {
     }
 
     @Test
-    void readsAuthoritiesOfAFileOrADirectory(@TempDir Path directory) throws Exception {
+    void loadsCasFromAFileOrDirectory(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("ca.pem");
         Files.write(file, TestPem.pem(authority.certificate()));
         assertThat(Authorities.load(file.toString(), "/nowhere")).containsExactly(authority.certificate());
@@ -138,7 +138,7 @@ final class IdentityTest {
     }
 
     @Test
-    void namesAuthoritiesThatAreNone(@TempDir Path directory) throws IOException {
+    void reportsInvalidCaFiles(@TempDir Path directory) throws IOException {
         Path empty = Files.createDirectory(directory.resolve("empty"));
         Path garbage = Files.writeString(directory.resolve("garbage"), "hello\nsecret\n");
         assertThatThrownBy(() -> Authorities.load("/nope", ""))
@@ -179,7 +179,7 @@ final class IdentityTest {
                 .hasSize(1);
     }
 
-    /** Whatever a file holds, the answer is an identity or a refusal. */
+    /** Any file content yields either an identity or an error. */
     @Test
     void survivesDamagedFiles() throws Exception {
         KeyPair keys = TestPem.keys("EC");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a listener says of handshakes that fail: the same under every TLS library, in the words of Go's server. */
+/** A listener reports failed handshakes with Go's messages under every TLS library. */
 @ParameterizedClass
 @EnumSource(TlsLibrary.class)
 class ServerTlsTest {
@@ -42,7 +42,7 @@ class ServerTlsTest {
         return ServerTls.of(library, server, List.of(authority.certificate()), versions, List.of(), clientCertificates);
     }
 
-    /** What the server says of the handshake with a client; empty when it is done. */
+    /** Returns the server's handshake error, or an empty string on success. */
     private String shake(ServerTls listener, @Nullable Identity shown, String version) throws TlsException {
         SSLContext context = TlsContexts.of(shown, List.of(authority.certificate()));
         SSLEngine engine = context.createSSLEngine();
@@ -77,7 +77,7 @@ class ServerTlsTest {
             try {
                 to.writeInbound(bytes);
             } catch (RuntimeException | AssertionError failed) {
-                // The handler's outcome tells.
+                // The handler's result reports it.
             } catch (Exception failed) {
                 // As above: the channel throws what the handler passed on.
             }
@@ -86,7 +86,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void saysWhyACertificateIsNotBelieved() throws TlsException {
+    void reportsWhyACertificateIsUntrusted() throws TlsException {
         ServerTls listener = listener(VERSIONS, true);
         KeyPair keys = Authority.newKeys();
         CertificateContent old = FreshAuthority.content("old", Duration.ofDays(-9), Duration.ofDays(-1))
@@ -103,7 +103,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void missesACertificate() throws TlsException {
+    void reportsAMissingCertificate() throws TlsException {
         for (String version : VERSIONS) {
             assertThat(shake(listener(VERSIONS, true), null, version))
                     .isEqualTo("tls: client didn't provide a certificate");
@@ -117,7 +117,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void takesEveryKindOfKeyOnBothSides() throws Exception {
+    void acceptsEveryKeyTypeOnBothSides() throws Exception {
         for (String algorithm : List.of("EC", "Ed25519")) {
             KeyPair keys = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
             CertificateContent content = FreshAuthority.content("n").build();
@@ -153,14 +153,14 @@ class ServerTlsTest {
     }
 
     @Test
-    void knowsWhatIsNoTls() throws TlsException {
+    void detectsNonTlsInput() throws TlsException {
         SslHandler handler = handler(listener(VERSIONS, false));
         EmbeddedChannel accepted = new EmbeddedChannel(handler);
         pass(new EmbeddedChannel(), accepted);
         try {
             accepted.writeInbound(Unpooled.copiedBuffer("GET / HTTP/1.1\r\n\r\n", StandardCharsets.UTF_8));
         } catch (Exception failed) {
-            // The handler's outcome tells.
+            // The handler's result reports it.
         }
         assertThat(outcome(handler)).isEqualTo("tls: first record does not look like a TLS handshake");
     }

@@ -22,7 +22,7 @@ import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Texts as a Consul 1.21.4 gave them when its commands asked servers with the same chains. */
+/** The messages that Consul 1.21.4's commands printed for servers with the same chains. */
 class ServerTrustTest {
 
     private static final CertificateUsage USAGE = CertificateUsage.SERVER;
@@ -30,7 +30,7 @@ class ServerTrustTest {
     @SuppressWarnings("TimeInStaticInitializer") // handshakes ask the clock
     private static final Instant NOW = Instant.now();
 
-    /** One who signs, with its own certificate. */
+    /** A CA and its certificate. */
     private record Party(Authority authority, X509Certificate certificate) {}
 
     private static CertificateContentBuilder content(String name) {
@@ -71,7 +71,7 @@ class ServerTrustTest {
     }
 
     @Test
-    void findsTheAuthorityThroughIntermediatesAndForTrustedCertificatesThemselves() throws TlsException {
+    void acceptsIntermediatesAndDirectlyTrustedCertificates() throws TlsException {
         Party root = root("root");
         Party middle = below(root, content("middle").authority());
         Party server = server(middle, "localhost");
@@ -84,7 +84,7 @@ class ServerTrustTest {
     }
 
     @Test
-    void namesTheAuthorityThatHasTheNameButDidNotSign() throws TlsException {
+    void reportsACaWithTheRightNameButWrongKey() throws TlsException {
         Party root = root("ca");
         assertThat(refusal(root("ca").certificate(), server(root, "localhost")))
                 .isEqualTo("certificate signed by unknown authority (possibly because of \"x509: ECDSA verification"
@@ -97,7 +97,7 @@ class ServerTrustTest {
     }
 
     @Test
-    void holdsAuthoritiesToTheirTimeNamesAndUses() throws TlsException {
+    void enforcesCaValidityNameConstraintsAndUsages() throws TlsException {
         Party old =
                 root(content("old", Duration.ofDays(-9), Duration.ofDays(-1)).authority());
         assertThat(refusal(old.certificate(), server(old, "localhost")))
@@ -125,7 +125,7 @@ class ServerTrustTest {
     }
 
     @Test
-    void goesNoEndlessWays() throws TlsException {
+    void boundsThePathSearch() throws TlsException {
         KeyPair keys = Authority.newKeys();
         Authority same = Authority.of(new X500Principal("CN=same"), keys);
         X509Certificate[] chain = new X509Certificate[10];
@@ -137,7 +137,7 @@ class ServerTrustTest {
                 .isEqualTo("signature check attempts limit reached while verifying certificate chain");
     }
 
-    /** What a client that asks a server for a name says; empty when all is well. */
+    /** Returns the error of a client that connects to the given name, or an empty string on success. */
     private static String shake(Party server, ServerTrust trust, String name, boolean secondLock) throws Exception {
         Identity identity =
                 new Identity(List.of(server.certificate()), server.authority().key());
@@ -149,7 +149,7 @@ class ServerTrustTest {
                     accepted.startHandshake();
                     accepted.getInputStream().read();
                 } catch (IOException ignored) {
-                    // the client tells
+                    // the client reports it
                 }
             });
             SSLContext context = TlsContexts.with(null, trust);
@@ -172,7 +172,7 @@ class ServerTrustTest {
     }
 
     @Test
-    void asksForTimeThenNameThenAuthority() throws Exception {
+    void checksValidityThenNameThenCa() throws Exception {
         String failed = "tls: failed to verify certificate: x509: ";
         Party root = root("root");
         Party server = server(root, "localhost", "127.0.0.1", "my_service");
@@ -194,7 +194,7 @@ class ServerTrustTest {
     }
 
     @Test
-    void looksForNoNameWhereNoneIsAskedFor() throws Exception {
+    void skipsTheNameCheckWhenDisabled() throws Exception {
         Party root = root("root");
         ServerTrust trust = ServerTrust.ofAnyName(List.of(root.certificate()));
         assertThat(shake(server(root), trust, "other", false)).isEmpty();
@@ -202,7 +202,7 @@ class ServerTrustTest {
     }
 
     @Test
-    void judgesOnlyServersOfConnectionsThatSayForWhomTheyAre() throws Exception {
+    void verifiesOnlyServersWithAKnownPeerHost() throws Exception {
         Party root = root("root");
         ServerTrust trust = ServerTrust.of(List.of(root.certificate()));
         X509Certificate[] chain = {server(root, "localhost").certificate()};

@@ -8,7 +8,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 
-/** Keys of all kinds, and files in all forms that BouncyCastle writes. */
+/** Generates keys of every type, and files in every format that BouncyCastle writes. */
 final class TestPem {
 
     private TestPem() {}

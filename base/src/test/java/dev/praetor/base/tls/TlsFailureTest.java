@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Texts of a Consul 1.21.4, from its checks and commands, for the same faults. */
+/** The messages of Consul 1.21.4's checks and commands for the same failures. */
 class TlsFailureTest {
 
     @ParameterizedTest
@@ -25,12 +25,12 @@ class TlsFailureTest {
         error:10000065:SSL routines:OPENSSL_internal:BAD_SIGNATURE | tls: bad signature
         something else | tls: something else
         """)
-    void speaksAsGoDoes(String message, String text) {
+    void usesGoMessages(String message, String text) {
         assertThat(TlsFailure.text(new SSLException(message))).isEqualTo(text);
     }
 
     @Test
-    void namesPlainAnswersOnConnectionsOfHttp() {
+    void reportsPlainHttpResponses() {
         assertThat(TlsFailure.ofHttp(new SSLException("Unsupported or unrecognized SSL message")))
                 .isEqualTo("http: server gave HTTP response to HTTPS client");
         assertThat(TlsFailure.ofHttp(new SSLException("Remote host terminated the handshake")))

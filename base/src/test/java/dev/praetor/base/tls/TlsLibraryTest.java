@@ -8,7 +8,7 @@ import org.junit.jupiter.api.condition.OS;
 
 class TlsLibraryTest {
 
-    /** Where it did not, listeners would go on with the JDK and without a word, and the tests of BoringSSL would be skipped. */
+    /** Otherwise listeners would silently fall back to the JDK and the BoringSSL tests would be skipped. */
     @Test
     @EnabledOnOs(
             value = OS.LINUX,

@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Which of several faults a request is refused for, taken from a Consul 1.21.4 (http-api.md section 1.2 and the rows of the endpoints). Whatever gets through
- * meets a router without a path.
+ * Tests which error is reported when a request has several, as recorded from Consul 1.21.4 (http-api.md section 1.2 and
+ * the endpoint rows). Valid requests reach a router that always fails.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EndpointParametersTest {
@@ -46,7 +46,7 @@ class EndpointParametersTest {
     private HttpServer server;
     private InetSocketAddress address;
 
-    /** A router that reaches nobody. */
+    /** A router that reaches no server. */
     private record NoPath() implements Router {
         @Override
         public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
@@ -127,8 +127,7 @@ class EndpointParametersTest {
         PUT|txn?ns=a&index=x|400|Failed to parse body: EOF
         PUT|catalog/register|400|Request decode failed: EOF
         """)
-    void refusesForTheFaultThatConsulFindsFirst(String method, String target, int status, String text)
-            throws IOException {
+    void reportsTheSameErrorFirstAsConsul(String method, String target, int status, String text) throws IOException {
         HttpResponse<String> response = send(method, target, "");
 
         assertThat(response.statusCode()).isEqualTo(status);
@@ -143,7 +142,7 @@ class EndpointParametersTest {
     }
 
     @Test
-    void looksAtHeadersBeforeParametersAndAtCacheControlBeforeTheIndex() throws IOException {
+    void checksHeadersBeforeParametersAndCacheControlBeforeTheIndex() throws IOException {
         assertThat(send("GET", "health/node/x?ns=b", "", "X-Consul-Namespace", "a")
                         .body())
                 .isEqualTo("Invalid header: \"X-Consul-Namespace\" - Namespaces are a Consul Enterprise feature");
@@ -160,7 +159,7 @@ class EndpointParametersTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"catalog/nodes", "catalog/service/x", "health/state/any", "session/list", "health/checks/x"})
-    void tellsOfNoResultWhenACallFails(String target) throws IOException {
+    void sendsEmptyQueryMetadataWhenAnRpcFails(String target) throws IOException {
         HttpResponse<String> response = send("GET", target, "");
 
         assertThat(response.headers().firstValue("X-Consul-Index")).contains("1");
@@ -171,7 +170,7 @@ class EndpointParametersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"kv/x", "health/service/x", "status/leader", "operator/raft/configuration"})
-    void tellsNothingWhenACallOfTheOthersFails(String target) throws IOException {
+    void otherEndpointsSendNoMetadataWhenAnRpcFails(String target) throws IOException {
         assertThat(send("GET", target, "").headers().firstValue("X-Consul-Index"))
                 .isEmpty();
     }

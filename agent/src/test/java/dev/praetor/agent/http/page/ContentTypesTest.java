@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Held against a real 1.21.4. */
+/** Verified against Consul 1.21.4. */
 class ContentTypesTest {
 
     @ParameterizedTest

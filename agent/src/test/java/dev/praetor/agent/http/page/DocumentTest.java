@@ -18,7 +18,7 @@ class DocumentTest {
     }
 
     @Test
-    void tellsAddressAndSettings() throws Exception {
+    void insertsBasePathAndSettings() throws Exception {
         String hcl = """
             node_name = "n1"
             acl { enabled = true }
@@ -51,7 +51,7 @@ class DocumentTest {
     }
 
     @Test
-    void aPageWithoutAPlaceForSettingsStaysAsItIs() throws Exception {
+    void leavesAPageWithoutPlaceholdersUnchanged() throws Exception {
         String other = "<base href=\"/ui/\"> {{ message }} {{#if x}} é";
         assertThat(filled("", other)).isEqualTo(other);
     }
@@ -64,7 +64,7 @@ class DocumentTest {
                 .isEqualTo("é dc1".getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** The form of Consul's own document; what comes of it was measured with a real 1.21.4. */
+    /** Uses the template syntax of Consul's index.html; the expected output was recorded from Consul 1.21.4. */
     @Test
     void fillsInTheTemplateOfConsulsPage() throws Exception {
         String template = """

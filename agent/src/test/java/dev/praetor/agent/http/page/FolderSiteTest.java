@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the folder of {@code ui_config.dir} shows; held against a real 1.21.4. */
+/** Serving files from {@code ui_config.dir}, verified against Consul 1.21.4. */
 class FolderSiteTest {
 
     @TempDir
@@ -61,24 +61,24 @@ class FolderSiteTest {
         /../../secret/ | document
         link | secret
         """)
-    void showsFilesAndElseTheDocument(String path, String shown) throws IOException {
+    void servesFilesAndFallsBackToIndexHtml(String path, String shown) throws IOException {
         assertThat(find(path)).isEqualTo(shown);
     }
 
     @Test
-    void namesThatNoFileCanHaveShowTheDocument() throws IOException {
+    void invalidFileNamesFallBackToIndexHtml() throws IOException {
         assertThat(find("a\0b")).isEqualTo("document");
     }
 
     @Test
-    void showsAFileAnewWhenItHasChanged() throws IOException {
+    void reloadsAChangedFile() throws IOException {
         assertThat(find("a b")).isEqualTo("file");
         Files.writeString(folder.resolve("a b"), "another");
         assertThat(find("a b")).isEqualTo("another");
     }
 
     @Test
-    void aFolderWithoutADocumentHasItsFilesOnly() throws IOException {
+    void aDirectoryWithoutIndexHtmlServesOnlyItsFiles() throws IOException {
         Files.delete(folder.resolve("index.html"));
         assertThat(find("a b")).isEqualTo("file");
         assertThat(find("")).isEqualTo("none");

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A web page on a free port, as a configuration says; its files are those of the test resources {@code dev/praetor/ui}. */
+/** Serves a configured web UI on a free port, with the files in the test resources under {@code dev/praetor/ui}. */
 final class TestPage implements AutoCloseable {
 
     private final ExecutorService blocking = Executors.newVirtualThreadPerTaskExecutor();
@@ -70,7 +70,9 @@ final class TestPage implements AutoCloseable {
         current = config(hcl);
     }
 
-    /** @param headers names and values in turn */
+    /**
+     * @param headers alternating names and values
+     */
     HttpResponse<byte[]> ask(String method, String path, String... headers) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + address.getPort() + path))
                 .method(method, HttpRequest.BodyPublishers.noBody());

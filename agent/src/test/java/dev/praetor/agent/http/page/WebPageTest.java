@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The web page over HTTP; statuses and redirects as a real 1.21.4 gives them, but where divergence.md says otherwise. */
+/** Tests the web UI over HTTP. Statuses and redirects match Consul 1.21.4, except as noted in divergence.md. */
 class WebPageTest {
 
     private static final String SCRIPT = "/ui/assets/index-Pr4et0r1.js";
@@ -35,7 +35,7 @@ class WebPageTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"/ui/", "/ui/index.html", "/ui/dc1/services/web/instances?filter=a", "/ui/x%2f..%2f..%2f..%2fy"})
-    void showsTheDocumentAtEveryAddressThatIsNoFile(String path) throws Exception {
+    void servesIndexHtmlForEveryUiRoute(String path) throws Exception {
         try (TestPage page = new TestPage("")) {
             HttpResponse<byte[]> response = page.get(path);
             assertThat(response.statusCode()).isEqualTo(200);
@@ -46,7 +46,7 @@ class WebPageTest {
     }
 
     @Test
-    void leadsFromTheRootToThePage() throws Exception {
+    void redirectsTheRootToTheUi() throws Exception {
         try (TestPage page = new TestPage("ui_config { content_path = \"x/y\" }")) {
             assertThat(header(page.get("/?a=b"), "Location")).isEqualTo("/x/y/");
             assertThat(page.get("/x/y").statusCode()).isEqualTo(307);
@@ -56,7 +56,7 @@ class WebPageTest {
     }
 
     @Test
-    void aPageOfWhichNoAddressWouldBeItsOwnStaysWhereItIsByDefault() throws Exception {
+    void anUnusableContentPathFallsBackToTheDefault() throws Exception {
         try (TestPage page = new TestPage("ui_config { content_path = \"/\" }")) {
             assertThat(header(page.get("/"), "Location")).isEqualTo("/ui/");
             assertThat(text(page.get("/ui/"))).contains("<base href=\"/ui/\">");
@@ -64,7 +64,7 @@ class WebPageTest {
     }
 
     @Test
-    void isNotThereWhenItIsOff() throws Exception {
+    void isNotServedWhenDisabled() throws Exception {
         try (TestPage page = new TestPage("ui_config { enabled = false }")) {
             assertThat(text(page.get("/"))).startsWith("Consul Agent: UI disabled.");
             assertThat(page.get("/ui/").statusCode()).isEqualTo(404);
@@ -81,7 +81,7 @@ class WebPageTest {
 
     @ParameterizedTest
     @CsvSource({"index-Pr4et0r1.js,'public, max-age=31536000, immutable'", "new-icon.svg,no-cache"})
-    void letsBrowsersKeepFilesWhoseNamesChangeWithThem(String file, String kept) throws Exception {
+    void marksHashedAssetsAsImmutable(String file, String kept) throws Exception {
         try (TestPage page = new TestPage("")) {
             assertThat(header(page.get("/ui/assets/" + file), "Cache-Control")).isEqualTo(kept);
         }
@@ -96,7 +96,7 @@ class WebPageTest {
     }
 
     @Test
-    void saysOnlyThatNothingHasChangedToWhomHasTheFile() throws Exception {
+    void returnsNotModifiedForAMatchingEtag() throws Exception {
         try (TestPage page = new TestPage("")) {
             String tag = header(page.get(SCRIPT), "ETag");
             assertThat(tag).matches("\"[A-Za-z0-9_-]+\"");
@@ -111,7 +111,7 @@ class WebPageTest {
     }
 
     @Test
-    void compressesForWhomTakesIt() throws Exception {
+    void compressesWhenGzipIsAccepted() throws Exception {
         try (TestPage page = new TestPage("")) {
             HttpResponse<byte[]> plain = page.get(SCRIPT);
             HttpResponse<byte[]> compressed = page.get(SCRIPT, "Accept-Encoding", "br, gzip");
@@ -126,7 +126,7 @@ class WebPageTest {
     }
 
     @Test
-    void answersOtherMethodsAsGet() throws Exception {
+    void treatsOtherMethodsAsGet() throws Exception {
         try (TestPage page = new TestPage("")) {
             byte[] document = page.get("/ui/").body();
             for (String method : List.of("POST", "PUT", "DELETE", "OPTIONS")) {
@@ -152,7 +152,7 @@ class WebPageTest {
     }
 
     @Test
-    void headersOfTheUserWin() throws Exception {
+    void configuredHeadersTakePrecedence() throws Exception {
         Response.Header framing = new Response.Header("x-frame-options", "SAMEORIGIN");
         Response.Header caching = new Response.Header("Cache-Control", "no-store");
         try (TestPage page = new TestPage("", framing, caching)) {
@@ -163,7 +163,7 @@ class WebPageTest {
     }
 
     @Test
-    void aPageOfTheUsersOwnTakesItsPlace() throws Exception {
+    void aCustomUiReplacesTheBundledOne() throws Exception {
         Files.writeString(folder.resolve("index.html"), "own {{.ContentPath}} {{ other }}");
         Files.writeString(folder.resolve("robots.txt"), "welcome");
         try (TestPage page = new TestPage("ui_config { enabled = false dir = \"" + folder + "\" }")) {
@@ -191,7 +191,7 @@ class WebPageTest {
     }
 
     @Test
-    void servesTheScriptsOfTheProviderOfMetricsAsOne() throws Exception {
+    void concatenatesMetricsProviderScripts() throws Exception {
         Path first = Files.writeString(folder.resolve("a.js"), "a()");
         Path second = Files.writeString(folder.resolve("b.js"), "b()\n");
         String files = "ui_config { metrics_provider_files = [\"%s\", \"%s\"] }".formatted(first, second);
@@ -205,7 +205,7 @@ class WebPageTest {
     }
 
     @Test
-    void aReloadChangesWhatThePageIsToldButNotWhereItIs() throws Exception {
+    void aReloadChangesTheSettingsButNotThePath() throws Exception {
         try (TestPage page = new TestPage("")) {
             String before = header(page.get("/ui/"), "ETag");
             page.reload("ui_config { enabled = false content_path = \"/x/\" metrics_provider = \"mine\" }");

@@ -23,7 +23,7 @@ class ServiceHashTest {
     }
 
     @Test
-    void isTheOneOfConsul() {
+    void matchesConsul() {
         assertThat(ServiceHash.of(
                         named("foo").tags(List.of("bar", "baz")).port(8000).build()))
                 .isEqualTo("3e352f348d44f7eb");
@@ -54,7 +54,7 @@ class ServiceHashTest {
     }
 
     @Test
-    void doesNotDependOnThePlace() {
+    void doesNotDependOnTheLocation() {
         AgentServiceBuilder service = named("s").socketPath("/run/s.sock");
         assertThat(ServiceHash.of(service.build())).isEqualTo("1020a075dc98a63f");
         assertThat(ServiceHash.of(service.locality(new Locality("r", "z"))

@@ -51,7 +51,7 @@ class EventListingTest {
         events.deliver(++time, "consul:event:" + name, UserEventForm.encode(event));
     }
 
-    /** Asks with parameters given as name and value in turn. */
+    /** Sends a request with alternating parameter names and values. */
     private List<Response> ask(String... parameters) {
         List<InternalCalls.Parameter> query = new ArrayList<>();
         for (int position = 0; position < parameters.length; position += 2) {
@@ -72,7 +72,7 @@ class EventListingTest {
     }
 
     @Test
-    void answersAnEmptyListWithIndexOne() {
+    void returnsAnEmptyListWithIndexOne() {
         Response answer = ask().getFirst();
 
         assertThat(body(answer)).isEqualTo("[]");
@@ -105,7 +105,7 @@ class EventListingTest {
     }
 
     @Test
-    void ignoresWhatOtherReadsRefuse() {
+    void ignoresParametersThatOtherReadsReject() {
         assertThat(ask("stale", "", "consistent", "", "max_stale", "x", "filter", "(", "ns", "n")
                         .getFirst()
                         .status())
@@ -113,13 +113,13 @@ class EventListingTest {
     }
 
     @Test
-    void refusesTimesAndIndexesThatAreNone() {
+    void rejectsInvalidWaitTimesAndIndexes() {
         assertThat(body(ask("wait", "x", "index", "y").getFirst())).isEqualTo("Invalid wait time");
         assertThat(body(ask("index", "-1").getFirst())).isEqualTo("Invalid index");
     }
 
     @Test
-    void aConfiguredWatchIsToldOfEachEventOfItsName(@TempDir Path directory) throws Exception {
+    void aConfiguredWatchReceivesEachMatchingEvent(@TempDir Path directory) throws Exception {
         Path seen = directory.resolve("seen");
         try (AgentWatches watches = new AgentWatches(calls, () -> "", timers)) {
             watches.replace(List.of(ConfiguredWatch.parse(

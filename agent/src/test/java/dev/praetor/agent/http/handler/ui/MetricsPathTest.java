@@ -32,7 +32,7 @@ class MetricsPathTest {
         "base/other, forbidden",
         "../api/v1/x, forbidden",
     })
-    void onlyWhatIsListedMayBeAsked(String part, String expected) {
+    void allowsOnlyListedPaths(String part, String expected) {
         MetricsPath paths = new MetricsPath("/base", List.of("/base/api/v1/query", "/base/other"));
 
         assertThat(verdict(paths, part)).isEqualTo(expected);
@@ -49,7 +49,7 @@ class MetricsPathTest {
         "../../x, invalid",
         "../basement, invalid",
     })
-    void withoutAListAllBelowTheBaseMayBeAsked(String part, String expected) {
+    void allowsAllPathsUnderTheBaseByDefault(String part, String expected) {
         assertThat(verdict(new MetricsPath("/base/", List.of()), part)).isEqualTo(expected);
     }
 
@@ -64,7 +64,7 @@ class MetricsPathTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void nothingLeadsOutOfTheBase(long seed) {
+    void noPathEscapesTheBase(long seed) {
         Random random = new Random(seed);
         MetricsPath paths = new MetricsPath("/a/b", List.of());
         List<String> parts = List.of("..", ".", "", "a", "b", "..a", "...", "b..", "%2e%2e");

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** http-api.md row 153; the answers were those of a real Consul. */
+/** http-api.md row 153; the expected responses were recorded from Consul. */
 class ServiceSummariesTest {
 
     private final List<CheckServiceNode> instances = new ArrayList<>();
@@ -122,7 +122,7 @@ class ServiceSummariesTest {
     }
 
     @Test
-    void aServiceBeforeWhichOnlyAProxyStandsIsThereWithoutInstances() {
+    void listsAProxyOnlyServiceWithoutInstances() {
         instance("u1", proxy("shop-proxy", "shop"));
 
         assertThat(only("shop").instanceCount()).isZero();

@@ -82,7 +82,7 @@ class TopologyTest {
     }
 
     @Test
-    void anotherOneReachesWhatItsProxyNames() {
+    void otherServicesReachOnlyTheirUpstreams() {
         TopologySummary b = around("b");
 
         assertThat(names(b.upstreams())).containsExactly("a*", "c*");
@@ -97,7 +97,7 @@ class TopologyTest {
     }
 
     @Test
-    void whatIsOutsideOfTheMeshReachesNothing() {
+    void aNonMeshServiceReachesNothing() {
         for (String name : List.of("f", "consul", "a-p", "igw", "nope")) {
             assertThat(around(name).upstreams()).as(name).isEmpty();
             assertThat(names(around(name).downstreams())).as(name).containsExactly("a", "c", "e");
@@ -106,7 +106,7 @@ class TopologyTest {
     }
 
     @Test
-    void oneProxyThatIsNotTransparentAmongOthersMakesTheServiceNotSo() {
+    void aServiceIsTransparentOnlyIfAllItsProxiesAre() {
         proxy("a", "direct");
 
         assertThat(around("a").transparentProxy()).isFalse();
@@ -124,7 +124,7 @@ class TopologyTest {
     }
 
     @Test
-    void preparedQueriesAreNoServices() {
+    void preparedQueriesAreNotServices() {
         register(service("g-p")
                 .kind("connect-proxy")
                 .proxy(new ConnectProxyConfigBuilder()

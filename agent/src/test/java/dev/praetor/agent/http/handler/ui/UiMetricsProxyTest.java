@@ -94,7 +94,7 @@ class UiMetricsProxyTest {
     }
 
     @Test
-    void passesQuestionAndAnswerOnButNotTheToken() {
+    void forwardsRequestAndResponseButNotTheToken() {
         Response answer = ask("query", new InternalCalls.Parameter("query", "up{a=\"b\"}"));
 
         assertThat(answer.status()).isEqualTo(200);
@@ -106,18 +106,18 @@ class UiMetricsProxyTest {
     }
 
     @Test
-    void passesAFailureOn() {
+    void forwardsAnErrorResponse() {
         assertThat(ask("fail").status()).isEqualTo(503);
     }
 
     @Test
-    void asksOnlyWhatIsAllowed() {
+    void forwardsOnlyAllowedPaths() {
         assertThat(ask("nope").status()).isEqualTo(403);
         assertThat(ask("").status()).isEqualTo(403);
     }
 
     @Test
-    void anAnswerThatIsTooLargeIsNone() {
+    void rejectsAnOversizedResponse() {
         assertThat(ask("large").status()).isEqualTo(502);
     }
 
@@ -130,7 +130,7 @@ class UiMetricsProxyTest {
 
     /** Config.md section 9. */
     @Test
-    void asksAsTheConfigurationInForceSays() {
+    void usesTheCurrentConfiguration() {
         assertThat(ask("query").status()).isEqualTo(200);
         config = config(false);
         assertThat(ask("query").status()).isEqualTo(404);
