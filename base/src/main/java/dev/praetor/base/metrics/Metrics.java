@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All metrics of a process, in intervals that begin at multiples of ten seconds. Whoever measures asks once for a metric and keeps it: measuring then
- * costs a few additions and no lookup. Any thread; intervals end and totals are read under this object's lock.
+ * The metrics registry of a process. Intervals start at multiples of ten seconds. Callers look a metric up once and
+ * keep it, so recording costs only a few additions. Thread-safe; interval rotation and reads of totals hold this
+ * object's lock.
  */
 public final class Metrics implements AutoCloseable {
 
@@ -38,16 +39,16 @@ public final class Metrics implements AutoCloseable {
     private volatile boolean asked;
     private volatile Timers.@Nullable Timeout next;
 
-    /** Metrics without a Prometheus form and without sinks. */
+    /** Creates a registry without Prometheus output or sinks. */
     public Metrics(MetricNames names, Clock clock, Timers timers) {
         this(names, Duration.ZERO, List.of(), clock, timers);
     }
 
     /**
-     * Makes them and begins the first interval.
+     * Creates a registry and starts the first interval.
      *
-     * @param prometheusRetention how long the Prometheus form shows what is not measured any more; zero for no such form
-     * @param sinks closed with this
+     * @param prometheusRetention how long Prometheus output keeps an idle metric; zero disables Prometheus output
+     * @param sinks closed with this registry
      */
     public Metrics(
             MetricNames names, Duration prometheusRetention, List<MetricSink> sinks, Clock clock, Timers timers) {
@@ -92,12 +93,12 @@ public final class Metrics implements AutoCloseable {
         }
     }
 
-    /** Has a task set its gauges at the end of each interval and before each look. It must be quick. */
+    /** Registers a task that sets gauges at the end of each interval and before each read. It must be fast. */
     public void collector(Runnable task) {
         collectors.add(task);
     }
 
-    /** Whether anybody has ever looked, or is told: until then collectors may leave out what costs much to begin with. */
+    /** Whether the metrics have ever been read or are exported. Until then, collectors may skip expensive setup. */
     public boolean isWatched() {
         return asked || retentionMillis > 0 || sinks != null;
     }
@@ -108,17 +109,17 @@ public final class Metrics implements AutoCloseable {
     }
 
     /**
-     * Tells the JSON of each interval when it is complete.
+     * Passes the JSON of each completed interval to a listener.
      *
-     * @param listener called on the thread of the timers; must neither block nor throw
-     * @return ends that
+     * @param listener called on the timer thread; must neither block nor throw
+     * @return a callback that removes the listener
      */
     public Runnable listen(Consumer<byte[]> listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);
     }
 
-    /** Changes which names are kept; the prefix and the host stay. */
+    /** Replaces the name filters. The prefix and host are unchanged. */
     public void filter(List<String> filters, boolean keepOthers) {
         MetricNames changed = new MetricNames(names.prefix(), names.host(), filters, keepOthers);
         names = changed;
@@ -127,17 +128,17 @@ public final class Metrics implements AutoCloseable {
         }
     }
 
-    /** The gauge of a name, without prefix and host. */
+    /** Returns a gauge. The name excludes the prefix and host. */
     public Gauge gauge(String name, Label... labels) {
         return gauges.computeIfAbsent(Id.of(Kind.GAUGE, name, labels), id -> new Gauge(id, sinks));
     }
 
-    /** The counter of a name, without the prefix. */
+    /** Returns a counter. The name excludes the prefix. */
     public Sample counter(String name, Label... labels) {
         return counters.computeIfAbsent(Id.of(Kind.COUNTER, name, labels), this::make);
     }
 
-    /** The distribution of a name, without the prefix; times are in milliseconds. */
+    /** Returns a distribution. The name excludes the prefix, and times are in milliseconds. */
     public Sample sample(String name, Label... labels) {
         return samples.computeIfAbsent(Id.of(Kind.SAMPLE, name, labels), this::make);
     }
@@ -146,12 +147,17 @@ public final class Metrics implements AutoCloseable {
         return new Sample(id, id.kind() == Kind.SAMPLE && retentionMillis > 0 ? new RecentValues() : null, sinks);
     }
 
-    /** The metrics whose names or labels users and other machines choose. All others live as long as the process: the program alone may name them. */
+    /**
+     * Returns the metrics whose names or labels come from untrusted input. All other metrics live as long as the
+     * process, so their names must come from the code.
+     */
     public NamedMetrics named() {
         return named;
     }
 
-    /** The JSON of {@code agent/metrics}: the last complete interval, or the running one when there is no other. */
+    /**
+     * Returns the JSON of {@code agent/metrics}: the last complete interval, or the current one if none is complete.
+     */
     public byte[] json() {
         MetricsJson json = new MetricsJson(shownStart());
         show(json);
@@ -201,7 +207,7 @@ public final class Metrics implements AutoCloseable {
         named.samples(sample);
     }
 
-    /** The text that Prometheus reads; {@code null} when its retention time is not positive. */
+    /** Returns the Prometheus text, or {@code null} if its retention time is not positive. */
     public byte @Nullable [] prometheus() {
         if (retentionMillis <= 0) {
             return null;
@@ -225,7 +231,7 @@ public final class Metrics implements AutoCloseable {
         return text.bytes();
     }
 
-    /** Ends the intervals and closes the sinks. */
+    /** Stops interval rotation and closes the sinks. */
     @Override
     public void close() {
         Timers.Timeout pending = next;

@@ -7,33 +7,31 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the thread of {@link SleepingTimers} does. The heap is owned by that thread; all else is for any thread.
+ * The loop of the {@link SleepingTimers} thread. The heap is confined to that thread; everything else is thread-safe.
  *
- * <h2>How tasks come in</h2>
+ * <p>A new task is pushed onto a list with one atomic exchange. At its next wake-up the loop moves the whole list into
+ * the heap. A task wakes the loop only if it is due well before the loop's sleep deadline. No wake-up is lost: the loop
+ * writes the deadline and then checks the list again, while a scheduler updates the list and then reads the deadline.
+ * Both are volatile, so at least one sees the other's write.
  *
- * A new task is put onto a list, by one atomic exchange of the list's head. At its next wake-up the loop takes the whole list and sorts it into the heap. A
- * task wakes the loop only when it is due well before the time until which the loop sleeps. No wake-up is missed: the loop first writes that time and then
- * looks at the list once more before it sleeps; scheduling first changes the list and then reads the time. Both are volatile, so one sees the other.
- *
- * <h2>How tasks go out</h2>
- *
- * Nearly all tasks are cancelled: a blocking read may wait for minutes but is answered within seconds, and most calls end long before their deadline.
- * Cancelling removes the task's action, so that everything the action refers to can be collected. The empty task stays in the heap until it reaches the top,
- * or until the loop removes all empty ones at once. It does that when as many were cancelled as were alive after the last time, but at least
- * {@link #FEWEST}. So each task costs a constant amount of work, and empty ones take no more room than live ones.
+ * <p>Nearly all tasks are canceled, because most blocking queries and RPCs finish long before their deadlines.
+ * Canceling clears the task's action so that everything it references can be collected. The empty task stays in the
+ * heap until it reaches the top or the loop purges all empty tasks. A purge happens when as many tasks have been
+ * canceled as were live after the previous purge, but at least {@link #FEWEST}. Each task therefore costs constant
+ * amortized work, and empty tasks use no more memory than live ones.
  */
 final class TimerLoop implements Runnable {
 
-    /** Between two wake-ups at least, so also how late a task may be. */
+    /** The minimum time between wake-ups, and so the most that a task may be late. */
     static final long RESOLUTION_NANOS = 10_000_000;
 
-    /** How many cancelled tasks are always left where they are. */
+    /** The minimum number of canceled tasks that triggers a purge. */
     static final int FEWEST = 1024;
 
-    /** Who cancels looks only each so many times whether to wake the loop, as it may need a moment to come. A power of two. */
+    /** Only every so many cancellations wake the loop, because it may take a moment to respond. A power of two. */
     private static final int BETWEEN_CALLS = 256;
 
-    /** In place of a time to sleep until: nobody need wake the loop. Before any task is due, as the clock begins at 0. */
+    /** The sleep deadline while the loop is awake. It precedes every due time, because the clock starts at 0. */
     private static final long AWAKE = 0;
 
     private final long origin = System.nanoTime();
@@ -62,7 +60,7 @@ final class TimerLoop implements Runnable {
         return task;
     }
 
-    /** A task was cancelled. */
+    /** Counts a canceled task. */
     void cancelled() {
         int count = cancelled.incrementAndGet();
         if (count >= mostCancelled && count % BETWEEN_CALLS == 0) {
@@ -79,7 +77,7 @@ final class TimerLoop implements Runnable {
         LockSupport.unpark(thread);
     }
 
-    /** Nanoseconds since this loop was made, so that times can be compared as they are. */
+    /** Returns nanoseconds since this loop was created, so that times can be compared directly. */
     private long now() {
         return System.nanoTime() - origin;
     }
@@ -136,8 +134,8 @@ final class TimerLoop implements Runnable {
     private void sleep(long woken) {
         long until = Math.max(heap.firstDue(), woken + RESOLUTION_NANOS);
         sleepsUntil = until;
-        // All reasons to wake are looked at right before, as a task that waited for a lock may have used up the permit
-        // of who called.
+        // Check every wake-up condition just before parking, because a task that waited for a lock may have consumed
+        // the permit.
         if (arrived.get() == null && !closed && cancelled.get() < mostCancelled) {
             LockSupport.parkNanos(this, until - now());
         }

@@ -3,18 +3,21 @@ package dev.praetor.base.time;
 import java.time.Duration;
 
 /**
- * Runs tasks later. One implementation has a thread of its own that sleeps until a task is due, another one follows a clock that a test or a simulation moves by hand.
- * A task runs on the timer's thread and must not block: what is longer hands itself to an executor.
+ * Schedules delayed tasks. One implementation has its own thread; another follows a manual clock for tests and
+ * simulation. Tasks run on the timer's thread and must not block, so longer work belongs on an executor.
  */
 public interface Timers {
 
-    /** Runs the task once after a delay; a negative delay is zero. Resolution 10 ms on the real one. */
+    /**
+     * Runs the task once after a delay. A negative delay counts as zero. The real implementation has a resolution of 10
+     * ms.
+     */
     Timeout schedule(Duration delay, Runnable task);
 
-    /** A task that waits for its time. */
+    /** A handle to a scheduled task. */
     interface Timeout {
 
-        /** Prevents the task from running unless it began already. Idempotent, any thread. */
+        /** Prevents the task from running unless it has already started. Idempotent and thread-safe. */
         void cancel();
     }
 }

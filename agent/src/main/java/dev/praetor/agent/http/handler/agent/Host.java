@@ -28,7 +28,7 @@ public final class Host implements Handler {
                 new HostReport().write(out);
                 return Response.json(out.toByteArray());
             } catch (RuntimeException cause) {
-                throw new HttpError(500, "failed to look at the host: " + cause.getMessage());
+                throw new HttpError(500, "failed to collect host information: " + cause.getMessage());
             }
         });
     }
