@@ -1,0 +1,36 @@
+package dev.praetor.interop.architecture;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * Reads {@code released/interfaces.txt}, which lists the commands, flags and Java API of release 68434f4. Add lines to
+ * it when a release adds to these interfaces, and never remove a line.
+ */
+final class ReleasedInterfaces {
+
+    private static final String RESOURCE = "/released/interfaces.txt";
+
+    private ReleasedInterfaces() {}
+
+    /** Returns the entries of a kind: {@code command}, {@code flag}, {@code type} or {@code member}. */
+    static List<String> list(String kind) {
+        try (InputStream in = requireNonNull(ReleasedInterfaces.class.getResourceAsStream(RESOURCE), RESOURCE)) {
+            List<String> entries = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(kind + " "))
+                    .map(line -> line.substring(kind.length() + 1))
+                    .toList();
+            assertThat(entries).as("%s entries in %s", kind, RESOURCE).isNotEmpty();
+            return entries;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.praetor.interop.architecture;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that programs written against the released Java API still compile and link. */
+final class ReleasedJavaApiTest {
+
+    @Test
+    void releasedTypesAreStillPublic() {
+        assertThat(ReleasedInterfaces.list("type").stream()
+                        .filter(name -> publicType(name).isEmpty()))
+                .as("released types that were removed or hidden")
+                .isEmpty();
+    }
+
+    @Test
+    void releasedMembersKeepTheirSignatures() {
+        Set<String> current = releasedTypes()
+                .flatMap(type -> members(type).map(member -> entry(type, member)))
+                .collect(toSet());
+
+        assertThat(ReleasedInterfaces.list("member").stream().filter(member -> !current.contains(member)))
+                .as("released members that were removed, hidden or changed")
+                .isEmpty();
+    }
+
+    @Test
+    void implementableTypesHaveNoNewAbstractMethods() {
+        List<String> released = ReleasedInterfaces.list("member");
+
+        assertThat(releasedTypes()
+                        .filter(type -> !type.isSealed())
+                        .flatMap(type -> members(type)
+                                .filter(ReleasedJavaApiTest::mustBeImplemented)
+                                .map(member -> entry(type, member)))
+                        .filter(member -> !released.contains(member)))
+                .as("new abstract methods, which break existing implementations; give them a default")
+                .isEmpty();
+    }
+
+    private static Stream<Class<?>> releasedTypes() {
+        return ReleasedInterfaces.list("type").stream().flatMap(name -> publicType(name).stream());
+    }
+
+    private static Optional<Class<?>> publicType(String name) {
+        try {
+            Class<?> type = Class.forName(name, false, ReleasedJavaApiTest.class.getClassLoader());
+            return Modifier.isPublic(type.getModifiers()) ? Optional.of(type) : Optional.empty();
+        } catch (ClassNotFoundException removed) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the public members, including inherited ones, and the protected members that the type declares. */
+    private static Stream<Member> members(Class<?> type) {
+        return Stream.<Member[]>of(
+                        type.getMethods(),
+                        type.getFields(),
+                        type.getDeclaredConstructors(),
+                        type.getDeclaredMethods(),
+                        type.getDeclaredFields())
+                .flatMap(Arrays::stream)
+                .filter(member -> !member.isSynthetic())
+                .filter(member -> (member.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0)
+                .distinct();
+    }
+
+    private static boolean mustBeImplemented(Member member) {
+        return member instanceof Method method
+                && Modifier.isAbstract(method.getModifiers())
+                && method.getDefaultValue() == null
+                && method.getDeclaringClass().getName().startsWith("dev.praetor.");
+    }
+
+    /** Formats a member as {@code javap} does, without {@code public}, {@code final}, {@code abstract} and throws. */
+    private static String entry(Class<?> type, Member member) {
+        String modifiers = Modifier.toString(member.getModifiers() & (Modifier.PROTECTED | Modifier.STATIC));
+        String declaration = switch (member) {
+            case Field field -> field.getGenericType().getTypeName() + " " + field.getName();
+            case Method method ->
+                typeParameters(method) + method.getGenericReturnType().getTypeName() + " " + signature(method);
+            default -> typeParameters((Executable) member) + signature((Executable) member);
+        };
+        return type.getName() + ": " + (modifiers + " " + declaration).strip() + ";";
+    }
+
+    private static String signature(Executable executable) {
+        String parameters = names(executable.getGenericParameterTypes(), ", ");
+        return executable.getName() + "("
+                + (executable.isVarArgs() ? parameters.replaceFirst("\\[]$", "...") : parameters) + ")";
+    }
+
+    private static String typeParameters(Executable executable) {
+        TypeVariable<?>[] variables = executable.getTypeParameters();
+        return variables.length == 0
+                ? ""
+                : Arrays.stream(variables).map(ReleasedJavaApiTest::withBounds).collect(joining(", ", "<", "> "));
+    }
+
+    private static String withBounds(TypeVariable<?> variable) {
+        String bounds = names(variable.getBounds(), " & ");
+        return bounds.equals(Object.class.getName()) ? variable.getName() : variable.getName() + " extends " + bounds;
+    }
+
+    private static String names(Type[] types, String separator) {
+        return Arrays.stream(types).map(Type::getTypeName).collect(joining(separator));
+    }
+}
