@@ -4,7 +4,7 @@ image=$1 folder=$2
 root=$folder/root
 mkdir "$folder/image" "$root"
 tar -C "$folder/image" -xf "$image"
-cd "$folder/image"
+cd "$folder/image" || exit 1
 
 # The digests that a file names, in its order.
 digests() {

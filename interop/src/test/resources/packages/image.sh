@@ -58,6 +58,7 @@ until_done kv put colour green
 echo "in a development agent the key is $(until_done kv get colour)"
 stop
 echo "a development agent has$(grep -F ' dev.praetor.agent.http.HttpServer ' ../dev.log | sed 's/.*HttpServer//')"
+# shellcheck disable=SC2016 # The shell in the container expands it.
 (container A=B sh -c 'echo "a shell runs as user $(id -u)"')
 ! (container CONSUL_BIND_INTERFACE=eth7 agent) || exit 1
 (container PRAETOR_JAVA_OPTIONS=-Xlog:class+load version) | grep -F ' dev.praetor.cli.Main '

@@ -8,6 +8,7 @@ export PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive
 # As the unit starts it, reloads it, and stops it.
 unit=/usr/lib/systemd/system/praetor.service
 start() {
+    # shellcheck disable=SC2046 # Splits the command line of the unit into words.
     setpriv --reuid praetor --regid praetor --init-groups $(sed -n s/^ExecStart=//p $unit) >>/tmp/log 2>&1 &
     agent=$!
 }
