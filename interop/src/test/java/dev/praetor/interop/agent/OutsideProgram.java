@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /** Runs programs that are not ours. A test whose program is missing says so loudly and counts as skipped. */
 public final class OutsideProgram {
@@ -32,11 +31,7 @@ public final class OutsideProgram {
     public static void requireOneOf(List<String> names) {
         boolean found = Stream.of(System.getenv("PATH").split(":", -1))
                 .anyMatch(folder -> names.stream().anyMatch(name -> Files.isExecutable(Path.of(folder, name))));
-        String wanted = "'" + String.join("' or '", names) + "'";
-        if (!found) {
-            System.err.println("SKIPPED, this machine has no program " + wanted + ": install it to run this test");
-        }
-        Assumptions.assumeTrue(found, "no program " + wanted + " on this machine");
+        Prerequisites.requireInstalled(found, String.join(" or ", names));
     }
 
     /** Runs a command that has to succeed within three minutes, and returns what it printed, its errors among it. */

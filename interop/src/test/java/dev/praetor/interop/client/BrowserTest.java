@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -82,7 +81,9 @@ class BrowserTest {
 
     private static DynamicTest shown(Element test) {
         return DynamicTest.dynamicTest(test.getAttribute("classname") + ": " + test.getAttribute("name"), () -> {
-            Assumptions.assumeTrue(test.getElementsByTagName("skipped").getLength() == 0, "skipped in the browser");
+            assertThat(test.getElementsByTagName("skipped").getLength())
+                    .as("Playwright skipped this test")
+                    .isZero();
             NodeList failures = test.getElementsByTagName("failure");
             if (failures.getLength() > 0) {
                 fail(failures.item(0).getTextContent());

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.agent.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +48,7 @@ class GoApiSuiteTest {
         String report = Files.readString(printed);
         System.err.println(report);
         assertThat(ended).as("the suite ended in time; it printed:%n%s", report).isTrue();
-        Assumptions.assumeFalse(process.exitValue() == NO_GO, report);
+        Prerequisites.requireInstalled(process.exitValue() != NO_GO, "go");
         assertThat(process.exitValue()).as(report).isZero();
     }
 }

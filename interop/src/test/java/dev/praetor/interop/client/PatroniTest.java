@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.agent.OutsideProgram;
 import dev.praetor.interop.agent.Ports;
+import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.URI;
@@ -22,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,10 +91,7 @@ class PatroniTest {
                         .max(Path::compareTo);
             }
         }
-        if (found.isEmpty()) {
-            System.err.println("SKIPPED, this machine has no PostgreSQL server: install it to run this test");
-        }
-        Assumptions.assumeTrue(found.isPresent(), "no PostgreSQL server on this machine");
+        Prerequisites.requireInstalled(found.isPresent(), "the PostgreSQL server");
         return found.get();
     }
 

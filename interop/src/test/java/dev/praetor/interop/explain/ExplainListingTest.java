@@ -1,9 +1,9 @@
 package dev.praetor.interop.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.OutsideProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +60,7 @@ final class ExplainListingTest {
 
     @Test
     void theCommandTakesItOut() throws IOException, InterruptedException {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/curl")), "curl is missing");
+        OutsideProgram.require("curl");
         try (TestAgent server = TestAgent.start(directory, List.of("-dev", "-node", "server"));
                 TestAgent client = client(server)) {
             server.put("/v1/catalog/register", """

@@ -1,8 +1,8 @@
 package dev.praetor.interop.fault;
 
+import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.fault.nemesis.Nemesis;
 import java.time.Duration;
-import org.junit.jupiter.api.Assumptions;
 
 /** What the suite takes from the command line: {@code -Pfault}, {@code -Dpraetor.fault.time=MINUTES} for all tests together, {@code -Dpraetor.seed=N}, {@code
  * -Dpraetor.fault.kinds=REGEX}. */
@@ -15,10 +15,7 @@ final class Settings {
 
     /** Skips the test, loudly, when there is a reason why it cannot run here. */
     static void require(String refusal) {
-        if (!refusal.isEmpty()) {
-            System.err.println("SKIPPED, " + refusal);
-        }
-        Assumptions.assumeTrue(refusal.isEmpty(), refusal);
+        Prerequisites.assume(refusal.isEmpty(), refusal);
     }
 
     /** Only the kinds of faults whose names match {@code -Dpraetor.fault.kinds=REGEX}; all without it. */

@@ -1,9 +1,8 @@
 package dev.praetor.interop.packages;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.Prerequisites;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -24,20 +23,17 @@ final class Outside {
     /** Skips the test, loudly, where the file is missing or the tests may not do what root may, mounting in namespaces of their own among it. */
     static void require(String file) throws IOException, InterruptedException {
         boolean able = "root".equals(System.getProperty("user.name"))
-                && Files.exists(Path.of(file))
                 && new ProcessBuilder("unshare", "-mnpf", "mount", "-t", "proc", "proc", "/proc")
                                 .start()
                                 .waitFor()
                         == 0;
-        require(able, "root, its right to mount, and " + file);
+        require(able, "root with permission to mount");
+        Prerequisites.requireInstalled(Files.exists(Path.of(file)), file);
     }
 
     /** Skips the test, loudly, where something is not there. */
     static void require(boolean there, String what) {
-        if (!there) {
-            System.err.println("SKIPPED, this test needs " + what);
-        }
-        assumeTrue(there, "without " + what);
+        Prerequisites.assume(there, "this test needs " + what);
     }
 
     /** Makes a fresh Debian system in a folder; skips the test, loudly, where Debian's packages cannot be had. */

@@ -1,6 +1,7 @@
 package dev.praetor.rpc.yamux;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.rpc.Loops;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Our end of a connection with the Go implementation of yamux at the other. Skipped, loudly, where Go or that library cannot be had. */
+/** Tests against the Go implementation of yamux. If the Go peer cannot be built, fails in CI and is skipped elsewhere. */
 @Timeout(300)
 class GoYamuxTest {
 
@@ -54,21 +55,32 @@ class GoYamuxTest {
                 Files.write(directory.resolve(file), in.readAllBytes());
             }
         }
-        boolean built;
+        Path log = directory.resolve("build.log");
+        Process process;
         try {
-            Process process = new ProcessBuilder("go", "build", "-o", program.toString(), ".")
+            process = new ProcessBuilder("go", "build", "-o", program.toString(), ".")
                     .directory(directory.toFile())
-                    .inheritIO()
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
                     .start();
-            built = process.waitFor(100, TimeUnit.SECONDS) && process.exitValue() == 0;
-            process.destroyForcibly();
         } catch (IOException missing) {
-            built = false;
+            skipOutsideCi("Go is not installed");
+            throw missing;
         }
+        boolean built = process.waitFor(240, TimeUnit.SECONDS) && process.exitValue() == 0;
+        process.destroyForcibly();
         if (!built) {
-            System.err.println("SKIPPED: no Go, or no library of yamux to be had");
+            String reason = "go build failed:\n" + Files.readString(log);
+            skipOutsideCi(reason);
+            fail(reason);
         }
-        Assumptions.assumeTrue(built, "the Go end could not be built");
+    }
+
+    private static void skipOutsideCi(String reason) {
+        if (!Boolean.parseBoolean(System.getenv("CI"))) {
+            System.err.println("SKIPPED: " + reason);
+            Assumptions.abort(reason);
+        }
     }
 
     @AfterEach

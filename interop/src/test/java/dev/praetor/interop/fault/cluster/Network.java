@@ -1,5 +1,6 @@
 package dev.praetor.interop.fault.cluster;
 
+import dev.praetor.interop.agent.Prerequisites;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +44,9 @@ final class Network implements Closeable {
     static String refusal() {
         for (String program : List.of("unshare", "nsenter", "ip")) {
             if (!Programs.isInstalled(program)) {
+                if (Prerequisites.isCi()) {
+                    throw new IllegalStateException(program + " is not installed");
+                }
                 return "this machine has no program '" + program + "'";
             }
         }

@@ -1,5 +1,6 @@
 package dev.praetor.interop.fault.cluster;
 
+import dev.praetor.interop.agent.Prerequisites;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -32,6 +33,9 @@ final class SourceInC {
         Optional<String> compiler =
                 COMPILERS.stream().filter(Programs::isInstalled).findFirst();
         if (compiler.isEmpty()) {
+            if (Prerequisites.isCi()) {
+                throw new IllegalStateException(NO_COMPILER);
+            }
             return Optional.empty();
         }
         Path source = directory.resolve(name);
