@@ -20,14 +20,16 @@ final class Agents implements AutoCloseable {
     private final Path executable;
     private final Path folder;
     private final Map<String, String> environment;
+    private final boolean prometheus;
     private final Variables variables;
     private final Map<String, Agent> agents = new LinkedHashMap<>();
 
     /** Starts none yet; {@code folder} is scratch space of its own. */
-    Agents(Path executable, Path folder, Map<String, String> environment) {
+    Agents(Path executable, Path folder, Map<String, String> environment, boolean prometheus) {
         this.executable = executable;
         this.folder = folder;
         this.environment = environment;
+        this.prometheus = prometheus;
         this.variables = new Variables(new LinkedHashMap<>(), folder.toString());
     }
 
@@ -47,6 +49,9 @@ final class Agents implements AutoCloseable {
                     (port, number) -> variables.ports().put(name.equals(FIRST) ? port : name + "_" + port, number));
             AgentSettings settings =
                     AgentSettings.of(name, agents.size(), ports, variables.fill(configuration), folder);
+            if (prometheus) {
+                settings.values().putIfAbsent("telemetry", Map.of("prometheus_retention_time", "60s"));
+            }
             agent = new Agent(executable, folder, settings, environment);
             agents.put(name, agent);
         }
@@ -62,6 +67,10 @@ final class Agents implements AutoCloseable {
     Agent of(Map<String, @Nullable Object> step) {
         String name = String.valueOf(step.getOrDefault("at", FIRST));
         return Objects.requireNonNull(agents.get(name), name);
+    }
+
+    List<Agent> all() {
+        return List.copyOf(agents.values());
     }
 
     Variables variables() {

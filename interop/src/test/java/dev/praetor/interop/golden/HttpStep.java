@@ -135,8 +135,11 @@ final class HttpStep {
             }
         }
         String masked = masks.text(text);
-        for (String pattern : strings(step.get("mask"))) {
-            masked = masked.replaceAll(pattern, Masks.MASKED);
+        // The masks of a step that expects JSON are paths, not regular expressions.
+        if (Paths.field(step.get("expect"), "json") == null) {
+            for (String pattern : strings(step.get("mask"))) {
+                masked = masked.replaceAll(pattern, Masks.MASKED);
+            }
         }
         got.put("text", masked);
     }

@@ -8,55 +8,79 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the files beside the transcripts say of single steps, each in lines {@code scenario[step] = text}. {@code golden-later.txt} lists those that need a
- * feature which does not exist yet, {@code golden-differs.txt} those that differ on purpose: such a step fails the test when it passes, until its line is
- * removed. {@code golden-waits.txt} lists reads that have to wait for a text. Immutable.
+ * The steps that need special handling. {@code golden-later.txt} lists steps that need an unimplemented feature,
+ * {@code golden-differs.txt} lists deliberate differences, and {@code golden-waits.txt} lists reads that must wait for
+ * background work. Each file describes its line format. Immutable.
  */
 final class ListedSteps {
 
-    private final Map<String, String> reasons = new HashMap<>();
-    private final Map<String, String> awaited = lines("golden-waits.txt");
+    /**
+     * A step where Praetor's response is known to differ from Consul's.
+     *
+     * @param result the result that Praetor must give, in the format of {@link Replay.Outcome#result}
+     */
+    record Divergence(String file, String result, String reason) {}
 
-    private ListedSteps() {
-        for (String file : List.of("golden-later.txt", "golden-differs.txt")) {
-            lines(file).forEach((step, reason) -> reasons.put(step, file + ": " + reason));
+    private static final Pattern DIVERGENCE =
+            Pattern.compile("(\\S+\\[\\d+]) (status \\d+|exit \\d+|rcode [A-Z]+|timeout) = (.+)");
+    private static final Pattern WAIT = Pattern.compile("(\\S+\\[\\d+]) = (.+)");
+
+    private final Map<String, Divergence> divergences = new HashMap<>();
+    private final Map<String, String> awaited = new HashMap<>();
+
+    private ListedSteps(List<String> divergenceFiles) {
+        for (String file : divergenceFiles) {
+            for (MatchResult line : lines(file, DIVERGENCE)) {
+                divergences.put(line.group(1), new Divergence(file, line.group(2), line.group(3)));
+            }
         }
+        lines("golden-waits.txt", WAIT).forEach(line -> awaited.put(line.group(1), line.group(2)));
     }
 
-    static ListedSteps read() {
-        return new ListedSteps();
+    static ListedSteps forPraetor() {
+        return new ListedSteps(List.of("golden-later.txt", "golden-differs.txt"));
     }
 
-    private static Map<String, String> lines(String file) {
-        Map<String, String> texts = new HashMap<>();
+    /** Returns only the waits: another binary must match every recorded response. */
+    static ListedSteps forOtherBinary() {
+        return new ListedSteps(List.of());
+    }
+
+    private static List<MatchResult> lines(String file, Pattern format) {
         try (InputStream in = Objects.requireNonNull(ListedSteps.class.getResourceAsStream("/" + file), file)) {
-            new String(in.readAllBytes(), StandardCharsets.UTF_8)
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> line.split("=", 2))
-                    .forEach(parts -> texts.put(parts[0].strip(), parts[1].strip()));
+                    .map(line -> parse(file, line, format))
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return texts;
     }
 
-    /** The text that the answer to a step has to hold before it is compared; {@code null} for most steps. */
+    private static MatchResult parse(String file, String line, Pattern format) {
+        Matcher matcher = format.matcher(line.strip());
+        if (!matcher.matches()) {
+            throw new IllegalStateException(file + ": line \"" + line + "\" does not match " + format);
+        }
+        return matcher.toMatchResult();
+    }
+
+    /** Returns the string that a step's response must contain before it is compared, or null if there is none. */
     @Nullable
     String awaited(String step) {
         return awaited.get(step);
     }
 
-    /** Whether a step is not answered as Consul did. */
-    boolean contains(String step) {
-        return reasons.containsKey(step);
-    }
-
-    /** The file that lists a step, and why. */
-    String reason(String step) {
-        return Objects.requireNonNull(reasons.get(step));
+    /** Returns the known divergence of a step, or null if the step must match the recording. */
+    @Nullable
+    Divergence divergence(String step) {
+        return divergences.get(step);
     }
 }

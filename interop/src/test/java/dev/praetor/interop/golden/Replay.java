@@ -9,15 +9,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the steps of one scenario in order and says how each one's answer differs from the recorded one. */
 final class Replay {
 
-    /** What a step came to: its label {@code scenario[number] request}, its key in the list of later features, its differences. */
-    record Outcome(String key, String label, List<String> differences) {
+    /**
+     * The outcome of a step.
+     *
+     * @param key {@code scenario[number]}, as in {@link ListedSteps}
+     * @param label the key followed by the request
+     * @param result {@code status 404}, {@code exit 1}, {@code rcode NXDOMAIN}, {@code timeout} if an awaited response
+     *     never arrived, or {@code error} followed by the exception
+     * @param differences the differences from the recorded response
+     */
+    record Outcome(String key, String label, String result, List<String> differences) {
         boolean passed() {
             return differences.isEmpty();
         }
@@ -47,14 +55,25 @@ final class Replay {
             Map<String, @Nullable Object> step = steps.get(number);
             String key = transcript.name() + "[" + number + "]";
             awaitListed(key, step);
-            Map<String, @Nullable Object> got = answer(step);
+            Map<String, @Nullable Object> got = answer(withShortWaitIfFutile(key, step));
             boolean failed = got != null && (got.containsKey("never") || got.containsKey("broken"));
             if (got == null || !step.containsKey("expect") && !failed) {
                 continue;
             }
-            outcomes.add(new Outcome(key, key + " " + subject(step), differences(step, got)));
+            outcomes.add(new Outcome(key, key + " " + subject(step), result(got), differences(step, got)));
         }
         return outcomes;
+    }
+
+    /** Shortens a wait that is expected to time out, since some recordings allow minutes. */
+    private Map<String, @Nullable Object> withShortWaitIfFutile(String key, Map<String, @Nullable Object> step) {
+        ListedSteps.Divergence known = listed.divergence(key);
+        if (known == null || !known.result().equals("timeout")) {
+            return step;
+        }
+        Map<String, @Nullable Object> shortened = new LinkedHashMap<>(step);
+        shortened.put("seconds", BigDecimal.TWO);
+        return shortened;
     }
 
     /** Waits for the text that is listed for a read. When it never comes, the step itself shows what is missing. */
@@ -107,24 +126,23 @@ final class Replay {
         }
     }
 
-    /** Sends a request and, half a second later, does another step: what wakes a request that waits. */
-    private Map<String, @Nullable Object> request(Map<String, @Nullable Object> step) throws IOException {
-        Object other = step.get("meanwhile");
-        if (other == null) {
+    /** Sends a request. If the step has a {@code meanwhile} step, runs it once the request has blocked on a server. */
+    private Map<String, @Nullable Object> request(Map<String, @Nullable Object> step)
+            throws IOException, InterruptedException {
+        Object meanwhile = step.get("meanwhile");
+        if (meanwhile == null) {
             return httpStep.run(step);
         }
-        CompletableFuture<Void> done = CompletableFuture.runAsync(
-                () -> {
-                    try {
-                        answer(Paths.map(other));
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                },
-                CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS));
-        Map<String, @Nullable Object> got = httpStep.run(step);
-        done.join();
-        return got;
+        BlockingQueries queries = new BlockingQueries(agents.all());
+        FutureTask<Map<String, @Nullable Object>> response = new FutureTask<>(() -> httpStep.run(step));
+        Thread.startVirtualThread(response);
+        queries.awaitParked(response);
+        answer(Paths.map(meanwhile));
+        try {
+            return response.get();
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        }
     }
 
     private @Nullable Map<String, @Nullable Object> awaitAnswer(Map<String, @Nullable Object> step)
@@ -177,6 +195,16 @@ final class Replay {
         } catch (IOException | Json.Malformed notYet) {
             return false;
         }
+    }
+
+    private static String result(Map<String, @Nullable Object> got) {
+        for (String part : List.of("status", "exit", "rcode")) {
+            Object value = got.get(part);
+            if (value != null) {
+                return part + " " + (value instanceof BigDecimal number ? number.toPlainString() : value);
+            }
+        }
+        return got.containsKey("never") ? "timeout" : "error " + got.get("broken");
     }
 
     private static String subject(Map<String, @Nullable Object> step) {

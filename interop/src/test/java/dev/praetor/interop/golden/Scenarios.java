@@ -210,22 +210,25 @@ record Scenarios(Path scratch, Map<String, String> environment) {
     private List<String> replay(Transcript transcript) throws IOException, InterruptedException {
         String name = transcript.name();
         String executable = System.getProperty("praetor.golden.executable");
-        ListedSteps listed = ListedSteps.read();
+        ListedSteps listed = executable == null ? ListedSteps.forPraetor() : ListedSteps.forOtherBinary();
         Path folder = Files.createDirectory(scratch.resolve(name));
         // Users run it under this name, where the output must be Consul's.
         Path program = Files.createSymbolicLink(
                 Files.createDirectory(scratch.resolve(name + "-bin")).resolve("consul"),
                 Path.of(executable == null ? Executable.path() : executable).toAbsolutePath());
         List<String> problems = new ArrayList<>();
-        try (Agents agents = new Agents(program, folder, environment)) {
+        try (Agents agents = new Agents(program, folder, environment, transcript.wakesBlockingQueries())) {
             agents.start(Agents.FIRST, transcript.config(), true);
             for (Replay.Outcome outcome : new Replay(agents, listed).run(transcript)) {
-                if (executable != null || !listed.contains(outcome.key())) {
+                ListedSteps.Divergence known = listed.divergence(outcome.key());
+                if (known == null) {
                     outcome.differences().forEach(difference -> problems.add(outcome.label() + "\n" + difference));
-                    continue;
-                }
-                if (outcome.passed()) {
-                    problems.add(outcome.label() + " passes: remove its line from " + listed.reason(outcome.key()));
+                } else if (outcome.passed()) {
+                    problems.add("%s now matches Consul: remove its line from %s (%s)"
+                            .formatted(outcome.label(), known.file(), known.reason()));
+                } else if (!outcome.result().equals(known.result())) {
+                    problems.add("%s: got %s, but %s expects %s"
+                            .formatted(outcome.label(), outcome.result(), known.file(), known.result()));
                 }
             }
         }

@@ -40,7 +40,8 @@ final class EventLoopTest {
 
     @BeforeAll
     static void fill(@TempDir Path directory) {
-        agent = TestAgent.dev(directory);
+        agent = TestAgent.start(
+                directory, List.of("-dev", "-hcl", "telemetry { prometheus_retention_time = \"60s\" }"));
         for (int first = 0; first < KEYS; first += TOGETHER) {
             write(first, """
                 {"KV": {"Verb": "set", "Key": "many/%1$05d", "Value": "eHh4eHh4eHh4eA=="}}\
@@ -83,38 +84,47 @@ final class EventLoopTest {
                 "/v1/agent/metrics?format=prometheus",
             })
     void readsLeaveTheLoopAtOnce(String path) throws IOException {
-        check(() -> agent.get(path));
+        check(200, () -> agent.get(path));
     }
 
     @Test
     void longPathsLeaveTheLoopAtOnce() throws IOException {
-        check(() -> agent.get("/v1/kv/" + "a/".repeat(3_000) + "?recurse"));
+        check(404, () -> agent.get("/v1/kv/" + "a/".repeat(3_000) + "?recurse"));
     }
 
     @Test
     void longFiltersLeaveTheLoopAtOnce() throws IOException {
-        check(() -> agent.get("/v1/catalog/service/web?filter=" + "ServiceID==a%20or%20".repeat(200) + "ServiceID==b"));
+        check(
+                200,
+                () -> agent.get(
+                        "/v1/catalog/service/web?filter=" + "ServiceID==a%20or%20".repeat(200) + "ServiceID==b"));
     }
 
     @Test
     void writesLeaveTheLoopAtOnce() throws IOException {
         String value = "x".repeat(400_000);
-        check(() -> agent.put("/v1/kv/large", value));
+        check(200, () -> agent.put("/v1/kv/large", value));
         String tags =
                 IntStream.range(0, 3_000).mapToObj(tag -> "\"t" + tag + "\"").collect(Collectors.joining(","));
-        check(() -> agent.put("/v1/agent/service/register", "{\"Name\": \"tagged\", \"Tags\": [" + tags + "]}"));
+        check(200, () -> agent.put("/v1/agent/service/register", "{\"Name\": \"tagged\", \"Tags\": [" + tags + "]}"));
     }
 
-    private static void check(Supplier<HttpResponse<String>> request) throws IOException {
+    private static void check(int status, Supplier<HttpResponse<String>> request) throws IOException {
         long least = Long.MAX_VALUE;
         int length = 0;
+        long start = loopNanos();
         for (int attempt = 0; attempt < TRIES; attempt++) {
             long before = loopNanos();
-            length = request.get().body().length();
+            HttpResponse<String> response = request.get();
             least = Math.min(least, loopNanos() - before);
+            assertThat(response.statusCode()).as(response::body).isEqualTo(status);
+            length = response.body().length();
         }
+        assertThat(loopNanos())
+                .as("CPU time of the threads named http-*, which must include the event loops")
+                .isGreaterThan(start);
         assertThat(least)
-                .as("nanoseconds on event loops for an answer of %d characters", length)
+                .as("nanoseconds on event loops for a response of %d characters", length)
                 .isLessThan(LIMIT_NANOS + LIMIT_NANOS_PER_MEGABYTE * length / 1_000_000);
     }
 
