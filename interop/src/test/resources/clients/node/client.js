@@ -1,4 +1,5 @@
 // Drives an agent with the npm package "consul": keys, a watch, a session with a lock, a service with a TTL check.
+// biome-ignore lint/suspicious/noRedundantUseStrict: This is a CommonJS file, which is not strict by default.
 'use strict';
 
 const assert = require('node:assert');
