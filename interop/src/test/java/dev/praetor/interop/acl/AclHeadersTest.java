@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What response headers say about ACLs, and what they must not. */
+/** Tests the ACL-related response headers, which must not leak hidden data. */
 class AclHeadersTest {
 
     private static final String NOBODY = "bbbbbbbb-0000-4000-8000-000000000002";

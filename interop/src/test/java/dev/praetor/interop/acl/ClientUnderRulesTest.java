@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A client agent and a server that both deny by default. The client knows no token itself and learns from the server what each allows. The tests with a real Consul
- * on either side need its executable in the environment variable {@code CONSUL_BINARY}.
+ * Tests a client agent and a server with a default-deny policy. The client resolves tokens through the server. The
+ * tests with a real Consul need {@code CONSUL_BINARY}.
  */
 @Tag("slow")
 final class ClientUnderRulesTest {
@@ -33,23 +33,23 @@ final class ClientUnderRulesTest {
     private Path directory;
 
     @Test
-    void tokensCountOnBoth() throws IOException {
-        tokensCount(null, null);
+    void tokensApplyOnClientAndServer() throws IOException {
+        assertTokensApply(null, null);
     }
 
     @Test
-    void tokensOfAConsulServerCountOnOurClient() throws IOException {
-        tokensCount(RealConsul.needed(), null);
+    void consulServerTokensApplyOnPraetorClient() throws IOException {
+        assertTokensApply(RealConsul.needed(), null);
     }
 
     @Test
-    void tokensOfOurServerCountOnAConsulClient() throws IOException {
-        tokensCount(null, RealConsul.needed());
+    void praetorServerTokensApplyOnConsulClient() throws IOException {
+        assertTokensApply(null, RealConsul.needed());
     }
 
-    /** The agent's own token is the one that the manual gives it. */
+    /** The agent token has the permissions that the manual recommends. */
     @Test
-    void whoMayWriteAServiceRemovesItFromItsAgent() throws IOException {
+    void serviceWritePermissionAllowsRemoval() throws IOException {
         Path data = Files.createDirectories(directory.resolve("client"));
         try (TestAgent server = DenyingAgents.server(directory);
                 TestAgent client = DenyingAgents.client(null, directory, data, server)) {
@@ -75,7 +75,7 @@ final class ClientUnderRulesTest {
         }
     }
 
-    private void tokensCount(@Nullable RealConsul ofServer, @Nullable RealConsul ofClient) throws IOException {
+    private void assertTokensApply(@Nullable RealConsul ofServer, @Nullable RealConsul ofClient) throws IOException {
         Path data = Files.createDirectories(directory.resolve("client"));
         try (TestAgent server = DenyingAgents.server(ofServer, directory);
                 TestAgent client = DenyingAgents.client(ofClient, directory, data, server)) {
@@ -109,7 +109,9 @@ final class ClientUnderRulesTest {
         }
     }
 
-    /** What the client remembers of a token lasts while no server answers, and ends when a server says that there is no such token. */
+    /**
+     * The client's cached token stays valid while no server responds, and expires once a server reports it as deleted.
+     */
     private static void endsWithItsToken(TestAgent server, TestAgent client) {
         String accessor = server.get("/v1/acl/token/self" + AS_WEB)
                 .body()

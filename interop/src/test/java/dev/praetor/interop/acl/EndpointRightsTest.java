@@ -28,18 +28,18 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every endpoint by every level of the rules that it depends on, as {@code endpoint-rights.txt} has them. The executable of a Consul in the environment variable
- * {@code CONSUL_BINARY} is held against the same table.
+ * Tests every endpoint with every access level, as listed in {@code endpoint-rights.txt}. If {@code CONSUL_BINARY} is
+ * set, Consul is tested against the same table.
  */
 class EndpointRightsTest {
 
-    /** Their answers have no end. */
+    /** Endpoints whose responses never end. */
     private static final Set<String> STREAMS = Set.of("GET /v1/agent/monitor", "GET /v1/agent/metrics/stream");
 
-    /** After these there is nothing to put back. */
+    /** Requests that leave nothing to restore. */
     private static final Pattern LEAVES_ALL = Pattern.compile("GET |[A-Z]+ /v1/(acl|coordinate|event|operator)/");
 
-    /** What only Praetor has. */
+    /** The prefix of Praetor-only endpoints. */
     private static final String OWN = " /v1/praetor/";
 
     private static final String LEAVE = "PUT /v1/agent/leave";
@@ -55,7 +55,7 @@ class EndpointRightsTest {
     private GuardedAgent agent;
     private boolean changed;
 
-    /** What the agent passes requests for metrics on to; it has none. */
+    /** Starts an empty backend for the agent's metrics proxy. */
     @BeforeEach
     void startMetrics() throws IOException {
         metrics = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -103,7 +103,7 @@ class EndpointRightsTest {
                 .map(row -> row.test(consul, this::check));
     }
 
-    /** Puts there what rows may have changed. */
+    /** Restores the data that earlier rows may have changed. */
     private void prepare() {
         agent.forgetOwnToken();
         agent.put("/v1/catalog/deregister", "{\"Node\": \"n1\"}");
@@ -171,7 +171,7 @@ class EndpointRightsTest {
                 : row.without();
     }
 
-    /** Nobody is told that an answer without a token leaves something out. */
+    /** Responses to anonymous requests are not flagged as filtered. */
     private static String expectedForAnonymous(RightsRow row) {
         return switch (row.without()) {
             case "refused" ->
@@ -182,7 +182,7 @@ class EndpointRightsTest {
         };
     }
 
-    /** What Consul's catalog-overview says to everybody. */
+    /** The error that Consul's catalog-overview returns for every token. */
     private static String nameless(RightsRow row) {
         return "Permission denied: token with AccessorID '' lacks permission " + lacking(row);
     }
@@ -192,7 +192,7 @@ class EndpointRightsTest {
                 + (row.lost().isEmpty() ? "" : " on \"" + row.lost() + "\"");
     }
 
-    /** Empty when a request goes through whole; else the refusal, or how something is left out. */
+    /** Returns an empty string if the request fully succeeds, and otherwise the error or the kind of filtering. */
     private String outcome(RightsRow row, String secret) {
         Answer answer = ask(row, secret);
         Matcher error = OPERATION_ERROR.matcher(answer.body());

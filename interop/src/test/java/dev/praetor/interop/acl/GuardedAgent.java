@@ -23,10 +23,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A server that denies by default, asked with tokens. It has none of its own for requests, so that those without one are anonymous. Owned by the test's thread. */
+/**
+ * A default-deny server. It has no default token, so requests without a token are anonymous. Owned by the test thread.
+ */
 final class GuardedAgent implements AutoCloseable {
 
-    /** The secret of the token that may do everything. */
+    /** The secret of the management token. */
     static final String MANAGEMENT = "aaaaaaaa-0000-4000-8000-000000000001";
 
     private static final String ANONYMOUS = "00000000-0000-0000-0000-000000000002";
@@ -46,10 +48,10 @@ final class GuardedAgent implements AutoCloseable {
     private final Map<String, Token> tokens = new HashMap<>();
     private final Map<String, String> queries = new HashMap<>();
 
-    /** A token by its two IDs, with the name of its policy. */
+    /** A token's accessor ID, secret ID and policy name. */
     record Token(String accessor, String secret, String policy) {}
 
-    /** What came back; the body is empty when nobody waited for its end. */
+    /** A response. The body is empty for an endless stream. */
     record Answer(int status, boolean filtered, String body) {}
 
     private GuardedAgent(TestAgent agent) {
@@ -57,24 +59,24 @@ final class GuardedAgent implements AutoCloseable {
         forgetOwnToken();
     }
 
-    /** Has the agent use none for requests without one. It has one at the start, when it is asked whether it is ready, and again after a reload. */
+    /** Clears the default token, which the agent has at startup for the readiness check and again after a reload. */
     void forgetOwnToken() {
         setToken("default", "");
     }
 
-    /** Gives the agent a token of its own for something; empty for none. */
+    /** Sets an agent token, or clears it if the secret is empty. */
     void setToken(String use, String secret) {
         put("/v1/agent/token/" + use, "{\"Token\": \"" + secret + "\"}");
     }
 
-    /** What those may do who have no token. */
+    /** Sets the rules of the anonymous token. */
     void grantAnonymous(String rules) {
         put(
                 "/v1/acl/token/" + ANONYMOUS,
                 "{\"Policies\": [{\"Name\": \"" + token(rules).policy() + "\"}]}");
     }
 
-    /** Starts Praetor, or a real Consul when there is one given. */
+    /** Starts the given Consul, or Praetor if it is null. */
     static GuardedAgent start(Path directory, @Nullable RealConsul consul, List<String> flags) {
         List<String> all = new ArrayList<>(List.of("-dev", "-log-level", "warn", "-hcl", SETTINGS));
         all.addAll(flags);
@@ -86,14 +88,14 @@ final class GuardedAgent implements AutoCloseable {
         return agent.lanAddress();
     }
 
-    /** Has the management token change something, which must succeed, and gives the answer. */
+    /** Sends a PUT with the management token, asserts success and returns the body. */
     String put(String path, String body) {
         Answer answer = send("PUT", path, body, MANAGEMENT, true);
         assertThat(answer.status()).as("%s: %s", path, answer.body()).isEqualTo(200);
         return answer.body();
     }
 
-    /** The same for what answers with an ID. */
+    /** Like {@link #put}, but returns the ID in the response. */
     String create(String path, String body) {
         String answer = put(path, body);
         Matcher id = ID.matcher(answer);
@@ -102,9 +104,9 @@ final class GuardedAgent implements AutoCloseable {
     }
 
     /**
-     * A prepared query for the service "web", made anew; its ID.
+     * Recreates a prepared query for the service "web" and returns its ID.
      *
-     * @param token that it has; empty for none
+     * @param token the token stored in the query, or empty
      */
     String query(String name, String token) {
         String before = queries.get(name);
@@ -124,7 +126,7 @@ final class GuardedAgent implements AutoCloseable {
         return id.group(1);
     }
 
-    /** An intention with an ID, between two services that have no other, made anew; its ID. */
+    /** Recreates the only intention between two services and returns its ID. */
     String intention(String source, String destination) {
         send("DELETE", "/v1/config/service-intentions/" + destination, "", MANAGEMENT, true);
         Answer answer = send(
@@ -139,7 +141,7 @@ final class GuardedAgent implements AutoCloseable {
         return id.group(1);
     }
 
-    /** A token with one policy, made when it is first asked for. */
+    /** Returns a token with one policy, creating it on first use. */
     Token token(String rules) {
         return tokens.computeIfAbsent(rules, this::newToken);
     }
@@ -161,10 +163,10 @@ final class GuardedAgent implements AutoCloseable {
     }
 
     /**
-     * Asks.
+     * Sends a request.
      *
-     * @param secret empty for a request without a token
-     * @param ends whether a successful answer has an end to wait for
+     * @param secret the token, or empty for an anonymous request
+     * @param ends false if a successful response is an endless stream
      */
     Answer send(String method, String path, String body, String secret, boolean ends) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(agent.url() + path))

@@ -24,8 +24,8 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
 /**
- * Every kind of DNS question by every level of the rules that it depends on, as {@code question-rights.txt} has them: once with the agent's token for DNS, once without
- * one, when the anonymous token counts. The executable of a Consul in the environment variable {@code CONSUL_BINARY} is held against the same table.
+ * Tests every kind of DNS query with every access level, as listed in {@code question-rights.txt}, first with the DNS
+ * token and then with the anonymous token. If {@code CONSUL_BINARY} is set, Consul is tested against the same table.
  */
 class QuestionRightsTest {
 
@@ -88,7 +88,7 @@ class QuestionRightsTest {
         }
     }
 
-    /** Whether there are records, else the code of the answer. */
+    /** Returns {@link #ANSWERED} if the response has records, and otherwise its response code. */
     private String ask(RightsRow row) throws IOException {
         String[] question = row.request().split(" ", 2);
         Message answer = resolver.send(Message.newQuery(

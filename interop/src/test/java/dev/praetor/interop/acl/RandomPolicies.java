@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Rules over few names that share their beginnings, so that many of them are about the same. Used by one thread. */
+/** Generates rules over a few names with common prefixes, so that many rules overlap. Not thread-safe. */
 final class RandomPolicies {
 
     private static final List<String> NAMED =
@@ -16,9 +16,9 @@ final class RandomPolicies {
     private final List<String> nameless;
 
     /**
-     * Policies about resources that the other side knows.
+     * Creates a generator.
      *
-     * @param nameless resources without names
+     * @param nameless the resources that take no name
      */
     RandomPolicies(Random random, List<String> nameless) {
         this.random = random;
@@ -56,7 +56,7 @@ final class RandomPolicies {
         return LEVELS.get(random.nextInt(of));
     }
 
-    /** A name, often one that rules are about. */
+    /** Returns a name that is likely to match a rule. */
     String name() {
         StringBuilder name = new StringBuilder();
         for (int parts = random.nextInt(4); parts > 0; parts--) {

@@ -16,16 +16,16 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
- * A line of a table of rights.
+ * A row of a permissions table.
  *
- * @param subject what is asked: an endpoint, or a kind of DNS question
- * @param request how it is asked
- * @param rule the resource and, if it has one, the name; or {@code open}
- * @param access the least that is enough
- * @param without what who has less gets
- * @param named what an answer leaves out then, or a refusal names, unless it is the name of the rule
- * @param later whether only Consul does so yet
- * @param further rules that are needed beside it
+ * @param subject the endpoint or kind of DNS query
+ * @param request the request to send
+ * @param rule the resource and its name, if any, or {@code open}
+ * @param access the minimum sufficient access level
+ * @param without the outcome with less access
+ * @param named the name that is filtered out or appears in the error, if it differs from the rule's
+ * @param later whether Praetor does not implement the row yet
+ * @param further additional required rules
  */
 record RightsRow(
         String subject,
@@ -41,10 +41,10 @@ record RightsRow(
     private static final String LATER = "later ";
     private static final Map<String, Integer> LEVELS = Map.of("deny", 0, "read", 1, "list", 2, "write", 3);
 
-    /** Rules about what a row is about, and whether they are enough. */
+    /** Rules for a row's resource, and whether they are sufficient. */
     record Grant(String rules, boolean allows) {}
 
-    /** The rows of a table among the resources of the module {@code agent}, whose own tests see to it that nothing is missing there. */
+    /** Reads a table from the test resources of the {@code agent} module, whose tests check that it is complete. */
     static List<RightsRow> of(String table) {
         try {
             return Files.readAllLines(Executable.root()
@@ -71,7 +71,7 @@ record RightsRow(
         return new RightsRow(cells[0], cells[1], cells[2], cells[3], without[0], without[1].strip(), later, further);
     }
 
-    /** A test of what the row says; of one that is for later, that Praetor does not do so yet. */
+    /** Returns a test of the row. A row marked as later must still fail on Praetor. */
     DynamicTest test(@Nullable RealConsul consul, ThrowingConsumer<RightsRow> check) {
         return DynamicTest.dynamicTest(subject + " " + request + " by " + rule + ":" + access, () -> {
             if (later && consul == null) {
@@ -98,12 +98,12 @@ record RightsRow(
         return parts.length == 1 ? "" : parts[1];
     }
 
-    /** What an answer leaves out for who lacks the right, or a refusal names; empty when it names nothing. */
+    /** Returns the name that is filtered out or appears in the error when permission is missing, or an empty string. */
     String lost() {
         return named.isEmpty() ? name() : named;
     }
 
-    /** Every level: by a rule for the exact name, by one for its beginning, and by both when the longer one says otherwise. */
+    /** Returns every level as an exact rule and as a prefix rule, plus exact rules that override a prefix rule. */
     List<Grant> grants() {
         List<Grant> grants = new ArrayList<>();
         for (String level : levels()) {
@@ -139,7 +139,7 @@ record RightsRow(
         return named(resource() + "_prefix", name().substring(0, 1), level);
     }
 
-    /** Intentions have no rules of their own: those of services have a level for them. */
+    /** Intention permissions are part of service rules. */
     private static String named(String kind, String name, String level) {
         return kind.startsWith("intention")
                 ? kind.replace("intention", "service") + " \"" + name + "\" { policy = \"deny\" intentions = \"" + level

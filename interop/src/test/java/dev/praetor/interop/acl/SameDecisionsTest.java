@@ -29,15 +29,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tokens with random policies may do what a real Consul says that they may, 10,000 questions in all. Needs the executable of a Consul in the environment
- * variable {@code CONSUL_BINARY}. {@code -Dpraetor.seed=N} takes other policies.
+ * Compares about 10,000 authorization decisions for random policies with Consul's. Needs {@code CONSUL_BINARY}.
+ * {@code -Dpraetor.seed=N} selects other policies.
  */
 @Tag("slow")
 final class SameDecisionsTest {
 
     private static final int TOKENS = 40;
 
-    /** As many questions as Consul answers at once. */
+    /** The most checks that Consul accepts in one request. */
     private static final int QUESTIONS = 64;
 
     private static final int ROUNDS = 2;
@@ -51,7 +51,7 @@ final class SameDecisionsTest {
     @TempDir
     private Path directory;
 
-    /** Whether something may be written that is named, or all keys below it. */
+    /** An authorization check for a named resource or a key prefix. */
     private record Question(Resource resource, String access, String name) {
 
         private static final String WRITE_TREE = "write-prefix";
@@ -123,7 +123,7 @@ final class SameDecisionsTest {
             """.formatted(byDefault, MANAGEMENT, MANAGEMENT, MANAGEMENT);
     }
 
-    /** Stores the policies and gives the secret of a token that has them. */
+    /** Stores the policies and returns the secret of a token that has them. */
     private static String create(TestAgent consul, int token, List<String> texts) {
         List<String> links = new ArrayList<>();
         for (int policy = 0; policy < texts.size(); policy++) {

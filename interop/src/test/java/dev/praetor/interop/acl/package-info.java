@@ -1,4 +1,4 @@
-/** Access control beside that of a real Consul. */
+/** End-to-end ACL tests, optionally compared with a real Consul. */
 @NullMarked
 package dev.praetor.interop.acl;
 

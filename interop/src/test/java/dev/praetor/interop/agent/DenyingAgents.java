@@ -11,29 +11,29 @@ import org.jspecify.annotations.Nullable;
 /** Starts agents that deny by default. */
 public final class DenyingAgents {
 
-    /** The secret of a token with all rights. */
+    /** The secret of the management token. */
     public static final String ROOT = "aaaaaaaa-0000-4000-8000-000000000001";
 
-    /** Makes a request that of {@link #ROOT}. */
+    /** The query string that sends {@link #ROOT}. */
     public static final String AS_ROOT = "?token=" + ROOT;
 
     private DenyingAgents() {}
 
-    /** Starts a server without data; requests without a token may do nothing there. */
+    /** Starts an in-memory server that denies anonymous requests. */
     public static TestAgent server(Path directory) {
         return server(null, directory);
     }
 
-    /** The same with a real Consul; {@code null} for Praetor. */
+    /** Starts such a server from the given Consul, or from Praetor if it is null. */
     public static TestAgent server(@Nullable RealConsul consul, Path directory) {
         return start(consul, directory, "initial_management = \"" + ROOT + "\"", List.of("-dev", "-node", "server"));
     }
 
     /**
-     * Starts a client agent that joins such a server.
+     * Starts a client agent that joins the server.
      *
-     * @param consul a real one; {@code null} for Praetor
-     * @param data where it keeps its files
+     * @param consul a real Consul, or null for Praetor
+     * @param data the data directory
      */
     public static TestAgent client(@Nullable RealConsul consul, Path directory, Path data, TestAgent server) {
         return start(
@@ -44,7 +44,7 @@ public final class DenyingAgents {
     }
 
     private static TestAgent start(@Nullable RealConsul consul, Path directory, String token, List<String> flags) {
-        // With a default token, so that it can be seen when the agent is ready; it is taken away then.
+        // The readiness check needs a default token, which is cleared afterwards.
         String rules = """
             acl { enabled = true default_policy = "deny" down_policy = "extend-cache"
                   token_ttl = "1s" policy_ttl = "1s" role_ttl = "1s"
@@ -53,7 +53,7 @@ public final class DenyingAgents {
         List<String> all = new ArrayList<>(flags);
         all.addAll(List.of("-log-level", "trace", "-hcl", rules));
         TestAgent agent = consul == null ? TestAgent.start(directory, all) : TestAgent.start(consul, directory, all);
-        // A Consul 1.10 begins with the access control of releases before 1.4, which knows no such token.
+        // Consul 1.10 starts in legacy ACL mode, which does not know this token.
         Awaitility.await("the first token may do all")
                 .until(() -> agent.put("/v1/agent/token/default" + AS_ROOT, "{\"Token\": \"\"}")
                                 .statusCode()
@@ -61,7 +61,7 @@ public final class DenyingAgents {
         return agent;
     }
 
-    /** Makes a token with this secret whose policy has these rules. */
+    /** Creates a token with the given secret and rules. */
     public static void giveToken(TestAgent server, String secret, String rules) {
         String text = rules.strip().replace("\"", "\\\"").replace("\n", " ");
         succeeds(server, "/v1/acl/policy", "{\"Name\": \"of-" + secret + "\", \"Rules\": \"" + text + "\"}");

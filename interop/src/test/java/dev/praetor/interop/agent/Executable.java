@@ -3,7 +3,7 @@ package dev.praetor.interop.agent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where the program under test is: the launcher at the root of the checkout, or what {@code -Dpraetor.executable} names. */
+/** Locates the executable under test: {@code -Dpraetor.executable}, or the launcher at the root of the checkout. */
 public final class Executable {
 
     private Executable() {}
@@ -13,7 +13,9 @@ public final class Executable {
         return named == null ? root().resolve("praetor").toString() : named;
     }
 
-    /** The root of the checkout: the nearest folder at or above the working directory that holds the launcher. */
+    /**
+     * Returns the root of the checkout: the nearest directory at or above the working directory that has the launcher.
+     */
     public static Path root() {
         Path here = Path.of("").toAbsolutePath();
         while (!Files.isExecutable(here.resolve("praetor"))) {

@@ -15,46 +15,46 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Runs programs that are not ours. A test whose program is missing says so loudly and counts as skipped. */
+/** Runs external programs. A missing program fails the test in CI and skips it elsewhere. */
 public final class OutsideProgram {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private OutsideProgram() {}
 
-    /** Skips the test when the program is not on the path. */
+    /** Requires a program on the {@code PATH}. */
     public static void require(String name) {
         requireOneOf(List.of(name));
     }
 
-    /** Skips the test when none of these programs, which do the same under several names, is on the path. */
+    /** Requires at least one of several equivalent programs on the {@code PATH}. */
     public static void requireOneOf(List<String> names) {
         boolean found = Stream.of(System.getenv("PATH").split(":", -1))
                 .anyMatch(folder -> names.stream().anyMatch(name -> Files.isExecutable(Path.of(folder, name))));
         Prerequisites.requireInstalled(found, String.join(" or ", names));
     }
 
-    /** Runs a command that has to succeed within three minutes, and returns what it printed, its errors among it. */
+    /** Runs a command that must succeed within three minutes, and returns its combined output. */
     public static String run(Path directory, Map<String, String> environment, String... command) {
         return end(LIMIT, directory, environment, List.of(command)).succeeded();
     }
 
     /**
-     * How a command ended.
+     * The result of a command.
      *
-     * @param status its exit status
-     * @param printed its output, with its errors
+     * @param status the exit status
+     * @param printed standard output and standard error
      */
     public record Ended(List<String> command, int status, String printed) {
 
-        /** What it printed; fails the test when it did not succeed. */
+        /** Asserts that the command succeeded and returns its output. */
         public String succeeded() {
             assertThat(status).as("%s printed:%n%s", command, printed).isZero();
             return printed;
         }
     }
 
-    /** Runs a command that has to end in time, with success or without. */
+    /** Runs a command that must exit within the limit, with any status. */
     public static Ended end(Duration limit, Path directory, Map<String, String> environment, List<String> command) {
         try {
             ProcessBuilder builder =
@@ -80,7 +80,7 @@ public final class OutsideProgram {
         }
     }
 
-    /** Copies the files of a client from the test resources to a folder where it can be built. */
+    /** Copies a client from the test resources to a build directory. */
     public static void copy(String client, Path directory) {
         URL source = requireNonNull(OutsideProgram.class.getResource("/clients/" + client), client);
         try (Stream<Path> files = Files.list(Path.of(source.getPath()))) {

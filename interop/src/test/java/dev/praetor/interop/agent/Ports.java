@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * Ports of 127.0.0.1 that are free on TCP and UDP, of five digits and below the range from which the kernel takes its own. They are handed out one after the other, and
- * each of the test processes that run side by side has its own part of them: some time passes before an agent takes a port.
+ * Allocates five-digit loopback ports that are free for TCP and UDP and below the ephemeral range. Each parallel test
+ * process has its own range and allocates sequentially, because an agent binds a port only some time later.
  */
 public final class Ports {
 
@@ -21,7 +21,10 @@ public final class Ports {
     private static final int PROCESSES = 4;
     private static final int EACH = 3_000;
 
-    /** The part of this process: {@code surefire.forkNumber}, from 1. One that is set and no number ends the tests: two processes with one part take each other's ports. */
+    /**
+     * The start of this process's range, from {@code surefire.forkNumber}. A non-numeric value fails the tests, because
+     * processes that share a range would take each other's ports.
+     */
     private static final int PART =
             FIRST + Integer.parseInt(System.getProperty("praetor.test.process", "1")) % PROCESSES * EACH;
 

@@ -2,7 +2,7 @@ package dev.praetor.interop.agent;
 
 import org.junit.jupiter.api.Assumptions;
 
-/** The Maven profiles for tests that take minutes. Without its profile such a test says so and counts as skipped. */
+/** Skips long-running tests unless their Maven profile is selected. */
 public final class Profile {
 
     private Profile() {}

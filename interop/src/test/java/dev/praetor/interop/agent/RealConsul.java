@@ -9,16 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The executable of a real Consul, 1.10 or later, that the environment variable {@code CONSUL_BINARY} names.
+ * The Consul binary, 1.10 or later, named by {@code CONSUL_BINARY}.
  *
- * @param minorRelease the second number of its release; that of 1.21 when it says none
+ * @param minorRelease the minor version, or 21 if the binary reports none
  */
 public record RealConsul(String executable, int minorRelease) {
 
     private static final Pattern RELEASE = Pattern.compile("v(\\d+)\\.(\\d+)\\.");
     private static final int OLDEST = 10;
 
-    /** It; the test is skipped, loudly, without one. */
+    /** Returns the binary, or skips the test if there is none. */
     public static RealConsul needed() {
         String executable = System.getenv("CONSUL_BINARY");
         if (executable == null) {
@@ -46,7 +46,7 @@ public record RealConsul(String executable, int minorRelease) {
         }
     }
 
-    /** The port came with 1.14, and older ones do not start with it. */
+    /** The gRPC TLS port was added in 1.14; older versions reject the setting. */
     boolean hasGrpcTls() {
         return minorRelease >= 14;
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** An agent as a process of its own, on free ports of 127.0.0.1. Killed by its process ID when closed. Owned by the test's thread. */
+/** An agent process on free loopback ports. Closing it kills the process. Owned by the test thread. */
 public final class TestAgent implements AutoCloseable {
 
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
@@ -58,7 +58,7 @@ public final class TestAgent implements AutoCloseable {
         return start(Executable.path(), directory, flags);
     }
 
-    /** Starts an agent by another executable, such as a link to the launcher. */
+    /** Starts an agent from another executable, such as a link to the launcher. */
     public static TestAgent start(String executable, Path directory, List<String> flags) {
         TestAgent agent = launch(executable, directory, flags);
         agent.awaitLeader();
@@ -126,12 +126,12 @@ public final class TestAgent implements AutoCloseable {
         return httpPort;
     }
 
-    /** Where others join it. */
+    /** Returns the LAN join address. */
     public String lanAddress() {
         return "127.0.0.1:" + lanPort;
     }
 
-    /** Where servers of other datacenters join it. */
+    /** Returns the WAN join address. */
     public String wanAddress() {
         return "127.0.0.1:" + wanPort;
     }
@@ -141,7 +141,7 @@ public final class TestAgent implements AutoCloseable {
         return "http://127.0.0.1:" + httpPort;
     }
 
-    /** What command-line and client programs take from the environment to find the agent. */
+    /** Returns the environment variables that point the CLI and clients at this agent. */
     public Map<String, String> environment() {
         return Map.of("CONSUL_HTTP_ADDR", url(), "CONSUL_HOST", "127.0.0.1", "CONSUL_PORT", Integer.toString(httpPort));
     }
@@ -181,7 +181,7 @@ public final class TestAgent implements AutoCloseable {
         return process;
     }
 
-    /** All that the agent has printed. */
+    /** Returns the agent's output so far. */
     public String log() {
         try {
             return Files.readString(log);
@@ -196,13 +196,13 @@ public final class TestAgent implements AutoCloseable {
         awaitExit();
     }
 
-    /** Sends SIGTERM and waits for the end. */
+    /** Sends SIGTERM and returns the exit status. */
     public int terminate() {
         process.destroy();
         return awaitExit();
     }
 
-    /** Waits for the end and gives its exit status. */
+    /** Waits for the process to exit and returns its status. */
     public int awaitExit() {
         try {
             if (!process.waitFor(30, TimeUnit.SECONDS)) {

@@ -1,4 +1,4 @@
-/** The packaged program as a process, for end-to-end tests. */
+/** Runs the packaged agent as a process for end-to-end tests. */
 @NullMarked
 package dev.praetor.interop.agent;
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.NullMarked;
 
-/** Lives in a package whose {@code package-info} says {@code @NullMarked}; one finding for each package. */
+/** Requires a class's package to be {@code @NullMarked}. Reports each package once. */
 final class BeNullMarked extends ArchCondition<JavaClass> {
 
     private final Set<String> reported = new ConcurrentSkipListSet<>();

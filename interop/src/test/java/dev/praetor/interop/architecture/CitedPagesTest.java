@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Comments cite pages of {@code docs/} by name and number ({@code semantics.md row 4.4}, {@code cli.md section 2}). Each such page, and each
- * such number in it, exists.
+ * Checks that every page and section number that a comment cites ({@code semantics.md row 4.4}, {@code cli.md section
+ * 2}) exists.
  */
 final class CitedPagesTest {
 

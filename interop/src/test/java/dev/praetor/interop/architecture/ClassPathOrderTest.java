@@ -13,7 +13,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
-/** Some classes of the Raft engine are replaced by ours of the same names: ours come first on the class path of the packaged program. */
+/** Praetor replaces some Raft engine classes, so its jars must come first on the packaged class path. */
 class ClassPathOrderTest {
 
     @Test

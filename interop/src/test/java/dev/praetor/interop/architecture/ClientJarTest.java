@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The jar of the Java client, which others take into their applications: small, for Java 17, without another library. */
+/** The Java client jar must be small, run on Java 17 and have no dependencies. */
 final class ClientJarTest {
 
     private static final int JAVA_17 = 61;

@@ -14,7 +14,9 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.util.regex.Pattern;
 
-/** Has a {@code toString} of its own when it is a record that holds a token: the one that the compiler makes shows all parts. */
+/**
+ * Requires a record that holds a secret to override {@code toString}, because the generated one prints all components.
+ */
 final class HideSecrets extends ArchCondition<JavaClass> {
 
     private static final Pattern SECRET = Pattern.compile("(?i).*(token|secret(id)?|password)");

@@ -8,7 +8,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The order of the modules: an arrow only ever points down the list, and modules have no cycles. */
+/** Checks that modules depend only on lower layers and have no cycles. */
 @AnalyzeClasses(packages = "dev.praetor", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ModuleBordersTest {
 

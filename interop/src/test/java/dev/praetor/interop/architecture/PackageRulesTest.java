@@ -21,7 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.Lock;
 import java.util.random.RandomGenerator;
 
-/** What the packages may not use. Each rule says why. */
+/** Restricts what each package may use. Each rule gives its reason. */
 @AnalyzeClasses(packages = "dev.praetor", importOptions = ImportOption.DoNotIncludeTests.class)
 final class PackageRulesTest {
 

@@ -11,7 +11,7 @@ import java.util.jar.JarFile;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What others take into their applications: jars of classes, of sources and of documentation. */
+/** Checks the published class, source and Javadoc jars. */
 final class PublishedJarsTest {
 
     private static String jar(Class<?> from) throws URISyntaxException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 
-/** What applications import to get versions that fit: it has a version of its own, as it has no parent. */
+/** Checks the BOM, which has no parent and therefore declares its own version. */
 final class VersionsTest {
 
     private static List<String> find(String pom, String path) throws Exception {

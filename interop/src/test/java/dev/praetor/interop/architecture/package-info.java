@@ -1,4 +1,4 @@
-/** Borders between the modules and rules for what a package may use, checked on the compiled classes. */
+/** Checks module boundaries, package rules and compatibility with the released interfaces. */
 @NullMarked
 package dev.praetor.interop.architecture;
 

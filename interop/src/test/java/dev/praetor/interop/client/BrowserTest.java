@@ -24,9 +24,8 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * The web page in a real browser, driven by the Playwright tests in {@code interop/browser}; each of them shows as one test here. Their pictures of all pages, and
- * what failed tests leave, are in {@code interop/target/browser}. Only the profile {@code browser} runs it; without that, Node or Chromium it says so and counts as
- * skipped.
+ * Runs the Playwright tests of the web UI in {@code interop/browser} and reports each as a test. Screenshots and
+ * failure artifacts go to {@code interop/target/browser}. Needs the {@code browser} profile, Node and Chromium.
  */
 @Tag("slow")
 class BrowserTest {
@@ -60,7 +59,7 @@ class BrowserTest {
                 .map(BrowserTest::shown);
     }
 
-    /** Returns what the run printed; its status says no more than its report. */
+    /** Returns the output of the run. The exit status adds nothing to the report. */
     private static String runTests() throws IOException, InterruptedException {
         Path printed = RESULTS.resolve("printed.txt");
         ProcessBuilder builder = new ProcessBuilder("npx", "playwright", "test", "--forbid-only")

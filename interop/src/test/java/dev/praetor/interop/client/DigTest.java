@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the user guide does with {@code dig}. */
+/** Runs the {@code dig} queries of the user guide. */
 @Tag("slow")
 class DigTest {
 
@@ -84,7 +84,7 @@ class DigTest {
     }
 
     @Test
-    void takesAsMuchAsTheClientDoes() {
+    void responseSizeFollowsTheClientBuffer() {
         assertThat(dig("+short", "+noedns", "many.service.consul").lines()).hasSize(3);
         assertThat(dig("+short", "+bufsize=4096", "many.service.consul").lines())
                 .hasSize(INSTANCES);
@@ -98,7 +98,7 @@ class DigTest {
     }
 
     @Test
-    void saysWhatIsNotThereAndWhatIsNotOurs() {
+    void reportsMissingNamesAndRefusesOtherDomains() {
         assertThat(dig("nosuch.service.consul")).contains("status: NXDOMAIN", "hostmaster.consul.");
         assertThat(dig("example.com")).contains("status: REFUSED");
         assertThat(dig("+short", "consul", "SOA")).startsWith("ns.consul. hostmaster.consul. ");

@@ -7,7 +7,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.client.RestTemplate;
 
-/** A service that registers itself, takes its greeting from the key/value store and calls its peers by name. */
+/** A service that registers itself, reads its greeting from the KV store and calls its peers by name. */
 @SpringBootApplication
 @EnableConfigurationProperties(Greeting.class)
 public class Application {
@@ -16,7 +16,7 @@ public class Application {
         SpringApplication.run(Application.class, arguments);
     }
 
-    /** Takes the name of a service as the host of a URL. */
+    /** Resolves the host of a URL as a service name. */
     @Bean
     @LoadBalanced
     RestTemplate peers() {

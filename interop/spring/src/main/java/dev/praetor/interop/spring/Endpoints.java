@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestTemplate;
 
-/** What the test asks the application. */
+/** The endpoints that the test calls. */
 @RestController
 class Endpoints {
 
@@ -28,19 +28,17 @@ class Endpoints {
         this.name = name;
     }
 
-    /** The text that is configured now. */
     @GetMapping("/greeting")
     String greeting() {
         return greeting.getText();
     }
 
-    /** Who this is. */
     @GetMapping("/name")
     String name() {
         return name;
     }
 
-    /** Where the healthy instances of a service are. */
+    /** Returns the addresses of a service's healthy instances. */
     @GetMapping("/instances/{service}")
     List<String> instances(@PathVariable String service) {
         return discovery.getInstances(service).stream()
@@ -50,7 +48,7 @@ class Endpoints {
                 .toList();
     }
 
-    /** The name that an instance of a service gives itself, asked by the name of the service. */
+    /** Calls a service by name and returns the name that the instance reports. */
     @GetMapping("/call/{service}")
     String call(@PathVariable String service) {
         return peers.getForObject("http://" + service + "/name", String.class);

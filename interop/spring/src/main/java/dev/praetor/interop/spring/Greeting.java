@@ -2,7 +2,7 @@ package dev.praetor.interop.spring;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
-/** Settings below {@code greeting}; bound anew when a key under {@code config/} changes. */
+/** The settings under {@code greeting}. They are rebound when a key under {@code config/} changes. */
 @ConfigurationProperties("greeting")
 public class Greeting {
 
