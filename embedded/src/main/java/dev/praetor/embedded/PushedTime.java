@@ -11,12 +11,13 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A clock that runs on like the machine's and can be pushed ahead, with timers that follow it. Tasks run one after the other on a thread of its own, in the order of
- * their times. State is guarded by this object's lock, which is not held while a task runs. Any thread.
+ * A clock that follows the system clock and can be advanced, together with its timers. Tasks run sequentially on a
+ * dedicated thread, ordered by due time. Thread-safe: this object's lock guards the state and is not held while a task
+ * runs.
  */
 final class PushedTime implements Clock, OwnedTimers {
 
-    private static final long NANOS_A_MILLI = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private record Task(long due, long sequence, Runnable action) {}
 
@@ -36,10 +37,10 @@ final class PushedTime implements Clock, OwnedTimers {
 
     @Override
     public long wallMillis() {
-        return System.currentTimeMillis() + ahead / NANOS_A_MILLI;
+        return System.currentTimeMillis() + ahead / NANOS_PER_MILLI;
     }
 
-    /** From 0, so that times can be compared as they are. */
+    /** Starts at 0, so that times can be compared directly. */
     @Override
     public long nanoTime() {
         return System.nanoTime() - origin + ahead;
@@ -51,7 +52,7 @@ final class PushedTime implements Clock, OwnedTimers {
             throw new IllegalStateException("the timers are closed");
         }
         long now = nanoTime();
-        // A delay beyond 292 years is never.
+        // Treat a delay that could overflow (292 years in nanoseconds) as infinite.
         long nanos = delay.toDays() > 100_000 ? Long.MAX_VALUE - now : Math.max(0, delay.toNanos());
         Task task = new Task(now + nanos, sequence++, action);
         waiting.add(task);
@@ -71,7 +72,7 @@ final class PushedTime implements Clock, OwnedTimers {
         }
     }
 
-    /** Waits for the next task that is due; {@code null} at the end. */
+    /** Waits for the next due task. Returns {@code null} once closed. */
     private synchronized @Nullable Task next() {
         working = false;
         notifyAll();
@@ -82,7 +83,7 @@ final class PushedTime implements Clock, OwnedTimers {
                     working = true;
                     return waiting.pollFirst();
                 }
-                wait(rest == Long.MAX_VALUE ? 0 : rest / NANOS_A_MILLI + 1);
+                wait(rest == Long.MAX_VALUE ? 0 : rest / NANOS_PER_MILLI + 1);
             }
         } catch (InterruptedException stopped) {
             closed = true;
@@ -91,7 +92,8 @@ final class PushedTime implements Clock, OwnedTimers {
     }
 
     /**
-     * Pushes the clock to the next task that is due until a time, or to that time. Waits first until all is done that was due before.
+     * Waits for all due tasks to finish, then advances the clock to the next task due by {@code end}, or to {@code end}
+     * if there is none.
      *
      * @return whether there is such a task
      */
@@ -104,7 +106,7 @@ final class PushedTime implements Clock, OwnedTimers {
         return more;
     }
 
-    /** Waits until no task is due. Answers whether one was. */
+    /** Waits until no task is due or running. Returns whether it had to wait. */
     synchronized boolean awaitDue() throws InterruptedException {
         boolean any = false;
         while (!closed && (working || !waiting.isEmpty() && waiting.first().due() <= nanoTime())) {

@@ -15,8 +15,8 @@ import dev.praetor.state.kv.Tombstones;
 import dev.praetor.state.session.LockDelays;
 
 /**
- * Tells all who follow the log. What guards a lock comes before those who wait for it are woken. Called on the apply
- * thread. A failing listener does not keep the commit from the others.
+ * Passes commits to all listeners on the apply thread. Lock delays start before the watchers of a lock are woken. A
+ * failing listener does not affect the others.
  */
 record CommitFeed(
         Watches watches,

@@ -12,15 +12,15 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the replicated log: in memory for a dev agent, durable when there is a data directory. */
+/** Selects the Raft log: durable if there is a data directory, otherwise in memory (dev agents). */
 final class ConsensusFactories {
 
-    /** Not {@code raft}, where a Consul keeps its own log. */
+    /** Not {@code raft}, where Consul stores its own log. */
     private static final String DIRECTORY = "consensus";
 
     private ConsensusFactories() {}
 
-    /** Where a server's log is, and what belongs to it; {@code null} when it is in memory. */
+    /** Returns the directory of the Raft log and related files, or {@code null} if the log is in memory. */
     static @Nullable Path directory(ServerSettings settings) {
         Path dataDirectory = settings.dataDirectory();
         return dataDirectory == null ? null : dataDirectory.resolve(DIRECTORY);

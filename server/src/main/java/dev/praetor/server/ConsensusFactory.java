@@ -4,7 +4,7 @@ import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.state.StateMachine;
 
-/** Starts the member of the replicated log under a server. */
+/** Starts a server's Raft node. */
 @FunctionalInterface
 public interface ConsensusFactory {
 

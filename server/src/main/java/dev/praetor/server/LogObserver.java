@@ -3,10 +3,10 @@ package dev.praetor.server;
 import dev.praetor.consensus.RaftObserver;
 import dev.praetor.state.command.Command;
 
-/** Learns for figures what the log of a server does. Called on the apply thread; must be quick. */
+/** Receives Raft metrics. Called on the apply thread; must return quickly. */
 public interface LogObserver {
 
-    /** Nobody who wants to know. */
+    /** Ignores all events. */
     LogObserver NONE = new LogObserver() {
 
         @Override
@@ -17,17 +17,19 @@ public interface LogObserver {
     };
 
     /**
-     * A command was applied.
+     * Called after a command is applied.
      *
-     * @param waitedNanos from its proposal to being agreed on; negative when this process did not propose it
-     * @param tookNanos what applying it took
+     * @param waitedNanos time from proposal to commit; negative if this process did not propose the command
+     * @param tookNanos time spent applying it
      */
     void applied(Command command, long waitedNanos, long tookNanos);
 
-    /** The commands since the last call were agreed on together, and are all applied and published. */
+    /**
+     * Called when the commands since the last call, which were committed together, have all been applied and published.
+     */
     void batchApplied();
 
-    /** Learns what a durable log does below that. */
+    /** Returns the observer for the internals of a durable log. */
     default RaftObserver raft() {
         return RaftObserver.NONE;
     }

@@ -7,7 +7,7 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.state.catalog.CatalogReads;
 import java.util.function.UnaryOperator;
 
-/** The name of a member's node by its ID: this server's own, or what gossip or the catalog says. */
+/** Resolves a Raft peer's ID to its node name, using this server's own name, gossip or the catalog. */
 record NodeNames(Consensus consensus, Pool lan, String ownId, String ownName) implements UnaryOperator<String> {
 
     @Override

@@ -17,16 +17,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of a server in an agent's process, whose timers it shares: two for watches, two for long reads, one for
- * the leader's duties. All are daemons. After the end, tasks for watches and duties are ignored: answers that were under way
- * still bring some. Long reads are refused, so that whoever asked learns it.
+ * The threads of a server running inside an agent: two for watches, two for long reads and one for leader duties, all
+ * daemons. Timers are shared with the agent. After closing, watch and duty tasks are discarded, because in-flight
+ * responses can still submit them. Long reads are rejected so that the caller gets an error.
  */
 final class OwnTools implements AutoCloseable {
 
     private static final int WATCH_THREADS = 2;
     private static final int READ_THREADS = 2;
     private static final int WAITING_READS = 1024;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
     private final ExecutorService watch = ignoringLateTasks(
             WATCH_THREADS, Thread.ofPlatform().daemon().name("watch-", 0).factory());
@@ -78,12 +78,12 @@ final class OwnTools implements AutoCloseable {
         return tools;
     }
 
-    /** Finishes what was handed over, as that answers clients; gives up after a while. */
+    /** Lets submitted tasks finish, since they respond to clients, and interrupts them after a timeout. */
     @Override
     public void close() {
         List<ExecutorService> all = List.of(leader, reads, watch);
         all.forEach(ExecutorService::shutdown);
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
         try {
             for (ExecutorService each : all) {
                 if (!each.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {

@@ -9,16 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gossip pools that an agent is in. Whoever makes them closes them, after the server.
+ * The gossip pools an agent belongs to. Their creator closes them after closing the server.
  *
- * @param lan that of its datacenter
- * @param lanEvents passes on what happens in it
- * @param wan that of all servers; {@code null} on client agents and where it is switched off
- * @param wanEvents passes on what happens in it
+ * @param lan the LAN pool
+ * @param lanEvents publishes LAN pool events
+ * @param wan the WAN pool; {@code null} on client agents or if disabled
+ * @param wanEvents publishes WAN pool events
  */
 public record Pools(Pool lan, PoolHub lanEvents, @Nullable Pool wan, PoolHub wanEvents) {
 
-    /** Who is in one of them, at this moment; servers are in both. */
+    /** Returns the current members of both pools. Servers appear once for each pool. */
     public List<Member> members() {
         if (wan == null) {
             return lan.members();
@@ -28,7 +28,7 @@ public record Pools(Pool lan, PoolHub lanEvents, @Nullable Pool wan, PoolHub wan
         return members;
     }
 
-    /** The pools of a server that is alone, without a network. */
+    /** Returns the pools of a standalone server without a network. */
     public static Pools alone(Member lan, @Nullable Member wan) {
         PoolHub events = new PoolHub();
         PoolHub wanEvents = new PoolHub();

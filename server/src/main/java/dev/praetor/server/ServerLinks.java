@@ -8,12 +8,12 @@ import dev.praetor.rpc.ServerAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a server reaches the other servers of its datacenter. Any thread.
+ * A server's connections to the other servers in its datacenter. Thread-safe.
  *
- * @param calls calls their ports
- * @param archives opens connections for snapshots to their ports
- * @param servers knows where they are
- * @param raft carries the log between them; {@code null} for a server whose log is in memory, which has no others
+ * @param calls sends RPCs to their server ports
+ * @param archives opens snapshot connections to their server ports
+ * @param servers resolves their addresses
+ * @param raft the Raft transport; {@code null} for a server with an in-memory log, which has no peers
  */
 public record ServerLinks(
         CallClient calls,
@@ -21,28 +21,28 @@ public record ServerLinks(
         Directory servers,
         @Nullable RaftTransport raft) {
 
-    /** Where servers are. */
+    /** Resolves server addresses. */
     @FunctionalInterface
     public interface Directory {
 
-        /** The server with a node ID; {@code null} when nobody knows it. */
+        /** Returns the server with the given node ID, or {@code null} if it is unknown. */
         @Nullable
         ServerAddress server(String nodeId);
     }
 
-    /** Opens connections for snapshots. */
+    /** Opens snapshot connections. */
     @FunctionalInterface
     public interface Archives {
 
         /**
-         * Opens one; blocks, for threads that may.
+         * Opens a connection. Blocks.
          *
-         * @throws CallFailedException when there is no connection: nothing happened then
+         * @throws CallFailedException if connecting fails, in which case nothing was sent
          */
         ArchiveExchange open(ServerAddress server) throws CallFailedException;
     }
 
-    /** Where a member of the log is, {@code ip:port}; empty when nobody knows it. */
+    /** Returns a Raft peer's {@code ip:port}, or an empty string if it is unknown. */
     String address(String nodeId) {
         ServerAddress server = servers.server(nodeId);
         return server == null ? "" : server.hostAndPort();

@@ -72,13 +72,12 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A server: wires consensus, watches, services and the leader's duties. Any thread may call what it hands out. */
+/** Wires together a server's Raft node, watches, services and leader duties. The objects it exposes are thread-safe. */
 public final class ServerNode implements AutoCloseable {
 
     /**
-     * By how much the indexes of a new cluster are above those of its log. The leader of a new Consul writes about as
-     * many entries of its own before the first client can, so that neither its clients nor their transcripts ever
-     * meet an index of one digit.
+     * Offset between a new cluster's indexes and its log indexes. A new Consul leader writes about this many entries
+     * before the first client write, so neither clients nor recorded transcripts ever see a single-digit index.
      */
     private static final long FIRST_INDEX_OFFSET = 10;
 
@@ -93,7 +92,7 @@ public final class ServerNode implements AutoCloseable {
     private final TokenRights rights;
     private final Admission admission;
     private final CheckHistory history;
-    private final DatacenterRoutes elsewhere;
+    private final DatacenterRoutes remoteDatacenters;
     private final Runnable stopTools;
 
     private ServerNode(
@@ -108,7 +107,7 @@ public final class ServerNode implements AutoCloseable {
             TokenRights rights,
             Admission admission,
             CheckHistory history,
-            DatacenterRoutes elsewhere,
+            DatacenterRoutes remoteDatacenters,
             Runnable stopTools) {
         this.consensus = consensus;
         this.watches = watches;
@@ -121,22 +120,20 @@ public final class ServerNode implements AutoCloseable {
         this.rights = rights;
         this.admission = admission;
         this.history = history;
-        this.elsewhere = elsewhere;
+        this.remoteDatacenters = remoteDatacenters;
         this.stopTools = stopTools;
     }
 
     /**
-     * Starts a server on threads of its own. It may have no leader yet when this returns.
+     * Starts a server on its own threads. There may be no leader yet when this returns.
      *
-     * @param timers follow the clock; stay open for as long as the server
-     * @param pools the gossip pools; stay open for as long as the server
-     * @param log learns for figures what the log does
-     * @param duties learns for figures what a leader's duties take
-     * @param links how other servers are reached; {@code null} for a server that is always alone
-     * @param fatal called when the server can no longer keep its promises, a full disk for example: the process is to
-     *     end
-     * @throws dev.praetor.consensus.ConsensusStartException when what is on disk cannot be used; nothing was changed
-     *     then
+     * @param timers driven by the clock; must outlive the server
+     * @param pools the gossip pools; must outlive the server
+     * @param log receives Raft metrics
+     * @param duties receives the timings of leader duties
+     * @param links connections to other servers; {@code null} for a standalone server
+     * @param fatal called on an unrecoverable error such as a full disk; the process must then exit
+     * @throws dev.praetor.consensus.ConsensusStartException if the data on disk is unusable; the data is left unchanged
      */
     public static ServerNode start(
             ServerSettings settings,
@@ -157,7 +154,7 @@ public final class ServerNode implements AutoCloseable {
         }
     }
 
-    /** Starts a server that is alone, without a network, on the clock of the machine; else as the other way to start. */
+    /** Starts a standalone server on its own threads, with the system clock and no network. */
     public static ServerNode start(ServerSettings settings, Timers timers, FatalErrorHandler fatal) {
         return start(
                 settings,
@@ -170,7 +167,7 @@ public final class ServerNode implements AutoCloseable {
                 fatal);
     }
 
-    /** Starts a server on the tools and the consensus of the caller, who stops the tools. */
+    /** Starts a server with the caller's tools and consensus factory. The caller stops the tools. */
     public static ServerNode start(ServerSettings settings, ServerTools tools, ConsensusFactory factory) {
         return start(settings, tools, factory, () -> {});
     }
@@ -258,7 +255,7 @@ public final class ServerNode implements AutoCloseable {
                 settings.timings().rpcClient(),
                 settings.timings().rpcHold(),
                 settings.watches().queryTimes());
-        DatacenterRoutes elsewhere = links == null
+        DatacenterRoutes remoteDatacenters = links == null
                 ? DatacenterRoutes.none(settings.datacenter())
                 : DatacenterRoutes.start(
                         settings.datacenter(),
@@ -280,7 +277,7 @@ public final class ServerNode implements AutoCloseable {
                         tools.clock(),
                         tokens,
                         history,
-                        elsewhere.calls(),
+                        remoteDatacenters.calls(),
                         replication)
                 .services(lockDelays, sessions);
         Placement placement = new Placement(settings.datacenter(), hold);
@@ -289,10 +286,10 @@ public final class ServerNode implements AutoCloseable {
                         services,
                         placement,
                         links == null || leader == null ? null : new ServerClient(links.calls(), leader),
-                        elsewhere.calls(),
+                        remoteDatacenters.calls(),
                         times,
                         guard),
-                elsewhere.calls()::names);
+                remoteDatacenters.calls()::names);
         ThreadFactory snapshotThreads =
                 Thread.ofPlatform().daemon().name("snapshot-", 0).factory();
         Executor snapshotExecutor = task -> snapshotThreads.newThread(task).start();
@@ -309,7 +306,7 @@ public final class ServerNode implements AutoCloseable {
                 links == null || leader == null
                         ? localSnapshots
                         : new SnapshotClient(leader, links.archives(), snapshotExecutor),
-                datacenter -> elsewhere.snapshots(datacenter, snapshotExecutor));
+                datacenter -> remoteDatacenters.snapshots(datacenter, snapshotExecutor));
         CallHandler calls = new RpcCalls(services, router);
         autopilot.begin();
         begin(settings, tools, consensus);
@@ -328,7 +325,7 @@ public final class ServerNode implements AutoCloseable {
                 tokens,
                 new Admission(placement, guard, new StreamTokens(tokens, tools.timers(), tools.watchExecutor())),
                 history,
-                elsewhere,
+                remoteDatacenters,
                 stopTools);
     }
 
@@ -417,82 +414,82 @@ public final class ServerNode implements AutoCloseable {
         forced.everywhere(name, false).whenDone(outcome -> {});
     }
 
-    /** How to reach the services, of this server or another one. */
+    /** Returns the router that sends RPCs to this server or another. */
     public Router router() {
         return router;
     }
 
-    /** How the other datacenters are reached. */
+    /** Returns the routes to other datacenters. */
     public DatacenterRoutes datacenters() {
-        return elsewhere;
+        return remoteDatacenters;
     }
 
-    /** Backup and restore of the state. */
+    /** Returns the service that saves and restores snapshots. */
     public SnapshotService snapshots() {
         return snapshots;
     }
 
-    /** Answers the snapshot connections of the server port. */
+    /** Returns the handler for snapshot connections on the server port. */
     public ArchiveHandler archives() {
         return new SnapshotConnections(snapshots);
     }
 
-    /** Answers what comes in at the server port. */
+    /** Returns the handler for RPCs on the server port. */
     public CallHandler calls() {
         return calls;
     }
 
-    /** What tokens allow, for what the agent around this server answers itself. */
+    /** Returns the token resolver for requests that the enclosing agent handles itself. */
     public TokenRights rights() {
         return rights;
     }
 
-    /** Lets streams of changes begin. */
+    /** Returns the admission check for change streams. */
     public Admission admission() {
         return admission;
     }
 
-    /** The replicated log, for figures. */
+    /** Returns the Raft node, for metrics. */
     public Consensus consensus() {
         return consensus;
     }
 
-    /** The watch engine, for streams of changes and for figures. */
+    /** Returns the watch engine, for change streams and metrics. */
     public Watches watches() {
         return watches;
     }
 
-    /** How the servers are, for figures. */
+    /** Returns the health of the servers, for metrics. */
     public Overview servers() {
         return autopilot.overview();
     }
 
-    /** The addresses of a node by their names in the catalog, such as {@code wan}; empty when it has none. */
+    /** Returns a node's tagged addresses from the catalog, such as {@code wan}. Empty if it has none. */
     public Map<String, String> addresses(String nodeName) {
         Node node = CatalogReads.node(consensus.snapshot(), nodeName);
         Map<String, String> addresses = node == null ? null : node.taggedAddresses();
         return addresses == null ? Map.of() : addresses;
     }
 
-    /** Tells how the servers are, every few seconds and when they change; must not block. */
+    /** Registers a listener that receives server health every few seconds and on changes. It must not block. */
     public void onServers(Consumer<Overview> listener) {
         autopilot.onLook(listener);
     }
 
-    /** How many sessions this server will expire; 0 when it does not lead. */
+    /** Returns the number of session TTLs this server is tracking, or 0 if it is not the leader. */
     public int expiringSessions() {
         return sessions.size();
     }
 
-    /** This server as a member of the consensus. */
+    /** Returns this server as a Raft peer. */
     static Member member(ServerSettings settings) {
         return new Member(settings.nodeId(), settings.serverAddress(), true);
     }
 
-    /** Stops; blocks until files are closed. Idempotent. */
+    /** Stops the server and blocks until its files are closed. Idempotent. */
     @Override
     public void close() {
-        elsewhere.close();
+        remoteDatacenters.close();
         autopilot.close();
         hold.close();
         consensus.close();

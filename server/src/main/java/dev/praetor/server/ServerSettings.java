@@ -12,27 +12,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server is told by its agent's configuration.
+ * The server's part of the agent configuration.
  *
- * @param datacenter its datacenter
- * @param primary where policies, roles and global tokens are written
- * @param nodeName its node's name, as members of the cluster see it
- * @param nodeId its node's persistent ID, a UUID; the identity of the consensus member
- * @param address the address that others reach it at
+ * @param datacenter the local datacenter
+ * @param primary the datacenter where policies, roles and global tokens are written
+ * @param nodeName the node name that cluster members see
+ * @param nodeId the persistent node ID, a UUID, which is also the Raft peer ID
+ * @param address the advertised address
  * @param serverPort the RPC port
- * @param grpcPort the gRPC port, 0 or less for none
- * @param grpcTlsPort the gRPC port with TLS, 0 or less for none
- * @param version the Consul version that it stands for
- * @param dataDirectory where the log is kept; {@code null} keeps everything in memory, for dev agents only
- * @param bootstrap whether it begins a cluster alone; without it a durable server whose log is empty waits until it is added to one
- * @param bootstrapExpect with how many servers it begins a cluster once they found each other; 0 for not at all
- * @param raftMultiplier scales the timeouts of elections ({@code performance.raft_multiplier}, 1 to 10)
- * @param snapshots when the log is cut
- * @param autopilot the settings of autopilot that a new cluster begins with
- * @param timings how long it waits for things
- * @param acl how access is controlled
- * @param watches bounds of the watch engine
- * @param firstEntries configuration entries that its leader writes where there are none of their kind and name
+ * @param grpcPort the gRPC port; 0 or less if disabled
+ * @param grpcTlsPort the gRPC TLS port; 0 or less if disabled
+ * @param version the Consul version to report
+ * @param dataDirectory where the log is stored; {@code null} keeps everything in memory (dev agents only)
+ * @param bootstrap whether to bootstrap a cluster alone; otherwise a durable server with an empty log waits to be added
+ *     to one
+ * @param bootstrapExpect how many servers must find each other before they bootstrap a cluster; 0 to disable
+ * @param raftMultiplier scales election timeouts ({@code performance.raft_multiplier}, 1 to 10)
+ * @param snapshots when to compact the log
+ * @param autopilot the initial autopilot configuration of a new cluster
+ * @param timings timeouts and intervals
+ * @param acl the ACL settings
+ * @param watches limits of the watch engine
+ * @param firstEntries config entries that the leader creates unless one of the same kind and name exists
  */
 public record ServerSettings(
         String datacenter,
@@ -60,17 +61,17 @@ public record ServerSettings(
     }
 
     /**
-     * When the state is written down as a whole and the log before it cut off.
+     * When to take a Raft snapshot and truncate the log.
      *
-     * @param threshold after so many entries ({@code raft_snapshot_threshold})
-     * @param interval between two looks ({@code raft_snapshot_interval})
+     * @param threshold the number of new entries required ({@code raft_snapshot_threshold})
+     * @param interval how often to check the threshold ({@code raft_snapshot_interval})
      */
     public record Snapshots(long threshold, Duration interval) {
 
         public static final Snapshots DEFAULT = new Snapshots(16_384, Duration.ofSeconds(30));
     }
 
-    /** {@code ip:port} of the RPC port, IPv6 in brackets. */
+    /** Returns the RPC address as {@code ip:port}, with an IPv6 address in brackets. */
     public String serverAddress() {
         return GoHostPort.join(address, serverPort);
     }

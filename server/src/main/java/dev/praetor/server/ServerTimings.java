@@ -4,17 +4,16 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * How long the server waits for things.
+ * The server's timeouts and intervals.
  *
- * @param rpcHold how long a call that needs a leader is held without one ({@code limits.rpc_hold_timeout}, 7 s)
- * @param rpcClient how long a call to another server may take that is no blocking query ({@code limits.rpc_client_timeout},
- *     60 s); asked at each
- * @param shortestSessionTtl the least time to live of a session ({@code session_ttl_min}, 10 s)
- * @param reconcile between two looks of the leader at which members are in the catalog ({@code reconcile_interval},
- *     60 s)
- * @param tombstoneTtl how long deleted keys are remembered for the index of lists (15 min)
- * @param tombstoneGranularity how exactly (30 s); reaping in larger steps writes less
- * @param coordinatePeriod how long network coordinates are gathered before they are written (5 s; 100 ms for dev agents)
+ * @param rpcHold how long an RPC waits for a leader ({@code limits.rpc_hold_timeout}, 7 s)
+ * @param rpcClient the timeout for non-blocking RPCs to another server ({@code limits.rpc_client_timeout}, 60 s); read
+ *     on every call
+ * @param shortestSessionTtl the minimum session TTL ({@code session_ttl_min}, 10 s)
+ * @param reconcile how often the leader reconciles members with the catalog ({@code reconcile_interval}, 60 s)
+ * @param tombstoneTtl how long deleted keys are retained to compute the index of list queries (15 min)
+ * @param tombstoneGranularity the precision of that TTL (30 s); larger steps mean fewer writes
+ * @param coordinatePeriod how long network coordinates are batched before being written (5 s; 100 ms for dev agents)
  */
 public record ServerTimings(
         Duration rpcHold,

@@ -9,17 +9,17 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server works with and a test replaces.
+ * The dependencies of a server that tests can replace.
  *
- * @param watchExecutor evaluates watches and makes held calls; a few threads
- * @param readExecutor makes long results of reads; bounded, rejects when it is full
- * @param leaderExecutor runs the leader's duties, one task at a time
- * @param random of jitter; safe for any thread
+ * @param watchExecutor evaluates watches and runs held RPCs; a few threads
+ * @param readExecutor builds large read results; bounded, and rejects tasks when full
+ * @param leaderExecutor runs leader duties, one task at a time
+ * @param random the source of jitter; must be thread-safe
  * @param pools the gossip pools
- * @param rule which servers may become members of the log
- * @param log learns for figures what the log does
- * @param duties learns for figures what a leader's duties take
- * @param links how other servers are reached; {@code null} for a server that is always alone
+ * @param rule decides which servers may be Raft peers
+ * @param log receives Raft metrics
+ * @param duties receives the timings of leader duties
+ * @param links connections to other servers; {@code null} for a standalone server
  */
 public record ServerTools(
         Clock clock,

@@ -104,7 +104,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 
-/** Puts the services together, each method with who may answer it. */
+/** Binds each RPC method to its implementation. */
 final class ServiceWiring {
 
     private final ServerSettings settings;
@@ -180,7 +180,7 @@ final class ServiceWiring {
         addAcl(services, proposals);
         FederationEndpoints.register(
                 services, proposals, watches, clock, settings.primary().isHere());
-        addOwn(services);
+        addExtensions(services);
         return services.build();
     }
 
@@ -204,8 +204,8 @@ final class ServiceWiring {
                 settings.datacenter());
     }
 
-    /** What Consul does not have. */
-    private void addOwn(Services.Builder services) {
+    /** Adds the methods that Consul does not have. */
+    private void addExtensions(Services.Builder services) {
         services.add(
                 PraetorMethods.SEARCH, new PraetorSearch(watches, settings.acl().keyList()));
         services.add(PraetorMethods.EXPLAIN_HEALTH, new ExplainHealth(watches, history));
@@ -264,7 +264,7 @@ final class ServiceWiring {
         services.add(QueryMethods.EXECUTE_REMOTE, new PreparedQueryExecuteRemote(consensus, search, order));
     }
 
-    /** In other datacenters only writes of exported services arrive, as the primary one gets the rest. */
+    /** A secondary datacenter only receives exported-services writes; all others are forwarded to the primary. */
     private <Q, R> ServiceMethod<Q, R> inPrimaryOnly(ServiceMethod<Q, R> service) {
         return settings.primary().isHere()
                 ? service

@@ -1,4 +1,4 @@
-/** The member of the cluster that keeps its state: it answers the RPC and, while it leads, has duties. */
+/** The server: stores the cluster state, handles RPCs and, as the leader, runs background duties. */
 @NullMarked
 package dev.praetor.server;
 

@@ -75,7 +75,7 @@ class ClientRouterTest {
     }
 
     @Test
-    void everyServerAnswersWhatItIsAsked() {
+    void everyServerHandlesRequests() {
         running.getFirst().put("k", "v");
         for (ServerAddress server : choice.shuffled()) {
             choice.prefer(server);
@@ -86,7 +86,7 @@ class ClientRouterTest {
     }
 
     @Test
-    void aBlockingReadIsAnsweredByTheWrite() {
+    void writeWakesBlockingQuery() {
         running.getFirst().put("k", "v");
         long index = read().value().meta().index();
         TestServer.Call<IndexedDirEntries> blocked =
@@ -97,7 +97,7 @@ class ClientRouterTest {
     }
 
     @Test
-    void aBriefQuestionGoesToOneMoreServerAndThenFailsAtOnce() {
+    void failFastRouterTriesTwoServersThenFails() {
         running.getFirst().put("k", "v");
         BriefRouter brief = new BriefRouter(
                 new ServerClient(cluster.links().calls(), choice),
@@ -115,7 +115,7 @@ class ClientRouterTest {
     }
 
     @Test
-    void theNextServerIsAskedWhenOneDoesNotAnswer() {
+    void failsOverToNextServer() {
         running.getFirst().put("k", "v");
         ServerAddress first = choice.shuffled().stream()
                 .filter(server ->
@@ -133,7 +133,7 @@ class ClientRouterTest {
     }
 
     @Test
-    void withoutALeaderCallsAreTriedForTheHoldTime() {
+    void retriesUntilHoldTimeoutWithoutLeader() {
         running.getFirst().close();
         running.get(1).close();
         TestServer.Call<IndexedDirEntries> read = read();
@@ -144,7 +144,7 @@ class ClientRouterTest {
     }
 
     @Test
-    void aRefusalIsPassedOnAtOnceAndTheNextServerIsAskedAfterwards() {
+    void returnsRejectionImmediatelyAndSwitchesServer() {
         ServerAddress asked = choice.server();
         KeyRequest elsewhere = new KeyRequest("mars", Bytes.of("k"), TestServer.DEFAULT);
         TestServer.Call<IndexedDirEntries> read =
@@ -154,7 +154,7 @@ class ClientRouterTest {
     }
 
     @Test
-    void withoutServersCallsAreRefusedAtOnce() {
+    void failsImmediatelyWithoutServers() {
         for (String name : List.of(TestServer.NODE, "server-1", "server-2")) {
             cluster.gossip.left(name);
         }
@@ -176,7 +176,7 @@ class ClientRouterTest {
     }
 
     @Test
-    void aServerThatIsGoneIsNotAskedAndOneThatComesBackIs() {
+    void neverSelectsFailedServer() {
         ServerAddress gone = choice.server();
         cluster.gossip.failed(gone.nodeName());
         servers.look();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server with a data directory, closed and started again. */
+/** Restarts a server that has a data directory. */
 class DurableServerTest {
 
     private static final ServerTimings TIMINGS = new ServerTimings(
@@ -91,7 +91,7 @@ class DurableServerTest {
     }
 
     @Test
-    void keepsWhatItAcknowledged(@TempDir Path directory) {
+    void keepsAcknowledgedWrites(@TempDir Path directory) {
         long index;
         try (ServerNode node = start(directory)) {
             call(
@@ -120,15 +120,15 @@ class DurableServerTest {
         }
     }
 
-    /** A coordinate is in the log, and in a snapshot of it. */
+    /** Coordinates survive both log replay and a Raft snapshot. */
     @Test
     void keepsCoordinates(@TempDir Path directory) {
-        CoordinateUpdateRequest told =
+        CoordinateUpdateRequest update =
                 new CoordinateUpdateRequest("", "server-1", "", Coordinates.origin(), TestServer.NO_TOKEN);
         Coordinate kept = new Coordinate("server-1", "", "", Coordinates.origin());
         try (ServerNode node = start(directory)) {
             await().untilAsserted(() -> {
-                call(node, Methods.COORDINATE_UPDATE, told);
+                call(node, Methods.COORDINATE_UPDATE, update);
                 assertThat(coordinates(node)).containsExactly(kept);
             });
         }

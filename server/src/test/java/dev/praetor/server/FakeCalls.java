@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
-/** Calls between servers of one JVM: bytes go over, errors as texts, as they would over a network. Whoever does not run cannot be reached. */
+/**
+ * RPCs between servers in one JVM. As on a network, bodies travel as bytes and errors as strings, and a stopped server
+ * is unreachable.
+ */
 final class FakeCalls implements CallClient {
 
     private static final CallOrigin ORIGIN = new CallOrigin(new InetSocketAddress("127.0.0.1", 1), false);

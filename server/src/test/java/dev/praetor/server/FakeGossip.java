@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A local pool that all servers of a test are in and see alike at once; what happens in it the test says. For one thread. */
+/** A test-controlled LAN pool in which all servers see every change immediately. Not thread-safe. */
 public final class FakeGossip {
 
     private final Map<String, Member> members = new LinkedHashMap<>();
@@ -30,7 +30,7 @@ public final class FakeGossip {
     private final List<String> events = new ArrayList<>();
     private long clock;
 
-    /** A server joins; hands out the pools as it sees them. */
+    /** Joins a server and returns its view of the pools. */
     Pools join(ServerSettings settings) {
         Pools alone = ServerTags.alone(settings);
         Member self = alone.lan().self();
@@ -40,21 +40,21 @@ public final class FakeGossip {
         return new Pools(new View(self.name()), hub, alone.wan(), alone.wanEvents());
     }
 
-    /** The pools as a member sees them. */
+    /** Returns a member's view of the pools. */
     public Pools pools(String name) {
         return new Pools(new View(name), new PoolHub(), null, new PoolHub());
     }
 
-    /** A client agent, as it shows itself. */
+    /** Returns the member for a client agent. */
     public static Member client(String name, String id) {
         Map<String, String> tags = new TreeMap<>(Map.of("role", "node", "dc", "dc1", "id", id, "vsn", "2"));
         return ServerTags.member(name, new InetSocketAddress("127.0.0.9", 8301), tags);
     }
 
-    /** A server that runs elsewhere, with the tags of an ordinary one and further ones. */
-    public static Member server(String name, String id, int port, Map<String, String> further) {
+    /** Returns the member for a remote server, with the standard tags plus extra ones. */
+    public static Member server(String name, String id, int port, Map<String, String> extraTags) {
         Map<String, String> tags = new ServerTags("dc1", id, port, 0, 0, 0, false, 0, false, false).lan();
-        tags.putAll(further);
+        tags.putAll(extraTags);
         tags = PraetorMark.on(tags);
         return ServerTags.member(name, new InetSocketAddress("127.0.0.1", 8301), tags);
     }
@@ -71,19 +71,19 @@ public final class FakeGossip {
         change(member(name), MemberStatus.LEFT, MemberEvent.Kind.LEFT);
     }
 
-    /** A member is forgotten. */
+    /** Reaps a member. */
     public void reaped(String name) {
         Member member = member(name);
         members.remove(name);
-        tell(new MemberEvent(MemberEvent.Kind.REAPED, member));
+        publish(new MemberEvent(MemberEvent.Kind.REAPED, member));
     }
 
-    /** A member is forgotten, and nobody is told. */
+    /** Removes a member without publishing an event. */
     public void forgotten(String name) {
         members.remove(name);
     }
 
-    /** What was sent to all, name and payload. */
+    /** Returns the name and payload of each broadcast event. */
     public List<String> events() {
         return events;
     }
@@ -103,10 +103,10 @@ public final class FakeGossip {
     private void change(Member member, MemberStatus status, MemberEvent.Kind kind) {
         Member changed = new Member(member.name(), member.address(), member.tags(), status, member.versions());
         members.put(member.name(), changed);
-        tell(new MemberEvent(kind, changed));
+        publish(new MemberEvent(kind, changed));
     }
 
-    private void tell(MemberEvent event) {
+    private void publish(MemberEvent event) {
         List.copyOf(hubs).forEach(hub -> hub.member(event));
     }
 

@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What servers answer without a leader, and what changes with one: semantics.md 1.1 to 1.3, 3.2. */
+/** Request handling with and without a leader: semantics.md 1.1 to 1.3, 3.2. */
 class LeadershipTest {
 
     private static final DCSpecificRequest ANY = DCSpecificRequestCodec.ZERO;
@@ -42,7 +42,7 @@ class LeadershipTest {
     }
 
     @Test
-    void withoutALeaderCallsAreHeldAndThenRefused() {
+    void holdsThenRejectsCallsWithoutLeader() {
         TestServer.Call<IndexedDirEntries> read = first.start(Methods.KVS_GET, key(TestServer.DEFAULT));
         TestServer.Call<IndexedDirEntries> stale = first.start(Methods.KVS_GET, key(STALE));
         cluster.timers.advance(Duration.ofSeconds(7).minusMillis(1));
@@ -54,7 +54,7 @@ class LeadershipTest {
     }
 
     @Test
-    void withoutALeaderStatusAndDatacentersAreAnsweredAtOnce() {
+    void servesStatusAndDatacentersWithoutLeader() {
         assertThat(first.call(Methods.STATUS_LEADER, ANY)).isEmpty();
         assertThat(first.call(Methods.STATUS_PEERS, ANY)).hasSize(3);
         assertThat(first.call(Methods.CATALOG_LIST_DATACENTERS, new DatacentersRequest(TestServer.DEFAULT)))
@@ -62,13 +62,13 @@ class LeadershipTest {
     }
 
     @Test
-    void anUnknownDatacenterIsRefusedAtOnce() {
+    void rejectsUnknownDatacenterImmediately() {
         KeyRequest elsewhere = new KeyRequest("mars", Bytes.of("k"), TestServer.DEFAULT);
         assertThat(first.refusal(Methods.KVS_GET, elsewhere)).isEqualTo("No path to datacenter");
     }
 
     @Test
-    void heldCallsAreAnsweredByTheElection() {
+    void electionReleasesHeldCalls() {
         TestServer.Call<IndexedDirEntries> read = first.start(Methods.KVS_GET, key(TestServer.DEFAULT));
         cluster.start(1);
         cluster.timers.advance(TestCluster.ELECTION);
@@ -76,7 +76,7 @@ class LeadershipTest {
     }
 
     @Test
-    void aStaleReadIsAnsweredByAFollower() {
+    void followerServesStaleRead() {
         TestServer second = cluster.start(1);
         cluster.timers.advance(TestCluster.ELECTION);
         first.put("k", "v");
@@ -86,7 +86,7 @@ class LeadershipTest {
     }
 
     @Test
-    void aFollowerCarriesCallsToTheLeader() { // row 1.1
+    void followerForwardsCallsToLeader() { // row 1.1
         TestServer second = cluster.start(1);
         cluster.timers.advance(TestCluster.ELECTION);
         second.put("k", "v");
@@ -100,7 +100,7 @@ class LeadershipTest {
     }
 
     @Test
-    void aBlockingReadThroughAFollowerIsWokenByTheLeader() { // row 1.2
+    void leaderWakesForwardedBlockingQuery() { // row 1.2
         TestServer second = cluster.start(1);
         cluster.timers.advance(TestCluster.ELECTION);
         first.put("k", "v");
@@ -118,7 +118,7 @@ class LeadershipTest {
     }
 
     @Test
-    void callsGoToTheNextLeaderWhenOneIsGone() { // row 1.2
+    void callsReachNewLeaderAfterFailover() { // row 1.2
         TestServer second = cluster.start(1);
         TestServer third = cluster.start(2);
         cluster.timers.advance(TestCluster.ELECTION);
@@ -131,7 +131,7 @@ class LeadershipTest {
     }
 
     @Test
-    void aLeaderThatStepsDownAnswersItsParkedDefaultReads() { // ARCHITECTURE.md section 4
+    void stepDownWakesNonStaleBlockingQueries() { // ARCHITECTURE.md section 4
         cluster.start(1);
         cluster.start(2);
         cluster.timers.advance(TestCluster.ELECTION);
@@ -150,7 +150,7 @@ class LeadershipTest {
     }
 
     @Test
-    void aNewLeaderGivesSessionsTheirFullTime() { // row 3.2
+    void newLeaderResetsSessionTtls() { // row 3.2
         TestServer second = cluster.start(1);
         cluster.start(2);
         cluster.timers.advance(TestCluster.ELECTION);
@@ -176,7 +176,7 @@ class LeadershipTest {
     }
 
     @Test
-    void tellsTheRaftConfiguration() { // http-api.md row 111
+    void reportsRaftConfiguration() { // http-api.md row 111
         cluster.start(1);
         cluster.timers.advance(TestCluster.ELECTION);
         List<RaftServer> servers =

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 
 /**
- * Runs tasks on the calling thread, one after another, those that tasks bring included: a deterministic stand-in for
- * a thread. For one thread.
+ * A deterministic stand-in for a thread. Runs tasks sequentially on the calling thread, including tasks submitted by
+ * other tasks. Not thread-safe.
  */
 public final class RunToCompletion implements Executor {
 

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The end of a server that works on threads of its own. */
+/** Shutdown of a server that runs on its own threads. */
 class ServerEndTest {
 
     private static final int READS = 200;
@@ -28,16 +28,16 @@ class ServerEndTest {
     }
 
     @Test
-    void readsThatWaitForAChangeAreAnsweredBeforeTheServerIsClosed() {
+    void closeCompletesBlockingQueries() {
         close(node -> await().until(() -> node.watches().figures().waiters() == READS));
     }
 
     @Test
-    void readsThatWaitForALeaderAreAnsweredBeforeTheServerIsClosed() {
+    void closeCompletesReadsWaitingForLeader() {
         close(node -> {});
     }
 
-    private void close(Consumer<ServerNode> whenAsked) {
+    private void close(Consumer<ServerNode> beforeClose) {
         for (int times = 0; times < 20; times++) {
             AtomicInteger answered = new AtomicInteger();
             try (ServerNode node = ServerNode.start(TestServer.settings(), timers, (message, cause) -> {
@@ -53,7 +53,7 @@ class ServerEndTest {
                                     .build());
                     node.router().call(Methods.KVS_GET, request, Caller.SELF).whenDone(_ -> answered.incrementAndGet());
                 }
-                whenAsked.accept(node);
+                beforeClose.accept(node);
             }
             assertThat(answered).hasValue(READS);
         }

@@ -17,17 +17,20 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 
-/** Servers in memory on one clock that is moved by hand. The first one leads when a majority runs. For one thread. */
+/**
+ * In-memory servers that share a manual clock. The first server becomes leader once a quorum is running. Not
+ * thread-safe.
+ */
 public final class TestCluster implements AutoCloseable {
 
-    /** How long the others wait for a leader that is gone. */
+    /** The election timeout. */
     public static final Duration ELECTION = Duration.ofSeconds(1);
 
     public final ManualClock clock = new ManualClock();
     public final ManualTimers timers = new ManualTimers(clock);
     public final LocalCluster consensus;
     public final FakeGossip gossip = new FakeGossip();
-    /** Which servers may become members; to be set before servers start. */
+    /** Decides which servers may be Raft peers. Set it before starting servers. */
     public ServerRule rule = ServerRule.ALL;
 
     /** The ACL settings of the servers; to be set before they start. */
@@ -40,7 +43,7 @@ public final class TestCluster implements AutoCloseable {
     private final FakeCalls calls = new FakeCalls(port ->
             servers.stream().filter(server -> server.port() == port).findFirst().map(server -> server.node.calls()));
 
-    /** A cluster of so many members, none of them running. */
+    /** Creates a cluster with the given number of members, all stopped. */
     public TestCluster(int members) {
         consensus = new LocalCluster(
                 IntStream.range(0, members)
@@ -55,7 +58,7 @@ public final class TestCluster implements AutoCloseable {
         return number == 0 ? TestServer.ID : Integer.toString(number);
     }
 
-    /** The server port of a member, which nobody listens at. */
+    /** Returns a member's server port. Nothing listens on it. */
     static int port(String id) {
         return 8300 + (id.equals(TestServer.ID) ? 0 : Integer.parseInt(id));
     }
@@ -64,7 +67,7 @@ public final class TestCluster implements AutoCloseable {
         return new ServerLinks(
                 calls,
                 server -> {
-                    throw CallFailedException.unconnected("nobody takes archives in this test", null);
+                    throw CallFailedException.unconnected("snapshot connections are not supported in this test", null);
                 },
                 id -> id.length() > 4 && !id.equals(TestServer.ID)
                         ? null

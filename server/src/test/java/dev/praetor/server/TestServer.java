@@ -29,7 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A server in memory whose time is moved by hand and whose work is done on the calling thread. For one thread. */
+/** An in-memory server with a manual clock that does all work on the calling thread. Not thread-safe. */
 public final class TestServer implements AutoCloseable {
 
     public static final String DATACENTER = "dc1";
@@ -45,17 +45,17 @@ public final class TestServer implements AutoCloseable {
     public final ServerNode node;
     private final int port;
 
-    /** A server that is alone and leads. */
+    /** Starts a standalone leader. */
     public TestServer() {
         this(new TestCluster(1), ID);
     }
 
-    /** A server that is alone and leads, with access control. */
+    /** Starts a standalone leader with ACLs. */
     public TestServer(AclSettings acl) {
         this(new TestCluster(1), ID, acl);
     }
 
-    /** A member of a cluster. */
+    /** Starts a cluster member. */
     TestServer(TestCluster cluster, String id) {
         this(cluster, id, cluster.acl);
     }
@@ -118,7 +118,7 @@ public final class TestServer implements AutoCloseable {
                 List.of());
     }
 
-    /** A call that is on its way, with what came of it. */
+    /** An RPC in progress and its outcome. */
     public static final class Call<R> {
 
         private final Reply<Answer<R>> reply;
@@ -152,7 +152,7 @@ public final class TestServer implements AutoCloseable {
             return outcomes.getFirst() instanceof Outcome.Failure<Answer<R>>;
         }
 
-        /** The text of the failure. */
+        /** Returns the error message. */
         public String error() {
             return switch (outcomes.getFirst()) {
                 case Outcome.Success<Answer<R>> success -> throw new AssertionError("succeeded: " + success);
@@ -166,24 +166,24 @@ public final class TestServer implements AutoCloseable {
         return new Call<>(node.router().call(method, request, CALLER));
     }
 
-    /** Makes a call that is answered at once. */
+    /** Makes an RPC that completes immediately. */
     public <Q, R> R call(Method<Q, R> method, Q request) {
         return start(method, request).value();
     }
 
-    /** The index that a list of keys is answered with. */
+    /** Returns the index of a KV list query. */
     public long listIndex(String prefix) {
         return call(Methods.KVS_LIST, new KeyRequest("", Bytes.of(prefix), DEFAULT))
                 .meta()
                 .index();
     }
 
-    /** How many deletions of keys are still remembered. */
+    /** Returns the number of KV tombstones. */
     public int tombstones() {
         return node.consensus().snapshot().table(Tables.TOMBSTONES).rows().size();
     }
 
-    /** The text with which a call is refused. */
+    /** Returns the error message of a rejected RPC. */
     public <Q, R> String refusal(Method<Q, R> method, Q request) {
         return start(method, request).error();
     }
@@ -209,7 +209,7 @@ public final class TestServer implements AutoCloseable {
         return call(Methods.KVS_GET, new KeyRequest("", Bytes.of(key), DEFAULT));
     }
 
-    /** A blocking read of a key. */
+    /** Starts a blocking query on a key. */
     public Call<IndexedDirEntries> watch(String key, long index) {
         return start(Methods.KVS_GET, new KeyRequest("", Bytes.of(key), blocking(index)));
     }

@@ -16,17 +16,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges how the servers are. Pure. A server is healthy that is alive and answers, whose last entry is of the newest term, that has heard from the leader
- * lately and that is not too far behind it (semantics.md 14.5). All but the answer were measured with a real Consul.
+ * Evaluates server health. Pure. A server is healthy if it is alive and responding, its last entry is from the latest
+ * term, it heard from the leader recently, and it is not too far behind (semantics.md 14.5). All conditions except
+ * responding were observed in a real Consul.
  *
- * @param config the settings
- * @param silence how long a leader with nothing to say lets its followers wait between two heartbeats
- * @param known the servers of this datacenter, as gossip knows them
- * @param members the log's configuration
- * @param leader the leader's ID, empty when there is none
- * @param newest the log that others are held against: the leader's when this process leads
- * @param stats what each server said last, by ID
- * @param silent the IDs of those that did not answer when they were asked last
+ * @param config the autopilot configuration
+ * @param silence the heartbeat interval of an idle leader
+ * @param known this datacenter's servers according to gossip
+ * @param members the Raft configuration
+ * @param leader the leader's ID, or empty if there is none
+ * @param newest the log position to compare others against; the leader's if this process is the leader
+ * @param stats the latest stats from each server, by ID
+ * @param silent the IDs of servers that did not respond to the last poll
  */
 record Assessment(
         AutopilotConfig config,
@@ -38,7 +39,7 @@ record Assessment(
         Map<String, ServerStats> stats,
         Set<String> silent) {
 
-    /** How the servers are now, after how they were. */
+    /** Returns the current overview, given the previous one. */
     Overview after(Overview previous, Instant now) {
         Map<String, Member> configured =
                 members.stream().collect(Collectors.toMap(Member::id, Function.identity(), (first, second) -> first));
@@ -46,12 +47,12 @@ record Assessment(
         for (KnownServer server : known) {
             Member member = configured.remove(server.id());
             if (member != null || !server.isGone()) {
-                servers.put(server.id(), judge(server, member, previous, now));
+                servers.put(server.id(), assess(server, member, previous, now));
             }
         }
         for (Member member : configured.values()) {
             KnownServer stranger = KnownServer.stranger(member.id(), member.address());
-            servers.put(member.id(), judge(stranger, member, previous, now));
+            servers.put(member.id(), assess(stranger, member, previous, now));
         }
         long voters = servers.values().stream().filter(Overview.Server::votes).count();
         long healthyVoters = servers.values().stream()
@@ -68,12 +69,12 @@ record Assessment(
                 since == null ? now : since);
     }
 
-    private Overview.Server judge(KnownServer server, @Nullable Member member, Overview previous, Instant now) {
-        ServerStats told = stats.getOrDefault(server.id(), ServerStats.UNKNOWN);
-        boolean healthy = isHealthy(server, told);
+    private Overview.Server assess(KnownServer server, @Nullable Member member, Overview previous, Instant now) {
+        ServerStats reported = stats.getOrDefault(server.id(), ServerStats.UNKNOWN);
+        boolean healthy = isHealthy(server, reported);
         Overview.Server before = previous.servers().get(server.id());
         Instant since = before != null && before.healthy() == healthy ? before.stableSince() : now;
-        return new Overview.Server(server, role(server.id(), member), told, healthy, since);
+        return new Overview.Server(server, role(server.id(), member), reported, healthy, since);
     }
 
     private String role(String id, @Nullable Member member) {
@@ -86,14 +87,14 @@ record Assessment(
         return member.voter() ? "voter" : "non-voter";
     }
 
-    private boolean isHealthy(KnownServer server, ServerStats told) {
+    private boolean isHealthy(KnownServer server, ServerStats reported) {
         return server.status() == MemberStatus.ALIVE
                 && !server.inOtherCluster()
                 && !silent.contains(server.id())
-                && !told.lastContact().isNegative()
-                && told.lastContact().minus(silence).compareTo(config.lastContactThreshold()) <= 0
-                && told.lastTerm() >= newest.lastTerm()
-                && isCloseBehind(told.lastIndex());
+                && !reported.lastContact().isNegative()
+                && reported.lastContact().minus(silence).compareTo(config.lastContactThreshold()) <= 0
+                && reported.lastTerm() >= newest.lastTerm()
+                && isCloseBehind(reported.lastIndex());
     }
 
     private boolean isCloseBehind(long index) {

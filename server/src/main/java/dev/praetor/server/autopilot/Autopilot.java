@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after the servers (semantics.md 14.5): every server asks all others every 2 s how they are; the leader then has those vote that are steady,
- * and every 10 s removes those that are gone.
+ * Manages the Raft peers (semantics.md 14.5). Every server polls the health of all others every 2 s. The leader then
+ * promotes stable servers to voters, and removes dead servers every 10 s.
  *
  * <p>State is owned by the leader's executor, which runs one task at a time.
  */
@@ -40,7 +40,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.autopilot");
 
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration RECONCILE = Duration.ofSeconds(10);
 
     private final String datacenter;
@@ -61,26 +61,29 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
     private Timers.@Nullable Timeout next;
     private boolean leading;
     private boolean promoting;
-    /** What others are held against: this server's log when it asked them, as they may have answered before it went on. */
-    private @Nullable ServerStats newestWhenAsked;
+    /**
+     * This server's log position when the poll started. Others are compared against it, because the log may have
+     * advanced since they responded.
+     */
+    private @Nullable ServerStats statsAtPollStart;
 
     private long term;
 
-    /** What becomes of a server that gossip says is gone. */
+    /** Handles servers that gossip reports as failed. */
     @FunctionalInterface
     public interface FailedServers {
 
-        /** Makes a failed member a left one in all pools. */
+        /** Marks a failed member as left in all pools. */
         void remove(String name);
     }
 
     /**
-     * Nothing is known yet; {@link #begin} starts it.
+     * Creates an idle instance; {@link #begin} starts it.
      *
-     * @param datacenter of this server
-     * @param self its node ID
-     * @param initial the settings that the first leader writes
-     * @param executor the leader's, which runs one task at a time
+     * @param datacenter the local datacenter
+     * @param self this server's node ID
+     * @param initial the configuration that the first leader writes
+     * @param executor the leader's executor, which runs one task at a time
      */
     public Autopilot(
             String datacenter,
@@ -97,7 +100,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         this.self = self;
         this.consensus = consensus;
         this.directory = directory;
-        this.survey = new Survey(source, executor, new Look());
+        this.survey = new Survey(source, executor, new PollRound());
         this.failed = failed;
         this.initial = initial;
         this.writes = new LeaderWrites(consensus);
@@ -107,19 +110,19 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         this.executor = executor;
     }
 
-    /** Begins to look at the servers, until it is closed. Any thread. */
+    /** Starts polling the servers until closed. Thread-safe. */
     public void begin() {
-        executor.execute(this::look);
+        executor.execute(this::poll);
     }
 
-    /** What the catalog says of a server's node at this moment: newer than what was seen when autopilot last looked. */
+    /** Returns the server's current node metadata from the catalog, which may be newer than the last poll. */
     public Map<String, String> meta(KnownServer server) {
         return directory.meta(server.name());
     }
 
     /**
-     * How the servers are now: all are asked after this call. Takes a second at the most, or two when others asked just
-     * before, and much less when all answer or are known to be down. Any thread.
+     * Returns server health from a poll that starts after this call. Takes at most one second, or two if a poll is
+     * already running, and much less if every server responds or is known to be down. Thread-safe.
      */
     public Reply<Overview> lookNow() {
         PendingReply<Overview> reply = new PendingReply<>();
@@ -133,22 +136,22 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         return clusters.isEmpty() ? null : clusters;
     }
 
-    /** How the servers were at the last look. Any thread. */
+    /** Returns the result of the last poll. Thread-safe. */
     public Overview overview() {
         return overview;
     }
 
-    /** Tells how the servers are each time when they were looked at, on the leader's executor; must not block. Any thread. */
+    /** Registers a listener that runs on the leader's executor after each poll and must not block. Thread-safe. */
     public void onLook(Consumer<Overview> listener) {
         listeners.add(listener);
     }
 
-    /** Whether this is the server with a node ID. */
+    /** Returns whether the node ID is this server's. */
     public boolean isSelf(String id) {
         return id.equals(self);
     }
 
-    /** The settings in force. Any thread. */
+    /** Returns the effective configuration. Thread-safe. */
     public AutopilotConfig config() {
         AutopilotConfig written = AutopilotTable.read(consensus.snapshot());
         return written == null ? initial : written;
@@ -191,20 +194,20 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         }
     }
 
-    private void look() {
+    private void poll() {
         if (closed) {
             return;
         }
-        timers.schedule(LOOK, () -> executor.execute(this::look));
+        timers.schedule(POLL_INTERVAL, () -> executor.execute(this::poll));
         survey.ask(() -> {});
     }
 
-    /** What belongs to each round of questions. */
-    private final class Look implements Survey.Round {
+    /** The callbacks for each polling round. */
+    private final class PollRound implements Survey.Round {
 
         @Override
         public List<KnownServer> begin() {
-            newestWhenAsked =
+            statsAtPollStart =
                     ServerStats.of(consensus.stats(), consensus.leadership().leading());
             return directory.servers().stream()
                     .filter(server -> server.status() == MemberStatus.ALIVE
@@ -217,12 +220,12 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         public void end() {
             assess();
             if (leading) {
-                promoteSteady();
+                promoteStable();
             }
         }
     }
 
-    private void promoteSteady() {
+    private void promoteStable() {
         Decisions.promotions(overview, config(), now()).forEach(this::promote);
     }
 
@@ -235,7 +238,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         survey.own(self, own);
         List<KnownServer> servers = directory.servers();
         List<Member> members = consensus.members();
-        ServerStats newest = newestWhenAsked == null ? own : newestWhenAsked;
+        ServerStats newest = statsAtPollStart == null ? own : statsAtPollStart;
         Assessment assessment = new Assessment(
                 config(),
                 consensus.leaderSilence(),
@@ -262,7 +265,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         next = timers.schedule(RECONCILE, () -> executor.execute(this::reconcile));
         assess();
         Decisions.removals(overview, config(), self, now()).forEach(this::remove);
-        promoteSteady();
+        promoteStable();
     }
 
     private void remove(KnownServer server) {
@@ -303,7 +306,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         }
         if (leading) {
             assess();
-            promoteSteady();
+            promoteStable();
         }
     }
 }

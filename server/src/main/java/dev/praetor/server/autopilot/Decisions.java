@@ -8,17 +8,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** What a leader changes about the servers. Pure. */
+/** Decides which servers the leader promotes or removes. Pure. */
 final class Decisions {
 
-    /** So long may a voter be away, for a restart, before it loses its vote. */
+    /** How long a voter may be down for a restart before it is removed. */
     static final Duration RESTART = Duration.ofSeconds(30);
 
     private Decisions() {}
 
     /**
-     * The servers that are to vote from now on: those that have been healthy for the stabilization time. A leader that has not looked for that long
-     * cannot know, and takes those that are healthy, so that a new cluster is complete soon.
+     * Returns the servers to promote: those that have been healthy for the stabilization time. A leader that has not
+     * been polling for that long promotes every healthy server, so that a new cluster forms quickly.
      */
     static List<KnownServer> promotions(Overview overview, AutopilotConfig config, Instant now) {
         Instant since = overview.since();
@@ -36,9 +36,10 @@ final class Decisions {
     }
 
     /**
-     * The servers that are to be removed, being gone or unknown to gossip: never so many voters that the rest of them is no majority of all, and
-     * never so many that fewer than the least number of voters remain. Those that do not vote are always removed. A voter that failed has
-     * time for a restart: without it the rest would count as healthy while somebody waits for it, and the next restart would stop all writes.
+     * Returns the servers to remove because they are dead or unknown to gossip. The remaining voters always form a
+     * majority of the current voters and never drop below the minimum quorum. Non-voters are always removed. A failed
+     * voter gets time to restart; otherwise the cluster would report healthy while an operator waits for that server,
+     * and the next restart would stop all writes.
      */
     static List<KnownServer> removals(Overview overview, AutopilotConfig config, String self, Instant now) {
         if (!config.cleanupDeadServers()) {

@@ -3,15 +3,15 @@ package dev.praetor.server.autopilot;
 import dev.praetor.gossip.MemberStatus;
 
 /**
- * A server at one moment, as gossip and the catalog know it.
+ * A point-in-time view of a server from gossip and the catalog.
  *
- * @param id its node ID
- * @param name its node's name
- * @param address {@code ip:port} of its server port
- * @param status what gossip knows; {@link MemberStatus#NONE} when only the log's configuration names it
- * @param version the release that it says it is
- * @param raftVersion the version of Raft that it speaks
- * @param mayVote whether it is one to become a voter
+ * @param id the node ID
+ * @param name the node name
+ * @param address the server port as {@code ip:port}
+ * @param status the gossip status; {@link MemberStatus#NONE} if the server is only in the Raft configuration
+ * @param version the release it reports
+ * @param raftVersion its Raft protocol version
+ * @param mayVote whether it is eligible to become a voter
  * @param inOtherCluster whether it belongs to a different Raft cluster than this server
  */
 public record KnownServer(
@@ -24,12 +24,12 @@ public record KnownServer(
         boolean mayVote,
         boolean inOtherCluster) {
 
-    /** A member of the log's configuration that gossip does not know. */
+    /** Returns a Raft peer that is unknown to gossip. */
     static KnownServer stranger(String id, String address) {
         return new KnownServer(id, "", address, MemberStatus.NONE, "", 0, false, false);
     }
 
-    /** Whether gossip says that it is gone. */
+    /** Returns whether gossip reports the server as failed or left. */
     boolean isGone() {
         return status == MemberStatus.FAILED || status == MemberStatus.LEFT;
     }

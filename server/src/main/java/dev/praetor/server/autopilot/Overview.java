@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What autopilot knows of all servers at one moment. Immutable.
+ * Autopilot's point-in-time view of all servers. Immutable.
  *
- * @param failureTolerance how many voters may fail at the same time without the loss of the quorum
- * @param servers by ID
- * @param leader the leader's ID, empty when there is none
- * @param voters the IDs of those that vote, by name with the leader first
- * @param since when this process began to look; null before it did
+ * @param failureTolerance how many voters can fail at once without losing quorum
+ * @param servers the servers by ID
+ * @param leader the leader's ID, or empty if there is none
+ * @param voters the voters' IDs: the leader first, then sorted by name
+ * @param since when this process started polling; null before then
  */
 public record Overview(
         boolean healthy,
@@ -24,23 +24,23 @@ public record Overview(
         List<String> voters,
         @Nullable Instant since) {
 
-    /** Nothing is known yet. */
+    /** The state before the first poll. */
     public static final Overview NONE = new Overview(false, 0, new TreeMap<>(), "", List.of(), null);
 
     /**
-     * A server.
+     * The state of one server.
      *
      * @param role {@code leader}, {@code voter}, {@code non-voter} or {@code none}
-     * @param stableSince since when it is as healthy, or unhealthy, as it is
+     * @param stableSince when its health last changed
      */
     public record Server(KnownServer known, String role, ServerStats stats, boolean healthy, Instant stableSince) {
 
-        /** Whether it counts for the quorum. */
+        /** Returns whether the server counts toward quorum. */
         public boolean votes() {
             return role.equals("leader") || role.equals("voter");
         }
 
-        /** Whether clients may use it. */
+        /** Returns whether clients may use the server. */
         public boolean isReady() {
             return healthy || votes() && known.status() == MemberStatus.ALIVE;
         }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The servers of this datacenter that may be members of the log, from gossip and the catalog. Any thread. */
+/** Lists this datacenter's servers that may be Raft peers, using gossip and the catalog. Thread-safe. */
 public final class ServerDirectory {
 
     private final Pool lan;
@@ -45,7 +45,7 @@ public final class ServerDirectory {
         return RaftClusters.conflicting(lan.members());
     }
 
-    /** What the catalog says of a server's node at this moment. */
+    /** Returns a server's current node metadata from the catalog. */
     Map<String, String> meta(String nodeName) {
         Node node = CatalogReads.node(consensus.snapshot(), nodeName);
         Map<String, String> meta = node == null ? null : node.meta();

@@ -6,22 +6,22 @@ import dev.praetor.consensus.RaftStats;
 import java.time.Duration;
 
 /**
- * How far the log of a server is.
+ * The progress of a server's Raft log.
  *
- * @param lastContact since it heard from the leader; negative when it never did
+ * @param lastContact time since it last heard from the leader; negative if it never has
  * @param lastTerm the term of its last entry
- * @param lastIndex the place of its last entry
+ * @param lastIndex the index of its last entry
  */
 public record ServerStats(Duration lastContact, long lastTerm, long lastIndex) {
 
     private static final Duration NEVER_CONTACT = Duration.ofNanos(-1);
 
-    /** Nothing was heard of it yet. */
+    /** The stats of a server that has not responded yet. */
     static final ServerStats UNKNOWN = new ServerStats(NEVER_CONTACT, 0, 0);
 
     private static final String NEVER = "never";
 
-    /** Those of this process. */
+    /** Converts this process's stats. */
     public static ServerStats of(RaftStats stats, boolean leading) {
         Duration contact = Duration.ofMillis(Math.max(0, stats.lastContactMillis()));
         return new ServerStats(
@@ -30,7 +30,7 @@ public record ServerStats(Duration lastContact, long lastTerm, long lastIndex) {
                 stats.lastLogIndex());
     }
 
-    /** Those that another server told. */
+    /** Converts the stats reported by another server. */
     static ServerStats of(dev.praetor.model.operator.RaftStats told) {
         return new ServerStats(contact(told.lastContact()), told.lastTerm(), told.lastIndex());
     }
@@ -46,7 +46,7 @@ public record ServerStats(Duration lastContact, long lastTerm, long lastIndex) {
         }
     }
 
-    /** As servers tell each other. */
+    /** Converts to the wire format. */
     public dev.praetor.model.operator.RaftStats told() {
         String contact = lastContact.isNegative() ? NEVER : GoDuration.format(lastContact);
         return new dev.praetor.model.operator.RaftStats(contact.equals("0s") ? "0" : contact, lastTerm, lastIndex);

@@ -9,26 +9,26 @@ import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.PeerClient;
 import java.time.Duration;
 
-/** Asks servers for the state of their log. Any thread. */
+/** Fetches Raft stats from other servers. Thread-safe. */
 @FunctionalInterface
 public interface StatsSource {
 
-    /** Asks a server; fails with the reason, after the timeout at the latest. */
+    /** Fetches a server's stats. Completes or fails within the timeout. */
     Reply<RaftStats> ask(KnownServer server, Duration timeout);
 
-    /** Asks them at their server port. */
+    /** Returns a source that calls each server's RPC port. */
     static StatsSource over(ServerLinks links) {
         PeerClient client = new PeerClient(links.calls());
         return (server, timeout) -> {
             ServerAddress address = links.servers().server(server.id());
             return address == null
-                    ? Reply.failed(new IllegalStateException("its address is not known"))
+                    ? Reply.failed(new IllegalStateException("server address is unknown"))
                     : client.call(address, Methods.STATUS_RAFT_STATS, Nothing.INSTANCE, timeout);
         };
     }
 
-    /** For a server that is alone: there is nobody to ask. */
+    /** Returns a source for a standalone server. Every request fails. */
     static StatsSource nobody() {
-        return (server, timeout) -> Reply.failed(new IllegalStateException("this server is alone"));
+        return (server, timeout) -> Reply.failed(new IllegalStateException("a standalone server has no peers"));
     }
 }

@@ -17,31 +17,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks servers how far their logs are, all at the same time and one round after the other. A round ends when all have answered or their time
- * is up. Owned by the leader's executor, which runs one task at a time.
+ * Polls servers for their Raft stats, concurrently and one round at a time. A round ends when every server has
+ * responded or timed out. Owned by the leader's executor, which runs one task at a time.
  */
 final class Survey {
 
     private static final Logger AGENT = LoggerFactory.getLogger("agent");
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final StatsSource source;
     private final Executor executor;
     private final Round round;
     private final Map<String, ServerStats> stats = new HashMap<>();
-    /** The IDs of those that did not answer when they were asked last. */
+    /** The IDs of servers that did not respond to the last poll. */
     private final Set<String> silent = new HashSet<>();
 
     private List<Runnable> waiting = new ArrayList<>();
     private int missing;
 
-    /** What belongs to each round. */
+    /** The callbacks for each round. */
     interface Round {
 
-        /** A round begins: the servers to ask. */
+        /** Called when a round starts. Returns the servers to poll. */
         List<KnownServer> begin();
 
-        /** It is over. */
+        /** Called when the round ends. */
         void end();
     }
 
@@ -51,7 +51,7 @@ final class Survey {
         this.round = round;
     }
 
-    /** Asks all servers. What they say is known when {@code seen} runs: it was asked for after this call. */
+    /** Polls all servers and runs {@code seen} after a round that started after this call. */
     void ask(Runnable seen) {
         waiting.add(seen);
         if (missing == 0) {
@@ -72,7 +72,7 @@ final class Survey {
         for (KnownServer server : servers) {
             statsOf(server)
                     .whenDone(outcome -> executor.execute(() -> {
-                        Tasks.run("autopilot", () -> told(server, outcome));
+                        Tasks.run("autopilot", () -> reported(server, outcome));
                         missing--;
                         if (missing == 0) {
                             end(served);
@@ -83,7 +83,7 @@ final class Survey {
 
     private Reply<RaftStats> statsOf(KnownServer server) {
         try {
-            return source.ask(server, PATIENCE);
+            return source.ask(server, TIMEOUT);
         } catch (RuntimeException failure) {
             Tasks.failed("autopilot", failure);
             return Reply.failed(failure);
@@ -98,10 +98,10 @@ final class Survey {
         }
     }
 
-    private void told(KnownServer server, Outcome<RaftStats> outcome) {
+    private void reported(KnownServer server, Outcome<RaftStats> outcome) {
         switch (outcome) {
-            case Outcome.Success<RaftStats>(RaftStats told) -> {
-                stats.put(server.id(), ServerStats.of(told));
+            case Outcome.Success<RaftStats>(RaftStats reported) -> {
+                stats.put(server.id(), ServerStats.of(reported));
                 silent.remove(server.id());
             }
             case Outcome.Failure<RaftStats>(Throwable cause) -> {
@@ -115,22 +115,22 @@ final class Survey {
         }
     }
 
-    /** What this server knows of itself. */
+    /** Records this server's own stats. */
     void own(String id, ServerStats known) {
         stats.put(id, known);
     }
 
-    /** What each server said last, by ID. */
+    /** Returns the latest stats from each server, by ID. */
     Map<String, ServerStats> stats() {
         return stats;
     }
 
-    /** The IDs of those that did not answer in the last round. */
+    /** Returns the IDs of servers that did not respond in the last round. */
     Set<String> silent() {
         return silent;
     }
 
-    /** Forgets all other servers. */
+    /** Drops the state of all other servers. */
     void retain(Collection<String> ids) {
         stats.keySet().retainAll(ids);
         silent.retainAll(ids);

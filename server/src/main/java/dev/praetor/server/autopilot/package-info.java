@@ -1,4 +1,4 @@
-/** Autopilot: looks after the servers, so that those who fail are removed and new ones vote once they are steady (semantics.md 14.5). */
+/** Autopilot removes failed servers and promotes new servers to voters once they are stable (semantics.md 14.5). */
 @NullMarked
 package dev.praetor.server.autopilot;
 

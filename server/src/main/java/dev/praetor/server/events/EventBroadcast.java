@@ -3,15 +3,15 @@ package dev.praetor.server.events;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.server.route.RpcException;
 
-/** Tells small messages to every agent of this datacenter, this one too. Any thread. */
+/** Broadcasts small messages to every agent in the datacenter, including this one. Thread-safe. */
 public interface EventBroadcast {
 
     /**
-     * Sends a message; does not wait until it arrives.
+     * Sends a message without waiting for delivery.
      *
-     * @param name the message's name, {@code consul:event:deploy} for the user event {@code deploy}
-     * @param payload not to be changed afterwards
-     * @return fails with {@link RpcException} when it is too large; nobody is told then
+     * @param name the message name, such as {@code consul:event:deploy} for the user event {@code deploy}
+     * @param payload must not be modified afterwards
+     * @return fails with {@link RpcException} if the message is too large, in which case nothing is sent
      */
     Reply<Void> send(String name, byte[] payload);
 }

@@ -1,20 +1,20 @@
 package dev.praetor.server.events;
 
-/** The names of messages that reach every agent (wire-gossip.md section 9). */
+/** The names of broadcast messages (wire-gossip.md section 9). */
 public final class EventNames {
 
-    /** What every such name of Consul's begins with. */
+    /** The prefix of all Consul message names. */
     public static final String OWN = "consul:";
 
-    /** What stands before the name of a user event. */
+    /** The prefix of user event names. */
     public static final String USER_EVENT = "consul:event:";
 
-    /** A server leads now; the payload is the name of its node. */
+    /** A new leader was elected. The payload is its node name. */
     public static final String NEW_LEADER = "consul:new-leader";
 
     /**
-     * A service of a node was removed; the payload is the node's name. It says no more than that this node's agent should ask the servers. A Consul passes over names
-     * that do not begin with its own.
+     * A service was removed from a node. The payload is the node name. This is only a hint for that node's agent to
+     * query the servers. Consul ignores names without its own prefix.
      */
     public static final String REMOVAL = "praetor:removal";
 

@@ -2,15 +2,14 @@ package dev.praetor.server.events;
 
 import dev.praetor.model.wire.Unsigned;
 
-/** Is told every message of the datacenter, by whatever carries them. */
+/** Receives every broadcast message in the datacenter, regardless of transport. */
 public interface EventReceiver {
 
     /**
-     * A message arrived. Calls come one at a time and must not block. The same message may come twice, and messages
-     * in another order than that of their times.
+     * Delivers a message. Calls are sequential and must not block. Messages may be duplicated or arrive out of order.
      *
-     * @param time when it was sent, on the datacenter's Lamport clock
-     * @param payload not to be changed
+     * @param time the send time on the datacenter's Lamport clock
+     * @param payload must not be modified
      */
     void deliver(@Unsigned long time, String name, byte[] payload);
 }

@@ -6,7 +6,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.Pool;
 import dev.praetor.server.route.RpcException;
 
-/** The broadcast over the local pool (wire-gossip.md section 9). Any thread. */
+/** Broadcasts over the LAN pool (wire-gossip.md section 9). Thread-safe. */
 public record PoolBroadcast(Pool lan) implements EventBroadcast {
 
     @Override

@@ -4,7 +4,7 @@ import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
 
-/** Hands the messages of a pool to their receiver. */
+/** Passes a pool's user events to a receiver. */
 public record PoolEvents(EventReceiver receiver) implements PoolListener {
 
     @Override

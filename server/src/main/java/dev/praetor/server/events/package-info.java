@@ -1,4 +1,4 @@
-/** How user events reach the agents of a datacenter. */
+/** Delivers user events to the agents of a datacenter. */
 @NullMarked
 package dev.praetor.server.events;
 

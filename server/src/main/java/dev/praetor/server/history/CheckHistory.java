@@ -14,18 +14,19 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Since when checks do not pass, as this server saw it. It tells a time only when it was there: what was agreed on while it was away, or before anything that it
- * remembers, it knows to have been so before a time. Any thread; guarded by its own lock.
+ * Tracks when checks stopped passing, as observed by this server. A time is exact only if the server was online when
+ * the change was committed. For changes made while it was offline, or older than its history, the time is an upper
+ * bound. Thread-safe; guarded by its own lock.
  */
 public final class CheckHistory implements AutoCloseable {
 
-    /** Between two writes of the file while there are changes. */
+    /** How often the file is written while there are changes. */
     private static final Duration SAVE = Duration.ofMinutes(1);
 
-    /** Who was away for less was hardly away. */
+    /** Shorter outages are ignored. */
     private static final long SHORT_ABSENCE = Duration.ofSeconds(10).toMillis();
 
-    /** So long after an absence it may still be told of what happened meanwhile. */
+    /** How long after an outage the server may still be catching up on missed entries. */
     private static final long CATCHING_UP = Duration.ofMinutes(1).toMillis();
 
     private final Clock clock;
@@ -35,22 +36,22 @@ public final class CheckHistory implements AutoCloseable {
     private final IndexTimes times;
     private final StatusIndexes statuses;
 
-    /** When this server last was there, in milliseconds since 1970; it is there while it knows a leader. */
-    private long lastThere;
+    /** When this server was last online, in epoch milliseconds. It is online while it knows a leader. */
+    private long lastOnline;
 
-    /** When it came back from an absence that was not short; 0 when it has caught up since. */
+    /** When the server came back from a long outage, or 0 if it has since caught up. */
     private long cameBack;
 
-    private boolean there;
+    private boolean online;
     private boolean proposedHere;
     private Timers.@Nullable Timeout save;
     private boolean closed;
 
     /**
-     * Goes on from what is on disk.
+     * Loads the history from disk.
      *
-     * @param blocking writes the file
-     * @param directory that of the log, whose indexes it is about; {@code null} for one in memory
+     * @param blocking the executor that writes the file
+     * @param directory the directory of the Raft log that the indexes refer to; {@code null} if the log is in memory
      */
     public CheckHistory(Clock clock, Timers timers, Executor blocking, @Nullable Path directory) {
         this.clock = clock;
@@ -61,30 +62,30 @@ public final class CheckHistory implements AutoCloseable {
         this.times = new IndexTimes(kept.moments() == null ? List.of() : kept.moments());
         this.statuses =
                 new StatusIndexes(kept.statuses() == null ? List.of() : kept.statuses(), kept.known(), kept.floor());
-        this.lastThere = kept.savedMillis();
+        this.lastOnline = kept.savedMillis();
     }
 
     /**
-     * A time since when something is so.
+     * The time at which a state began.
      *
-     * @param exact whether it is so since then, and not since a time before
+     * @param exact whether the time is exact rather than an upper bound
      */
     public record Since(long millis, boolean exact) {}
 
-    /** Another leader, or none, is known. */
+    /** Called when the leader changes or is lost. */
     public synchronized void leadership(Leadership leadership) {
         boolean now = !leadership.leaderId().isEmpty();
         long millis = clock.wallMillis();
-        if (now && !there && millis - lastThere > SHORT_ABSENCE) {
+        if (now && !online && millis - lastOnline > SHORT_ABSENCE) {
             cameBack = millis;
         }
-        if (there) {
-            lastThere = millis;
+        if (online) {
+            lastOnline = millis;
         }
-        there = now;
+        online = now;
     }
 
-    /** A command was applied; {@link #committed} follows. */
+    /** Called after a command is applied, before {@link #committed}. */
     public synchronized void applied(boolean here) {
         proposedHere |= here;
     }
@@ -108,7 +109,7 @@ public final class CheckHistory implements AutoCloseable {
     }
 
     private boolean isUpToDate() {
-        if (!there) {
+        if (!online) {
             return false;
         }
         if (cameBack != 0 && clock.wallMillis() - cameBack > CATCHING_UP) {
@@ -127,7 +128,7 @@ public final class CheckHistory implements AutoCloseable {
         file.write(kept);
     }
 
-    /** Since when a check has its status, as a state has it. */
+    /** Returns when a check in the given state entered its current status. */
     public synchronized Since since(HealthCheck check, StateSnapshot state) {
         Long index = statuses.of(check);
         @Unsigned long latest = Math.max(check.raftIndex().modifyIndex(), state.floor());

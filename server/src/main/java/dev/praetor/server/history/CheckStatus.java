@@ -5,9 +5,9 @@ import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.Unsigned;
 
 /**
- * The status of a check that does not pass.
+ * The status of a check that is not passing.
  *
- * @param index at which the check came to this status
+ * @param index the index at which the check entered this status
  */
 @GoStruct("CheckStatus")
 record CheckStatus(

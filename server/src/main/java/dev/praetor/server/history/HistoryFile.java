@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code check-history} beside the log. One that is missing or damaged costs only what stood in it.
+ * The {@code check-history} file next to the Raft log. If it is missing or corrupt, only the history is lost.
  *
- * @param directory that of the log; {@code null} when it is in memory
+ * @param directory the log's directory; {@code null} if the log is in memory
  */
 record HistoryFile(@Nullable Path directory) {
 
@@ -51,7 +51,7 @@ record HistoryFile(@Nullable Path directory) {
             PrivateFiles.restrictFile(next);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException cause) {
-            LOG.warn("cannot write since when checks fail: {}", cause.getMessage());
+            LOG.warn("failed to write the check history: {}", cause.getMessage());
         }
     }
 }

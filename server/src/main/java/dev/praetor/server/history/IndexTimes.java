@@ -8,8 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers when which index was reached: for an hour to the second, for a day to the minute, for 30 days to a quarter of an hour. Times are milliseconds since
- * 1970 and may jump. Holds some 8,000 moments, whatever happens. Pure; used by one thread at a time.
+ * Maps Raft indexes to the times they were reached, with a resolution of one second for an hour, one minute for a day
+ * and 15 minutes for 30 days. Times are epoch milliseconds and may jump. Holds about 8,000 entries regardless of load.
+ * Pure; not thread-safe.
  */
 final class IndexTimes {
 
@@ -18,33 +19,33 @@ final class IndexTimes {
     private static final long QUARTER = Duration.ofMinutes(15).toMillis();
     private static final long HOUR = Duration.ofHours(1).toMillis();
     private static final long DAY = Duration.ofDays(1).toMillis();
-    private static final long LONGEST = Duration.ofDays(30).toMillis();
+    private static final long RETENTION = Duration.ofDays(30).toMillis();
 
-    /** So many are added before those are left out that are too close to each other by now. */
-    private static final int BETWEEN_CLEARINGS = 1024;
+    /** The number of insertions between compactions, which merge entries that are too close together for their age. */
+    private static final int COMPACTION_INTERVAL = 1024;
 
-    /** More than all of these times together, for a clock that jumps to and fro. */
-    private static final int MOST = 16_384;
+    /** A hard limit, above the total of all resolutions, in case the clock jumps back and forth. */
+    private static final int MAX_ENTRIES = 16_384;
 
     private List<Moment> moments = new ArrayList<>();
-    private int toClearing = BETWEEN_CLEARINGS;
+    private int untilCompaction = COMPACTION_INTERVAL;
 
     IndexTimes() {}
 
-    /** Goes on from what another one remembered. */
+    /** Resumes from saved entries. */
     IndexTimes(List<Moment> remembered) {
         moments.addAll(remembered);
     }
 
-    /** All that is remembered, in the order of indexes. */
+    /** Returns all entries in index order. */
     List<Moment> moments() {
         return List.copyOf(moments);
     }
 
     /**
-     * An index was reached; one that was reached before is ignored.
+     * Records that an index was reached. Ignores indexes that were reached earlier.
      *
-     * @param exact whether this is its time, and not only one before which it was reached
+     * @param exact whether the time is exact rather than an upper bound
      */
     void reached(@Unsigned long index, long now, boolean exact) {
         if (moments.isEmpty()) {
@@ -58,28 +59,28 @@ final class IndexTimes {
             moments.removeLast();
         }
         moments.add(new Moment(index, now, exact));
-        toClearing--;
-        if (toClearing == 0) {
-            clear(now);
+        untilCompaction--;
+        if (untilCompaction == 0) {
+            compact(now);
         }
     }
 
-    private void clear(long now) {
-        toClearing = BETWEEN_CLEARINGS;
+    private void compact(long now) {
+        untilCompaction = COMPACTION_INTERVAL;
         List<Moment> kept = new ArrayList<>();
-        int from = Math.max(0, moments.size() - MOST);
+        int from = Math.max(0, moments.size() - MAX_ENTRIES);
         boolean forgotten = from > 0;
         for (int at = from; at < moments.size(); at++) {
             Moment moment = moments.get(at);
             Moment next = at + 1 < moments.size() ? moments.get(at + 1) : null;
-            if (next != null && now - moment.millis() > LONGEST) {
+            if (next != null && now - moment.millis() > RETENTION) {
                 forgotten = true;
             } else if (next == null || !moment.isAsGoodAs(next.millis(), next.exact(), step(now - moment.millis()))) {
                 kept.add(moment);
             }
         }
         if (forgotten) {
-            // What was reached before it counts to it now.
+            // The first entry now also covers the dropped indexes.
             Moment first = kept.getFirst();
             kept.set(0, new Moment(first.index(), first.millis(), false));
         }
@@ -93,7 +94,7 @@ final class IndexTimes {
         return age <= DAY ? MINUTE : QUARTER;
     }
 
-    /** When an index was reached; {@code null} when it was not yet. */
+    /** Returns when an index was reached, or {@code null} if it has not been reached yet. */
     @Nullable
     Moment of(@Unsigned long index) {
         int place = Collections.binarySearch(

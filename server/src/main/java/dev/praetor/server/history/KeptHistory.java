@@ -6,11 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server remembers over a restart.
+ * The history that a server persists across restarts.
  *
- * @param known the index of the state that the statuses are of
- * @param floor the index of the last restore by a user
- * @param savedMillis when this was so, since 1970
+ * @param known the index of the state that the statuses describe
+ * @param floor the index of the last user snapshot restore
+ * @param savedMillis when the history was saved, in epoch milliseconds
  */
 @GoStruct("KeptHistory")
 record KeptHistory(

@@ -4,15 +4,15 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Unsigned;
 
 /**
- * When an index was reached, and with it those behind the moment before.
+ * The time at which an index was reached. Also covers all indexes since the previous entry.
  *
- * @param millis since 1970
- * @param exact whether it was reached then, and not at some time before
+ * @param millis epoch milliseconds
+ * @param exact whether the time is exact rather than an upper bound
  */
 @GoStruct("Moment")
 record Moment(@Unsigned long index, long millis, boolean exact) {
 
-    /** Whether a later moment, by this step, says the same of the index. */
+    /** Returns whether a later time is equivalent at the given resolution. */
     boolean isAsGoodAs(long later, boolean laterExact, long step) {
         return exact == laterExact && Math.floorDiv(millis, step) == Math.floorDiv(later, step);
     }

@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Since which index checks have their status, as far as they do not pass. A check's own index says no more than when anything of it changed last, its output for
- * example. Pure; used by one thread at a time.
+ * Tracks the index at which each non-passing check entered its status. A check's modify index is not enough, because it
+ * also changes with the output and other fields. Pure; not thread-safe.
  */
 final class StatusIndexes {
 
@@ -23,15 +23,15 @@ final class StatusIndexes {
 
     private final Map<String, CheckStatus> statuses = new HashMap<>();
 
-    /** The index of the state whose checks are known. */
+    /** The index of the last state seen. */
     private @Unsigned long known;
 
-    /** The index of the last restore by a user. */
+    /** The index of the last user snapshot restore. */
     private @Unsigned long floor;
 
     StatusIndexes() {}
 
-    /** Goes on from what another one knew. */
+    /** Resumes from saved statuses. */
     StatusIndexes(List<CheckStatus> statuses, @Unsigned long known, @Unsigned long floor) {
         statuses.forEach(each -> this.statuses.put(key(each.node(), each.checkId()), each));
         this.known = known;
@@ -75,7 +75,7 @@ final class StatusIndexes {
             return;
         }
         @Unsigned long index = after.raftIndex().modifyIndex();
-        // Checks that follow sessions change their status and keep their index.
+        // Session checks change status without changing their index.
         boolean same = before != null && before.raftIndex().modifyIndex() == index;
         statuses.put(
                 key(after.node(), after.checkId()),
@@ -83,8 +83,8 @@ final class StatusIndexes {
     }
 
     /**
-     * The whole state was replaced, by a newer one of the same log or by a restore. Of the former that stays known which has not changed since; indexes of the
-     * latter are those of another log.
+     * Called when the whole state is replaced. After a newer snapshot of the same log, entries for unchanged checks are
+     * kept. After a user restore all entries are dropped, because its indexes come from another log.
      */
     void replaced(StateSnapshot state) {
         if (state.floor() != floor) {
@@ -103,7 +103,7 @@ final class StatusIndexes {
                 && Long.compareUnsigned(check.raftIndex().modifyIndex(), known) <= 0;
     }
 
-    /** The index at which a check came to its status; {@code null} when nobody knows. */
+    /** Returns the index at which a check entered its status, or {@code null} if unknown. */
     @Nullable
     Long of(HealthCheck check) {
         CheckStatus status = statuses.get(key(check.node(), check.checkId()));

@@ -1,4 +1,4 @@
-/** When things became as they are, which the replicated state does not say. */
+/** Tracks when state changes happened, which the replicated state does not record. */
 @NullMarked
 package dev.praetor.server.history;
 

@@ -23,7 +23,10 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes what every cluster with access control has, where it is missing: the built-in policies, the anonymous token and the one that the configuration names. */
+/**
+ * Initializes ACLs by creating the built-in policies, the anonymous token and the initial management token if they are
+ * missing.
+ */
 public final class AclStart implements LeaderDuty {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
@@ -60,17 +63,17 @@ public final class AclStart implements LeaderDuty {
                             .secretId(Builtin.ANONYMOUS_SECRET)
                             .description("Anonymous Token")));
         }
-        makeManagementToken(term, state);
+        createManagementToken(term, state);
     }
 
-    /** Whether a leader did this in a cluster before, so that its first tokens are there. */
+    /** Returns whether a leader has already initialized ACLs, so that the initial tokens exist. */
     public static boolean isDone(StateSnapshot state, AclSettings settings) {
         return settings.initialManagement().isEmpty()
                 ? state.table(AclTables.TOKENS).rows().get(AclTables.key(Builtin.ANONYMOUS_ACCESSOR)) != null
                 : ApplyBootstrap.resetIndex(state) != 0;
     }
 
-    private void makeManagementToken(long term, StateSnapshot state) {
+    private void createManagementToken(long term, StateSnapshot state) {
         String secret = settings.initialManagement();
         if (secret.isEmpty()
                 || state.table(AclTables.TOKENS)
@@ -84,7 +87,7 @@ public final class AclStart implements LeaderDuty {
                 .secretId(secret)
                 .description("Initial Management Token")
                 .policies(List.of(new ACLLink(Builtin.MANAGEMENT.id(), Builtin.MANAGEMENT.name())));
-        // The first one takes the place of the token that anyone could ask for.
+        // The first management token also completes the ACL bootstrap, which is otherwise open to anyone.
         if (ApplyBootstrap.resetIndex(state) == 0) {
             write(term, MessageType.ACL_BOOTSTRAP, new ACLTokenBootstrapRequest(finished(token), 0));
         } else {
@@ -107,6 +110,6 @@ public final class AclStart implements LeaderDuty {
 
     @Override
     public void stop() {
-        // Nothing goes on after the start.
+        // Nothing to stop.
     }
 }

@@ -2,7 +2,7 @@ package dev.praetor.server.leader;
 
 import dev.praetor.model.wire.Unsigned;
 
-/** The index of the newest deletion of a key. Written by the apply thread, read by any. */
+/** The index of the latest key deletion. Written by the apply thread and read by any thread. */
 public final class DeletionMark {
 
     private volatile @Unsigned long newest;

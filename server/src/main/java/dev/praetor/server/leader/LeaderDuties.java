@@ -27,8 +27,8 @@ public final class LeaderDuties {
     private long term;
 
     /**
-     * @param executor runs one task at a time; the duties run on it too
-     * @param nodeNames the name of a member's node by its ID
+     * @param executor runs one task at a time, including the duties
+     * @param nodeNames resolves a Raft peer's ID to its node name
      */
     public LeaderDuties(Executor executor, Timers timers, UnaryOperator<String> nodeNames) {
         this.executor = executor;
@@ -50,12 +50,12 @@ public final class LeaderDuties {
         return duty;
     }
 
-    /** Learns who leads; see {@link dev.praetor.consensus.Consensus#onLeadership}. */
+    /** Called when leadership changes; see {@link dev.praetor.consensus.Consensus#onLeadership}. */
     public void leadership(Leadership leadership) {
         executor.execute(() -> follow(leadership));
     }
 
-    /** The whole state was replaced. */
+    /** Called when the whole state is replaced. */
     void stateReplaced() {
         executor.execute(() -> {
             if (leading) {

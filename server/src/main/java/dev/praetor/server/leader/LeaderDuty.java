@@ -1,22 +1,23 @@
 package dev.praetor.server.leader;
 
 /**
- * Something that only the leader does. Both methods run on the leader's executor, one at a time, a start and its stop
- * in turn.
+ * A task that runs only on the leader. All methods run on the leader's executor, one at a time; starts and stops
+ * alternate.
  */
 public interface LeaderDuty {
 
     /**
-     * This server leads. All that the duty writes carries the term, so that nothing is written once another one leads.
+     * Called when this server becomes the leader. Every write carries the term, so that nothing is written after
+     * another server takes over.
      */
     void start(long term);
 
-    /** The whole state was replaced while this server leads: begins anew with what is there now. */
+    /** Called when the whole state is replaced during this server's term. Restarts the duty by default. */
     default void restored(long term) {
         stop();
         start(term);
     }
 
-    /** This server leads no more, or is being closed. */
+    /** Called when this server loses leadership or shuts down. */
     void stop();
 }

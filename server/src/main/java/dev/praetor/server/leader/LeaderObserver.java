@@ -2,14 +2,14 @@ package dev.praetor.server.leader;
 
 import dev.praetor.model.wire.Unsigned;
 
-/** Learns for figures what a leader's duties take, and how copying goes. Any thread; must be quick. */
+/** Receives metrics on leader duties and replication. Called from any thread; must return quickly. */
 @FunctionalInterface
 public interface LeaderObserver {
 
-    /** Nobody who wants to know. */
+    /** Ignores all events. */
     LeaderObserver NONE = (work, tookNanos) -> {};
 
-    /** The kinds of work, each named as its metric (metrics.md section 2). */
+    /** The kinds of work and their metric names (metrics.md section 2). */
     enum Work {
         BARRIER("leader.barrier"),
         RECONCILE("leader.reconcile"),
@@ -28,16 +28,16 @@ public interface LeaderObserver {
         }
     }
 
-    /** A piece of work was done. */
+    /** Records the duration of a unit of work. */
     void took(Work work, long tookNanos);
 
     /**
-     * The copy of one kind of object is equal to what the primary datacenter had at an index of its own.
+     * Called when one kind of object has been replicated up to an index of the primary datacenter.
      *
-     * @param kind as metrics name it, such as {@code acl-policies}
+     * @param kind the name used in metrics, such as {@code acl-policies}
      */
     default void copied(String kind, @Unsigned long index) {}
 
-    /** Nothing, or not all, of a kind was copied. */
+    /** Called when replication of a kind failed in whole or in part. */
     default void notCopied(String kind) {}
 }

@@ -8,7 +8,7 @@ import dev.praetor.state.command.MessageType;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
-/** Writes for a duty, within its term. Any thread. */
+/** Submits a duty's writes within its term. Thread-safe. */
 public final class LeaderWrites {
 
     private final Consensus consensus;
@@ -18,9 +18,10 @@ public final class LeaderWrites {
     }
 
     /**
-     * Proposes a command. A failure is logged only while this server leads: when its term ends, its duties end too.
+     * Proposes a command. A failure is logged only if this server is still the leader, since duties stop when the term
+     * ends.
      *
-     * @param done called once with whether the command was applied, on any thread
+     * @param done called once, on any thread, with whether the command was applied
      */
     public void write(long term, MessageType type, Record request, Logger log, String failure, Consumer<Boolean> done) {
         consensus.apply(new Command(type, request), term).whenDone(outcome -> {

@@ -8,13 +8,12 @@ import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The keys whose lock was lost to the end of a session, each with the time until which nobody may lock it
- * (semantics.md 2.9). Every server keeps its own, by its own clock; it is in no snapshot. Written by the apply
- * thread, read by any.
+ * Tracks the lock delay of keys whose session was invalidated (semantics.md 2.9). Each server tracks delays with its
+ * own clock; they are not part of snapshots. Written by the apply thread and read by any thread.
  */
 public final class LockDelayTracker implements LockDelays {
 
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(60);
 
     private final Clock clock;
     private final Timers timers;
@@ -25,18 +24,20 @@ public final class LockDelayTracker implements LockDelays {
         this.timers = timers;
     }
 
-    /** Keeps a key from being locked for a time, a minute at most; none for a time that is not positive. */
+    /**
+     * Prevents a key from being locked for the given delay, capped at one minute. Ignores a delay that is not positive.
+     */
     public void start(Bytes key, Duration delay) {
         if (!delay.isPositive()) {
             return;
         }
-        Duration applied = delay.compareTo(LONGEST) > 0 ? LONGEST : delay;
+        Duration applied = delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
         Long end = clock.nanoTime() + applied.toNanos();
         ends.put(key, end);
         timers.schedule(applied, () -> ends.remove(key, end));
     }
 
-    /** Forgets all: the state they are about is no more. */
+    /** Clears all delays after the state has been replaced. */
     public void clear() {
         ends.clear();
     }
@@ -51,7 +52,7 @@ public final class LockDelayTracker implements LockDelays {
         return left > 0 ? Duration.ofNanos(left) : Duration.ZERO;
     }
 
-    /** Keys that may not be locked now. */
+    /** Returns the number of keys under a lock delay. */
     public int size() {
         return ends.size();
     }

@@ -24,8 +24,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the catalog is to say of a member: its node, the check {@code serfHealth} and, of a server, the service {@code consul} (semantics.md 4.8, 4.9).
- * The node's tagged addresses and metadata are left as they are: the agent's own synchronisation writes them.
+ * The desired catalog entry of a member: its node, the {@code serfHealth} check and, for a server, the {@code consul}
+ * service (semantics.md 4.8, 4.9). Tagged addresses and node metadata are left alone, because the agent's anti-entropy
+ * sync writes them.
  *
  * @param service null for a client
  */
@@ -42,7 +43,7 @@ record MemberEntry(
     private static final String FAILED = "Agent not live or unreachable";
     private static final String CONSUL = "consul";
 
-    /** The entry of a member of this datacenter. */
+    /** Returns the entry for a member of this datacenter. */
     static MemberEntry of(Member member, @Nullable ServerMember server) {
         return new MemberEntry(
                 member.tag("dc"),
@@ -79,7 +80,7 @@ record MemberEntry(
         }
     }
 
-    /** Whether the catalog says already that the member is alive, with all else. */
+    /** Returns whether the catalog already shows the member as alive and up to date. */
     boolean isAliveIn(StateSnapshot state) {
         Node registered = CatalogReads.node(state, node);
         return registered != null && isSameNode(registered) && isServiceIn(state) && isPassingIn(state);
@@ -105,7 +106,7 @@ record MemberEntry(
         return check != null && check.status().equals(PASSING) && check.output().equals(ALIVE);
     }
 
-    /** Whether the catalog says already that the member failed. */
+    /** Returns whether the catalog already shows the member as failed. */
     boolean isFailedIn(StateSnapshot state) {
         HealthCheck check = serfHealth(state);
         return check != null && check.status().equals(CRITICAL);
@@ -115,7 +116,7 @@ record MemberEntry(
         return CatalogReads.check(state, node, SessionRules.SERF_HEALTH);
     }
 
-    /** Whether the member is a client whose node still has the service that a leader registered when it was a server. */
+    /** Returns whether the member is a client whose node still has the service registered when it was a server. */
     boolean isFormerServerIn(StateSnapshot state) {
         ServiceInstance registered = service == null ? CatalogReads.service(state, node, CONSUL) : null;
         Map<String, String> meta =
@@ -123,17 +124,20 @@ record MemberEntry(
         return meta != null && meta.containsKey("raft_version");
     }
 
-    /** Removes the service {@code consul} from the node. */
+    /** Returns a request that removes the {@code consul} service from the node. */
     DeregisterRequest notAServer() {
         return new DeregisterRequest(datacenter, node, CONSUL, "", "", Answers.NO_TOKEN);
     }
 
-    /** Whether the catalog has the node. */
+    /** Returns whether the node is in the catalog. */
     boolean isKnownIn(StateSnapshot state) {
         return CatalogReads.node(state, node) != null;
     }
 
-    /** Registers the member as alive; a node with another address or ID is brought up to date, with what it says of itself. */
+    /**
+     * Returns a request that registers the member as alive. A changed address or ID is updated, keeping the node's
+     * tagged addresses, metadata and locality.
+     */
     RegisterRequest alive(StateSnapshot state) {
         RegisterRequestBuilder request = registration(PASSING, ALIVE).service(service);
         Node registered = CatalogReads.node(state, node);

@@ -36,10 +36,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps catalog and log in step with the members of the local pool (semantics.md 4.8, 4.9; wire-gossip.md row 9.6): those that are alive are registered,
- * those that failed are critical, those that left or were forgotten are removed; a node with the check {@code serfHealth} that is no member is removed.
- * Looks at the start of a term, at every event and at intervals, and writes only what differs. The steps of one member never overlap, so that the last
- * thing that happened to it is what stays.
+ * Reconciles the catalog and the Raft configuration with the LAN pool (semantics.md 4.8, 4.9; wire-gossip.md row 9.6).
+ * Live members are registered, failed members are marked critical, and members that left or were reaped are removed, as
+ * is any non-member node with a {@code serfHealth} check. Runs at the start of a term, on every event and periodically,
+ * and writes only differences. Updates for one member never overlap, so its latest event wins.
  *
  * <p>State is owned by the leader's executor.
  */
@@ -59,23 +59,21 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
     private final Timers timers;
     private final Executor executor;
     private final Duration interval;
-    /** The members whose steps are under way, by name in lower case; a value asks for another round after them. */
+    /** The members being reconciled, by lower-case name. A true value requests another round afterwards. */
     private final Map<String, Boolean> busy = new HashMap<>();
 
     private Timers.@Nullable Timeout next;
-    /** Whether this server had the time to meet all members since it leads: a server that was just started knows nobody. */
+    /** Whether this server has led long enough to have seen all members. A freshly started server knows none. */
     private boolean mayKnowAll;
 
     private boolean leading;
     private long term;
 
     /**
-     * Does nothing before it is started.
-     *
-     * @param self the ID of this server's node
-     * @param rule which servers may become members of the log
-     * @param executor the leader's, which runs one task at a time
-     * @param interval between two looks at all members
+     * @param self this server's node ID
+     * @param rule decides which servers may be Raft peers
+     * @param executor the leader's executor, which runs one task at a time
+     * @param interval the time between full reconciliations
      */
     public MemberReconciler(
             String datacenter,
@@ -109,22 +107,23 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
     }
 
     /**
-     * As in Consul the members are held against the restored catalog only with the next look, here after a whole
-     * interval, so that a client gets to see what was restored. Only names that the restored catalog gives to nodes of
-     * another ID are given back to their members at once: those agents could register nothing until then.
+     * As in Consul, members are reconciled with a restored catalog only in the next full pass, here one whole interval
+     * later, so that clients can see the restored data. The exception is a member whose name the restored catalog
+     * assigns to another node ID. It is reconciled immediately, because its agent could not register anything until
+     * then.
      */
     @Override
     public void restored(long sameTerm) {
-        lookAgainIn(interval);
+        scheduleReconcile(interval);
         StateSnapshot state = consensus.snapshot();
         for (Member member : lan.members()) {
-            if (member.status() == MemberStatus.ALIVE && isNameOfAnother(member, state)) {
+            if (member.status() == MemberStatus.ALIVE && isNameTaken(member, state)) {
                 consider(member.name());
             }
         }
     }
 
-    private void lookAgainIn(Duration time) {
+    private void scheduleReconcile(Duration time) {
         if (next != null) {
             next.cancel();
         }
@@ -152,7 +151,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
     @Override
     public void event(UserEvent event) {}
 
-    /** Looks at all, once everything that was written before is applied here. */
+    /** Reconciles all members once all earlier writes have been applied locally. */
     private void reconcile() {
         if (!leading) {
             return;
@@ -170,11 +169,11 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
                         LOG.atError()
                                 .addKeyValue("error", String.valueOf(cause.getMessage()))
                                 .log("failed to wait for barrier");
-                        lookAgainIn(RETRY);
+                        scheduleReconcile(RETRY);
                         return;
                     }
                     Tasks.run("reconcile", this::reconcileAll);
-                    lookAgainIn(interval);
+                    scheduleReconcile(interval);
                 }));
     }
 
@@ -186,13 +185,13 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
             consider(member.name());
         }
         if (mayKnowAll) {
-            considerStrangers(names);
+            considerNonMembers(names);
         }
         mayKnowAll = true;
         observer.took(Work.RECONCILE, clock.nanoTime() - began);
     }
 
-    private void considerStrangers(Set<String> members) {
+    private void considerNonMembers(Set<String> members) {
         for (HealthCheck check :
                 new ListChecksInState("any", Map.of()).run(consensus.snapshot()).value()) {
             if (check.checkId().equals(SessionRules.SERF_HEALTH) && !members.contains(Names.lower(check.node()))) {
@@ -201,7 +200,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
         }
     }
 
-    /** Makes the steps of one member, unless they are under way: then again after them. */
+    /** Reconciles one member, or schedules another round if one is in progress. */
     private void consider(String name) {
         String key = Names.lower(name);
         if (busy.containsKey(key)) {
@@ -235,7 +234,9 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
         }
     }
 
-    /** @param done told whether nothing is left to do, on any thread */
+    /**
+     * @param done called on any thread with whether the member is fully reconciled
+     */
     private void step(String name, Consumer<Boolean> done) {
         Member member = find(name);
         if (member == null) {
@@ -298,7 +299,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
             done.accept(true);
             return;
         }
-        if (!entry.isFailedIn(state) && isNameOfAnother(member, state)) {
+        if (!entry.isFailedIn(state) && isNameTaken(member, state)) {
             replace(member, entry, done);
             return;
         }
@@ -307,10 +308,10 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
     }
 
     /**
-     * Whether the catalog has the name of a living member for a node with another ID that no living member has. That
-     * node is gone: its agent lost its data directory, or a restore brought it back.
+     * Returns whether the catalog assigns a live member's name to a node ID that no live member has. That node no
+     * longer exists: its agent lost its data directory, or a restore brought it back.
      */
-    private boolean isNameOfAnother(Member member, StateSnapshot state) {
+    private boolean isNameTaken(Member member, StateSnapshot state) {
         Node holder = CatalogReads.node(state, member.name());
         return holder != null
                 && !holder.id().isEmpty()
@@ -320,12 +321,12 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
                                 && other.tag("id").equals(holder.id()));
     }
 
-    /** The name of a healthy node is refused to other IDs, so the node that is gone is marked as failed first. */
+    /** Marks the old node as failed first, because another ID cannot take the name of a healthy node. */
     private void replace(Member member, MemberEntry entry, Consumer<Boolean> done) {
         LOG.atInfo()
                 .addKeyValue("member", member.name())
                 .addKeyValue("id", member.tag("id"))
-                .log("member has a new node ID, replacing the node of its name");
+                .log("member has a new node ID, replacing the old node with the same name");
         writes.write(
                 term,
                 MessageType.REGISTER,
@@ -367,7 +368,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
                 .log(what);
     }
 
-    /** A node with the check of members that is no member any more. */
+    /** Removes a node that has a {@code serfHealth} check but is no longer a member. */
     private void gone(String name, Consumer<Boolean> done) {
         StateSnapshot state = consensus.snapshot();
         Node node = CatalogReads.node(state, name);

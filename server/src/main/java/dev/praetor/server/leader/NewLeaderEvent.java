@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells all agents of the datacenter that this server leads now (wire-gossip.md row 9.3). */
+/** Announces to all agents in the datacenter that this server is the new leader (wire-gossip.md row 9.3). */
 public final class NewLeaderEvent implements LeaderDuty {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
@@ -34,7 +34,7 @@ public final class NewLeaderEvent implements LeaderDuty {
         }
     }
 
-    /** The leader is the same. */
+    /** A restore does not change the leader. */
     @Override
     public void restored(long term) {}
 

@@ -7,19 +7,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes servers that are gone from the log's configuration. Any thread.
+ * Removes departed servers from the Raft configuration. Thread-safe.
  *
- * @param consensus the log of this server, which leads
- * @param self the ID of this server's node, which never removes itself
+ * @param consensus the Raft node of this server, the leader
+ * @param self this server's node ID, which is never removed
  */
 public record PeerRemoval(Consensus consensus, String self) {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.autopilot");
 
     /**
-     * Removes a server unless it is gone already.
+     * Removes a server if it is still a peer.
      *
-     * @param done told whether nothing is left to do; false when it should be tried again. On any thread
+     * @param done called on any thread with true when finished, or false if the caller should retry
      */
     public void remove(String id, Consumer<Boolean> done) {
         if (id.isEmpty() || id.equals(self) || !isMember(id)) {

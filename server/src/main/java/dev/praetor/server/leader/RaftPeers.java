@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the log's configuration in step with the servers that gossip shows: new ones become members that do not vote yet, those that left are removed
- * (wire-gossip.md row 9.6). Used on the leader's executor.
+ * Keeps the Raft configuration in sync with the servers in gossip. New servers are added as non-voters, and servers
+ * that left are removed (wire-gossip.md row 9.6). Used on the leader's executor.
  */
 final class RaftPeers {
 
@@ -26,10 +26,8 @@ final class RaftPeers {
     private final PeerRemoval removal;
 
     /**
-     * Changes nothing yet.
-     *
-     * @param self the ID of this server's node
-     * @param rule which servers may become members
+     * @param self this server's node ID
+     * @param rule decides which servers may be Raft peers
      */
     RaftPeers(String self, Consensus consensus, Pool lan, ServerRule rule) {
         this.self = self;
@@ -40,9 +38,9 @@ final class RaftPeers {
     }
 
     /**
-     * A server is alive: adds it unless it is there.
+     * Adds a live server unless it is already a peer.
      *
-     * @param done told whether nothing is left to do; false when it should be tried again. On any thread
+     * @param done called on any thread with true when finished, or false if the caller should retry
      */
     void joined(ServerMember server, Consumer<Boolean> done) {
         if (server.id().isEmpty() || server.id().equals(self) || removal.isMember(server.id())) {
@@ -73,7 +71,7 @@ final class RaftPeers {
         add(server, done);
     }
 
-    /** The ID of another member at an address, which its node must have left; empty when there is none. */
+    /** Returns the ID of a stale peer at the given address, or an empty string if there is none. */
     private String memberAt(String address) {
         return consensus.members().stream()
                 .filter(member ->
@@ -118,7 +116,7 @@ final class RaftPeers {
                 });
     }
 
-    /** A server left: removes it unless it is gone already. This server never removes itself. */
+    /** Removes a server that left if it is still a peer. This server never removes itself. */
     void left(String id, Consumer<Boolean> done) {
         removal.remove(id, done);
     }

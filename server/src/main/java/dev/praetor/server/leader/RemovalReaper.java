@@ -13,14 +13,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Forgets removals of services whose agents did not ask within a day. State is owned by the leader's executor. */
+/**
+ * Deletes service removal markers that no agent has picked up within a day. State is owned by the leader's executor.
+ */
 public final class RemovalReaper implements LeaderDuty {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
-    private static final Duration BETWEEN_LOOKS = Duration.ofMinutes(1);
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    /** With one look, so that others need not wait for them. */
-    private static final int MOST = 100;
+    /** The limit per pass, so that other writes are not delayed. */
+    private static final int BATCH_SIZE = 100;
 
     private final String datacenter;
     private final Consensus consensus;
@@ -32,7 +34,9 @@ public final class RemovalReaper implements LeaderDuty {
     private long term;
     private boolean leading;
 
-    /** @param executor the leader's, which runs one task at a time */
+    /**
+     * @param executor the leader's executor, which runs one task at a time
+     */
     public RemovalReaper(String datacenter, Consensus consensus, Clock clock, Timers timers, Executor executor) {
         this.datacenter = datacenter;
         this.consensus = consensus;
@@ -46,34 +50,39 @@ public final class RemovalReaper implements LeaderDuty {
     public void start(long newTerm) {
         term = newTerm;
         leading = true;
-        lookLater();
+        scheduleNext();
     }
 
-    private void lookLater() {
-        stopLooking();
-        next = timers.schedule(BETWEEN_LOOKS, () -> executor.execute(this::look));
+    private void scheduleNext() {
+        cancelTimer();
+        next = timers.schedule(INTERVAL, () -> executor.execute(this::reap));
     }
 
-    private void look() {
+    private void reap() {
         if (!leading) {
             return;
         }
         Instant now = Instant.ofEpochMilli(clock.wallMillis());
-        for (SystemMetadataRequest removal : Marks.outdated(consensus.snapshot(), datacenter, now, MOST)) {
+        for (SystemMetadataRequest removal : Marks.outdated(consensus.snapshot(), datacenter, now, BATCH_SIZE)) {
             writes.write(
-                    term, MessageType.SYSTEM_METADATA, removal, LOG, "failed to forget an old removal", applied -> {});
+                    term,
+                    MessageType.SYSTEM_METADATA,
+                    removal,
+                    LOG,
+                    "failed to delete an expired removal marker",
+                    applied -> {});
         }
-        lookLater();
+        scheduleNext();
     }
 
     @Override
     public void stop() {
         leading = false;
-        stopLooking();
+        cancelTimer();
     }
 
-    /** There is one timer at most, also when this starts anew while a look is under way. */
-    private void stopLooking() {
+    /** Ensures that there is at most one timer, even if the duty restarts during a pass. */
+    private void cancelTimer() {
         if (next != null) {
             next.cancel();
         }

@@ -2,13 +2,13 @@ package dev.praetor.server.leader;
 
 import dev.praetor.server.members.ServerMember;
 
-/** Which servers may become members of the log (ARCHITECTURE.md section 8: never one that is not Praetor's). */
+/** Decides which servers may be Raft peers. Only Praetor servers ever qualify (ARCHITECTURE.md section 8). */
 @FunctionalInterface
 public interface ServerRule {
 
-    /** Every server. */
+    /** Accepts every server. */
     ServerRule ALL = server -> "";
 
-    /** Why a server may not, for the log; empty when it may. */
+    /** Returns the reason to log if the server is rejected, or an empty string if it is accepted. */
     String refusal(ServerMember server);
 }

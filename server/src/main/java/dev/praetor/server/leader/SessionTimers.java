@@ -22,13 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Destroys sessions that were not renewed for twice their time to live (semantics.md 3.2). A new leader gives every
- * session its full time.
+ * Destroys sessions that have not been renewed for twice their TTL (semantics.md 3.2). A new leader resets every
+ * session to its full TTL.
  *
- * <p>After a pause of the process the timers fire before the renewals that waited in sockets are read. So a timer
- * that fires late gives its session a grace first (ARCHITECTURE.md section 3).
+ * <p>After a process pause, timers fire before the renewals waiting in socket buffers are read. A timer that fires late
+ * therefore grants its session a grace period first (ARCHITECTURE.md section 3).
  *
- * <p>State is owned by the leader's executor; the methods of {@link SessionExpiry} hand themselves to it.
+ * <p>State is owned by the leader's executor; the {@link SessionExpiry} methods submit their work to it.
  */
 public final class SessionTimers implements SessionExpiry, LeaderDuty {
 
@@ -54,7 +54,9 @@ public final class SessionTimers implements SessionExpiry, LeaderDuty {
     /** The timer of one session. */
     private record Running(Timers.Timeout timeout, long dueNanos) {}
 
-    /** @param executor the leader's, which runs one task at a time */
+    /**
+     * @param executor the leader's executor, which runs one task at a time
+     */
     public SessionTimers(
             String datacenter,
             Consensus consensus,
@@ -103,7 +105,7 @@ public final class SessionTimers implements SessionExpiry, LeaderDuty {
         running.clear();
     }
 
-    /** How many sessions it expires. Any thread. */
+    /** Returns the number of sessions with a running timer. Thread-safe. */
     public int size() {
         return running.size();
     }

@@ -8,7 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a restore that an earlier leader did not finish. Whoever asked for it was told that it failed, and its data would stay in the memory of every server.
+ * Aborts a snapshot restore that a previous leader did not finish. The client has already received an error, and the
+ * staged data would otherwise stay in every server's memory.
  */
 public final class StaleRestore implements LeaderDuty {
 
@@ -28,9 +29,9 @@ public final class StaleRestore implements LeaderDuty {
         if (staging == null) {
             return;
         }
-        LOG.info("giving up a restore that an earlier leader did not end");
+        LOG.info("aborting a snapshot restore that a previous leader did not finish");
         RestoreRequest abort = new RestoreRequest(staging.id(), RestoreRequest.ABORT, 0, null);
-        writes.write(term, MessageType.RESTORE, abort, LOG, "failed to give up a restore", _ -> {});
+        writes.write(term, MessageType.RESTORE, abort, LOG, "failed to abort snapshot restore", _ -> {});
     }
 
     @Override

@@ -3,23 +3,23 @@ package dev.praetor.server.leader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the leader's duties that a restore replaced the whole state, because the sessions, deletions and members that they know are those of the old state. The apply
- * thread calls it.
+ * Notifies the leader duties when a restore replaces the whole state, because the sessions, deletions and members they
+ * track belong to the old state. Called by the apply thread.
  */
 public final class StateReplacement {
 
     private volatile @Nullable LeaderDuties duties;
 
-    /** From now on these are told. */
-    public void attach(LeaderDuties told) {
-        duties = told;
+    /** Sets the duties to notify. */
+    public void attach(LeaderDuties target) {
+        duties = target;
     }
 
-    /** The state was replaced. */
+    /** Reports that the state was replaced. */
     public void happened() {
-        LeaderDuties told = duties;
-        if (told != null) {
-            told.stateReplaced();
+        LeaderDuties target = duties;
+        if (target != null) {
+            target.stateReplaced();
         }
     }
 }

@@ -31,7 +31,7 @@ final class SupervisedDuty implements LeaderDuty {
         this.timers = timers;
     }
 
-    /** The leader's executor as the duty must use it, so that its failing tasks are noticed. Thread-safe. */
+    /** Returns the executor that the duty must use so that its failures are detected. Thread-safe. */
     Executor executor() {
         return task -> executor.execute(() -> run(task));
     }

@@ -20,14 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes tokens that have expired, within a second of that, so that reads that wait with one learn of it. State is owned by the leader's executor.
+ * Deletes tokens within a second of their expiry, so that blocking queries that use them wake up. State is owned by the
+ * leader's executor.
  */
 public final class TokenReaper implements LeaderDuty {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.acl");
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** A command holds this many, so that others need not wait for it. */
+    /** The limit per command, so that other writes are not delayed. */
     private static final int BATCH = 4096;
 
     private final Consensus consensus;
@@ -40,7 +41,9 @@ public final class TokenReaper implements LeaderDuty {
     private long term;
     private boolean leading;
 
-    /** @param executor the leader's, which runs one task at a time */
+    /**
+     * @param executor the leader's executor, which runs one task at a time
+     */
     public TokenReaper(Consensus consensus, AclSettings settings, Clock clock, Timers timers, Executor executor) {
         this.consensus = consensus;
         this.writes = new LeaderWrites(consensus);
@@ -54,23 +57,23 @@ public final class TokenReaper implements LeaderDuty {
     public void start(long newTerm) {
         term = newTerm;
         leading = settings.enabled();
-        lookLater();
+        scheduleNext();
     }
 
-    private void lookLater() {
+    private void scheduleNext() {
         if (leading) {
-            stopLooking();
-            next = timers.schedule(BETWEEN_LOOKS, () -> executor.execute(this::look));
+            cancelTimer();
+            next = timers.schedule(INTERVAL, () -> executor.execute(this::reap));
         }
     }
 
-    private void look() {
+    private void reap() {
         if (!leading) {
             return;
         }
         List<String> expired = expired(Instant.ofEpochMilli(clock.wallMillis()));
         if (expired.isEmpty()) {
-            lookLater();
+            scheduleNext();
             return;
         }
         writes.write(
@@ -79,7 +82,7 @@ public final class TokenReaper implements LeaderDuty {
                 new ACLTokenBatchDeleteRequest(expired),
                 LOG,
                 "error reaping expired ACL tokens",
-                _ -> executor.execute(this::lookLater));
+                _ -> executor.execute(this::scheduleNext));
     }
 
     private List<String> expired(Instant now) {
@@ -98,11 +101,11 @@ public final class TokenReaper implements LeaderDuty {
     @Override
     public void stop() {
         leading = false;
-        stopLooking();
+        cancelTimer();
     }
 
-    /** There is one timer at most, also when this starts anew while a command is under way. */
-    private void stopLooking() {
+    /** Ensures that there is at most one timer, even if the duty restarts while a command is in flight. */
+    private void cancelTimer() {
         if (next != null) {
             next.cancel();
         }

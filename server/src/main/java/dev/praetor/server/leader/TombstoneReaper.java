@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forgets deleted keys after their time, so that the index of a list goes on rising meanwhile (semantics.md 2.10).
- * Deletions are noted in steps of the granularity and reaped a step at a time. A new leader gives all that it finds
- * the full time.
+ * Deletes KV tombstones after their TTL. Until then they keep the index of a list query from going backwards
+ * (semantics.md 2.10). Deletions are grouped into steps of the granularity and reaped one step at a time. A new leader
+ * gives all existing tombstones the full TTL.
  *
  * <p>State is owned by the leader's executor.
  */
@@ -38,20 +38,20 @@ public final class TombstoneReaper implements LeaderDuty {
     private final Duration granularity;
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
     private @Unsigned long noted;
-    /** Whatever was deleted before this term is at most this old. */
+    /** The upper bound on the index of deletions from before this term. */
     private @Unsigned long inherited;
 
     private Timers.@Nullable Timeout next;
     private boolean leading;
     private long term;
 
-    /** Everything deleted up to an index, and when that was noted. */
+    /** All deletions up to an index, and when they were recorded. */
     private record Step(long notedNanos, @Unsigned long index) {}
 
     /**
-     * @param executor the leader's, which runs one task at a time
-     * @param ttl how long a deletion is remembered
-     * @param granularity how exactly
+     * @param executor the leader's executor, which runs one task at a time
+     * @param ttl how long a tombstone is kept
+     * @param granularity the precision of the TTL
      */
     public TombstoneReaper(
             String datacenter,
@@ -125,7 +125,7 @@ public final class TombstoneReaper implements LeaderDuty {
         });
     }
 
-    /** The write failed: tries again with the next step. */
+    /** Retries a failed write on the next tick. */
     private void again(Step step) {
         if (leading) {
             steps.addFirst(step);

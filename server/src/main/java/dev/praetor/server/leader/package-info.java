@@ -1,4 +1,7 @@
-/** What the leader does of its own accord: ends sessions, reaps tombstones, keeps the members in the catalog. */
+/**
+ * The leader's background duties, such as expiring sessions, reaping tombstones and reconciling members with the
+ * catalog.
+ */
 @NullMarked
 package dev.praetor.server.leader;
 

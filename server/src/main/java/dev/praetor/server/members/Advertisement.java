@@ -11,32 +11,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether this server shows itself in gossip as a Consul server. It must not while a real Consul server of the same datacenter is there: that server's
- * leader would add it to a log whose messages it does not understand, and clients would call it.
+ * Decides whether this server advertises itself in gossip as a Consul server. It must not do so while a real Consul
+ * server is in the same datacenter: Consul's leader would add it as a peer although their Raft messages are
+ * incompatible, and clients would send RPCs to it.
  *
- * <p>A server that is about to join others begins as reserved: it has a role that Consul does not know. When the first join is over and no foreign server was
- * found, it takes the role of a server. When a foreign server joins later, it goes back to reserved, until the last foreign server has left. The wide pool
- * needs another way: Consul ignores news of a member that is no server and would go on showing the old one. There this server leaves, and joins again later.
+ * <p>A server that is about to join others starts with a reserved role that Consul does not know. If the first join
+ * finds no foreign server, it switches to the server role. If a foreign server joins later, it returns to the reserved
+ * role until the last foreign server has left. This does not work in the WAN pool, where Consul ignores updates from
+ * non-servers and would keep showing the old entry, so there the server leaves and rejoins later.
  *
- * <p>Both pools call it, each on its own thread; this object's lock guards its state.
+ * <p>Each pool calls this from its own thread; this object's lock guards the state.
  */
 public final class Advertisement implements PoolListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
 
-    /** A role that is neither a server's nor a client's to Consul, whose leader passes it over. */
+    /** A role that Consul treats as neither server nor client, so its leader skips the member. */
     private static final String RESERVED_ROLE = "praetor-reserved";
 
-    /** Where it shows itself. Called with the lock held; must not block. */
+    /** The pools in which the server advertises itself. Called with the lock held; must not block. */
     public interface Stage {
 
-        /** The members of both pools, at this moment. */
+        /** Returns the current members of both pools. */
         List<Member> members();
 
-        /** Says this in the local pool from now on. */
+        /** Sets the server's tags in the LAN pool. */
         void local(Map<String, String> tags);
 
-        /** Is in the wide pool from now on, or not. */
+        /** Joins or leaves the WAN pool. */
         void wide(boolean present);
     }
 
@@ -44,24 +46,24 @@ public final class Advertisement implements PoolListener {
     private final Stage stage;
     private Map<String, String> tags;
     private boolean shown;
-    private boolean looked;
+    private boolean joinAttempted;
     private boolean alone = true;
 
     /**
-     * Makes it; the pools are told nothing yet.
+     * Does not update the pools yet.
      *
-     * @param tags what this server says of itself in the local pool when it shows itself
-     * @param joins whether it is about to join others, and so begins reserved
+     * @param tags the LAN tags to use while advertising as a server
+     * @param joins whether the server is about to join others, and so starts with the reserved role
      */
     public Advertisement(String datacenter, Map<String, String> tags, Stage stage, boolean joins) {
         this.datacenter = datacenter;
         this.tags = PraetorMark.on(tags);
         this.stage = stage;
         this.shown = !joins;
-        this.looked = !joins;
+        this.joinAttempted = !joins;
     }
 
-    /** What the local pool says first. */
+    /** Returns the current LAN tags, which the pool starts with. */
     public synchronized Map<String, String> first() {
         return shown ? tags : reserved(tags);
     }
@@ -72,10 +74,10 @@ public final class Advertisement implements PoolListener {
         return reserved;
     }
 
-    /** The first attempt to join others of the local pool is over, whether it reached anybody or not. */
+    /** Called when the first LAN join attempt has finished, successfully or not. */
     public synchronized void joined() {
-        looked = true;
-        look();
+        joinAttempted = true;
+        refresh();
     }
 
     /** Gossips the ID of this server's Raft cluster from now on. */
@@ -86,15 +88,15 @@ public final class Advertisement implements PoolListener {
         stage.local(first());
     }
 
-    /** In a large pool most members are clients, which change nothing. */
+    /** Skips client events where possible, since they are the majority in a large pool. */
     @Override
     public synchronized void member(MemberEvent event) {
         if (!alone || event.member().tag("role").equals(ServerMember.ROLE)) {
-            look();
+            refresh();
         }
     }
 
-    private void look() {
+    private void refresh() {
         List<ServerMember> foreign = ForeignServers.among(stage.members(), datacenter);
         boolean wasAlone = alone;
         alone = foreign.isEmpty();
@@ -104,14 +106,14 @@ public final class Advertisement implements PoolListener {
                     .addKeyValue("server", server.name())
                     .addKeyValue("address", server.raftAddress())
                     .addKeyValue("datacenter", datacenter)
-                    .log("a server of this datacenter is not Praetor's: this server begins no cluster, takes no"
-                            + " members and does not show itself as a server until that one has left; give this"
-                            + " server a datacenter or a cluster of its own, and move the data with a snapshot");
+                    .log("found a non-Praetor server in this datacenter: this server will not bootstrap, add Raft"
+                            + " peers or advertise itself as a server until that server leaves; run Praetor in a"
+                            + " separate datacenter or cluster and move the data with a snapshot");
         }
         if (alone && !wasAlone) {
-            LOG.info("the last server that is not Praetor's has left: this server shows itself again");
+            LOG.info("the last non-Praetor server has left; advertising this server again");
         }
-        show(alone && looked);
+        show(alone && joinAttempted);
         if (alone != wasAlone) {
             stage.wide(alone);
         }

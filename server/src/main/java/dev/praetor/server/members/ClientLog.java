@@ -6,7 +6,7 @@ import dev.praetor.gossip.UserEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the log of a client agent which servers come and go, in Consul's words. */
+/** Logs servers joining and leaving on a client agent, using Consul's messages. */
 public record ClientLog() implements PoolListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.client");

@@ -7,14 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a client agent says of itself in gossip (wire-gossip.md section 10).
+ * The gossip tags of a client agent (wire-gossip.md section 10).
  *
  * @param id its node ID
- * @param reconnectTimeout how long others are to remember it when it fails ({@code advertise_reconnect_timeout}); zero for as long as they like
+ * @param reconnectTimeout how long others keep it after it fails ({@code advertise_reconnect_timeout}); zero to use
+ *     their default
  */
 public record ClientTags(String datacenter, String id, Duration reconnectTimeout) {
 
-    /** The tags for the pool of its datacenter. */
+    /** Returns the tags for the LAN pool. */
     public Map<String, String> lan() {
         Map<String, String> tags = new TreeMap<>();
         tags.put("role", "node");

@@ -7,20 +7,20 @@ import dev.praetor.server.Pools;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns failed members into members that left, by the name of their node (wire-gossip.md row 9.5). Upper and lower case make no difference.
+ * Marks failed members as left, by case-insensitive node name (wire-gossip.md row 9.5).
  *
- * @param datacenter of this agent; the wide pool appends it to the names of nodes
+ * @param datacenter the local datacenter, which is appended to node names in the WAN pool
  */
 public record ForcedLeave(Pools pools, String datacenter) {
 
-    /** In both pools, in the wide one with the datacenter appended; answers whether one of them has such a member. */
+    /** Applies to both pools, appending the datacenter for the WAN pool. Returns whether either pool has the member. */
     public Reply<Boolean> everywhere(String name, boolean prune) {
         String suffix = "." + datacenter;
         String wide = name.endsWith(suffix) ? name : name + suffix;
         return in(pools.lan(), name, prune).then(local -> wide(wide, prune).map(found -> local || found));
     }
 
-    /** In the wide pool only, where the name has its datacenter. */
+    /** Applies to the WAN pool only. The name must include the datacenter. */
     public Reply<Boolean> wide(String name, boolean prune) {
         Pool wan = pools.wan();
         return wan == null ? Reply.of(false) : in(wan, name, prune);

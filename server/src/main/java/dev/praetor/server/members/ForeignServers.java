@@ -6,15 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The servers of this datacenter that are real Consul servers. They keep another log than ours, so beside them our server begins no cluster, adds no members
- * and does not show itself as a server (docs/decisions.md, "A Praetor agent says so in gossip"). A foreign server that failed still counts, because it may come
- * back; one that left does not. Pure.
+ * Finds the real Consul servers in this datacenter. Their Raft log is incompatible, so while one is present a Praetor
+ * server does not bootstrap, add peers or advertise itself as a server (docs/decisions.md, "A Praetor agent says so in
+ * gossip"). A failed foreign server still counts because it may return; a server that left does not. Pure.
  */
 public final class ForeignServers {
 
     private ForeignServers() {}
 
-    /** The foreign servers among members of the local pool, of the wide one, or of both. */
+    /** Returns the foreign servers among members of the LAN pool, the WAN pool or both. */
     public static List<ServerMember> among(List<Member> members, String datacenter) {
         List<ServerMember> foreign = new ArrayList<>();
         for (Member member : members) {

@@ -11,17 +11,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may be in the pool of a datacenter: agents of this datacenter, each with an ID of its own, and without what only Consul Enterprise knows (wire-gossip.md
- * section 10). Others, such as programs on serf alone, may be there too.
+ * Admission rule for the LAN pool. Agents must belong to this datacenter, have unique IDs and use no Consul Enterprise
+ * features (wire-gossip.md section 10). Members that are not agents, such as plain Serf programs, are also admitted.
  *
- * @param nodeName of this agent
- * @param nodeId of this agent
+ * @param nodeName this agent's node name
+ * @param nodeId this agent's node ID
  */
 public record LanRule(String datacenter, String nodeName, String nodeId) implements AdmissionRule {
 
     private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)");
 
-    /** Agents from this version on make IDs of their own. */
+    /** The first version whose agents generate unique IDs. */
     private static final int[] UNIQUE_IDS = {0, 8, 5};
 
     @Override

@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers of a datacenter by node ID, as its pool shows them. The pool's thread makes the list anew when a server changes; any thread may read it.
+ * The servers in the LAN pool, by node ID. The pool's thread rebuilds the map when a server changes; any thread may
+ * read it.
  */
 public final class LanServers implements ServerLinks.Directory, PoolListener {
 
@@ -23,13 +24,15 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
     private final Supplier<List<Member>> members;
     private volatile Map<String, ServerMember> byId = Map.of();
 
-    /** @param members of the pool, at this moment */
+    /**
+     * @param members supplies the pool's current members
+     */
     public LanServers(String datacenter, Supplier<List<Member>> members) {
         this.datacenter = datacenter;
         this.members = members;
     }
 
-    /** In a large pool most members are clients, which change nothing. */
+    /** Skips client events, which are the majority in a large pool. */
     @Override
     public void member(MemberEvent event) {
         if (event.member().tag("role").equals(ServerMember.ROLE)
@@ -42,7 +45,7 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
         return byId.values().stream().anyMatch(server -> server.member().name().equals(member));
     }
 
-    /** Looks at the pool as it is now: after it was opened, before the first event is heard. */
+    /** Rebuilds the map from the pool. Call this after opening the pool, before the first event arrives. */
     public void look() {
         Map<String, ServerMember> found = new HashMap<>();
         for (Member member : members.get()) {
@@ -56,7 +59,7 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
         byId = Map.copyOf(found);
     }
 
-    /** A node that came back under another name is known twice: who is alive is the one. */
+    /** A node that returns under another name appears twice. Prefers the live entry. */
     private static ServerMember newer(ServerMember known, ServerMember other) {
         return known.status() == MemberStatus.ALIVE ? known : other;
     }
@@ -70,7 +73,7 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
         return server == null ? null : server.rpcAddress();
     }
 
-    /** The servers that are alive. */
+    /** Returns the live servers. */
     public List<ServerMember> alive() {
         List<ServerMember> alive = new ArrayList<>(byId.values());
         alive.removeIf(server -> server.status() != MemberStatus.ALIVE);

@@ -5,10 +5,10 @@ import dev.praetor.server.leader.ServerRule;
 import java.util.List;
 
 /**
- * Allows only Praetor's servers to become members of the log, and none at all while a real Consul server is in the datacenter (docs/decisions.md, "A Praetor
- * server says so in gossip").
+ * Accepts only Praetor servers as Raft peers, and none while a real Consul server is in the datacenter
+ * (docs/decisions.md, "A Praetor agent says so in gossip").
  *
- * @param datacenter of this server
+ * @param datacenter the local datacenter
  */
 public record OwnServersOnly(Pools pools, String datacenter) implements ServerRule {
 

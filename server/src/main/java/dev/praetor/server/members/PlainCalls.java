@@ -6,23 +6,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Recognises that a call failed because this agent speaks without TLS to a server that asks for it. Such a server only closes the connection, so the call fails
- * with {@code EOF}. Any thread.
+ * Detects RPCs that fail because this agent connects without TLS to a server that requires it. Such a server simply
+ * closes the connection, so the RPC fails with {@code EOF}. Thread-safe.
  *
- * @param plain whether connections to a server are without TLS
- * @param told the servers that the log has named already
+ * @param plain whether connections to a server are plaintext
+ * @param told the servers that have already been logged
  */
 record PlainCalls(Predicate<ServerAddress> plain, Set<ServerAddress> told) {
 
     private static final String REMEDY =
-            "the server asks for TLS and this agent has none: give it a certificate and the servers' authority in"
+            "the server requires TLS but this agent has none configured: set a certificate and the servers' CA in"
                     + " tls.internal_rpc or tls.defaults (ca_file, cert_file, key_file, verify_outgoing)";
 
     PlainCalls(Predicate<ServerAddress> plain) {
         this(plain, ConcurrentHashMap.newKeySet());
     }
 
-    /** What an operator should do about a call that failed; empty when TLS is not the cause, or was named for this server before. */
+    /**
+     * Returns advice for the operator about a failed RPC. Empty if TLS is not the cause or was already reported for
+     * this server.
+     */
     String remedy(ServerAddress server, String reason) {
         boolean hungUp = reason.endsWith("EOF") || reason.endsWith("connection reset by peer");
         return hungUp && server.tls() && plain.test(server) && told.add(server) ? REMEDY : "";

@@ -5,26 +5,29 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How a Praetor agent, server or client, is told from a real Consul's in gossip: by a tag that Consul passes over (docs/decisions.md, "A Praetor agent says so in gossip"). Answers
- * to clients do not show it.
+ * The gossip tag that distinguishes Praetor agents, both servers and clients, from real Consul agents
+ * (docs/decisions.md, "A Praetor agent says so in gossip"). Consul ignores the tag, and API responses omit it.
  */
 public final class PraetorMark {
 
     private static final String TAG = "praetor";
 
-    /** Which rules its bearer follows: a server those of the log, every agent those of removals. Another value would be another kind of agent. */
+    /**
+     * Identifies the protocol that the agent follows: Raft for servers, and service removal for all agents. Another
+     * value would denote a different kind of agent.
+     */
     private static final String VALUE = "1";
 
     private PraetorMark() {}
 
-    /** Tags with the mark. */
+    /** Returns the tags with the marker added. */
     public static Map<String, String> on(Map<String, String> tags) {
         Map<String, String> marked = new TreeMap<>(tags);
         marked.put(TAG, VALUE);
         return marked;
     }
 
-    /** Tags as clients see them. */
+    /** Returns the tags as shown to clients. */
     public static Map<String, String> without(Map<String, String> tags) {
         if (!tags.containsKey(TAG)) {
             return tags;

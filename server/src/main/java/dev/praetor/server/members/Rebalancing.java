@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Has another server asked every two to three minutes, so that servers which come get their share; one that answers a ping (wire-rpc.md 4.1). Runs on the timers'
- * thread and on those of replies.
+ * Switches to another server every two to three minutes, so that new servers get their share of RPCs. The new server
+ * must answer a ping (wire-rpc.md 4.1). Runs on the timer thread and on reply threads.
  */
 public final class Rebalancing implements AutoCloseable {
 
@@ -24,19 +24,22 @@ public final class Rebalancing implements AutoCloseable {
     private static final Duration JITTER = Duration.ofMinutes(1);
     private static final Duration PING = Duration.ofSeconds(10);
 
-    /** Until servers are asked again of which none answered: a network that was cut for seconds is not to part datacenters for minutes. */
-    private static final Duration UNTIL_AGAIN = Duration.ofSeconds(10);
+    /**
+     * The retry delay when no server responds, so that a network outage of seconds does not separate datacenters for
+     * minutes.
+     */
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
-    /** Servers of which one gets all requests as long as it answers. Any thread. */
+    /** A group of servers, one of which receives all requests as long as it responds. Thread-safe. */
     public interface Servers {
 
-        /** Those that may be asked, in a random order. */
+        /** Returns the candidate servers in random order. */
         List<ServerAddress> shuffled();
 
-        /** A server answered: it gets the requests from now on. */
+        /** Sends future requests to a server that responded. */
         void prefer(ServerAddress server);
 
-        /** None of them answered. */
+        /** Called when no server responded. */
         void fellSilent();
     }
 
@@ -48,9 +51,9 @@ public final class Rebalancing implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Nothing happens before {@link #begin}.
+     * Does nothing until {@link #begin} is called.
      *
-     * @param groups asked for in each round; one server of each gets a turn
+     * @param groups supplies the groups for each round; one server is selected from each
      */
     public Rebalancing(
             Supplier<List<? extends Servers>> groups, PeerClient client, Timers timers, RandomGenerator random) {
@@ -60,7 +63,7 @@ public final class Rebalancing implements AutoCloseable {
         this.random = random;
     }
 
-    /** The first round comes after a period. */
+    /** Schedules the first round, one period from now. */
     public void begin() {
         timers.schedule(PERIOD.plusNanos(random.nextLong(JITTER.toNanos())), this::round);
     }
@@ -75,7 +78,7 @@ public final class Rebalancing implements AutoCloseable {
         }
     }
 
-    /** Asks servers until one answers; the next round takes over from this one. */
+    /** Pings servers until one responds or the next round starts. */
     private void tryAll(Servers servers, long round) {
         if (rounds.get() == round) {
             tryNext(servers, servers.shuffled().iterator(), round);
@@ -88,7 +91,7 @@ public final class Rebalancing implements AutoCloseable {
         }
         if (!candidates.hasNext()) {
             servers.fellSilent();
-            timers.schedule(UNTIL_AGAIN, () -> tryAll(servers, round));
+            timers.schedule(RETRY_DELAY, () -> tryAll(servers, round));
             return;
         }
         ServerAddress candidate = candidates.next();

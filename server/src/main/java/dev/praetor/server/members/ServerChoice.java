@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chooses the server that a client agent calls (wire-rpc.md 4.1). It stays with one server until a call fails there, then takes the next. The order is random, so
- * that clients spread over the servers; {@link #prefer} changes it now and then. Any thread; this object's lock guards its state.
+ * Selects the server that a client agent sends RPCs to (wire-rpc.md 4.1). It uses one server until an RPC fails, then
+ * moves to the next. The order is random to spread clients across servers, and {@link #prefer} changes it periodically.
+ * Thread-safe; this object's lock guards the state.
  */
 public final class ServerChoice implements ServerClient.Destination, Rebalancing.Servers {
 
@@ -27,14 +28,12 @@ public final class ServerChoice implements ServerClient.Destination, Rebalancing
     private final Random random;
     private final Runnable failures;
 
-    /** Node IDs, the first that of the server to ask. Brought up to date whenever it is looked at. */
+    /** Node IDs, with the current server first. Updated on every access. */
     private final List<String> order = new ArrayList<>();
 
     /**
-     * Knows no order yet.
-     *
-     * @param plain whether connections to a server are without TLS
-     * @param failures told of each call that failed
+     * @param plain whether connections to a server are plaintext
+     * @param failures called for each failed RPC
      */
     public ServerChoice(LanServers servers, Predicate<ServerAddress> plain, Random random, Runnable failures) {
         this.servers = servers;
@@ -56,7 +55,7 @@ public final class ServerChoice implements ServerClient.Destination, Rebalancing
         throw new RpcException("No known Consul servers");
     }
 
-    /** The servers that are alive, each of which has a place in the order afterwards. */
+    /** Returns the live servers and updates the order to match them. */
     private Map<String, ServerAddress> ordered() {
         Map<String, ServerAddress> alive = alive();
         order.retainAll(alive.keySet());
@@ -85,7 +84,7 @@ public final class ServerChoice implements ServerClient.Destination, Rebalancing
         });
     }
 
-    /** Changes nothing: calls find out which server answers again. */
+    /** Does nothing: regular RPCs detect when a server recovers. */
     @Override
     public void fellSilent() {}
 
@@ -101,11 +100,11 @@ public final class ServerChoice implements ServerClient.Destination, Rebalancing
         if (!remedy.isEmpty()) {
             LOG.atError().addKeyValue("server", server.hostAndPort()).log(remedy);
         }
-        passOver(server);
+        moveToEnd(server);
     }
 
-    /** Asks the others first from now on. */
-    private synchronized void passOver(ServerAddress server) {
+    /** Moves the server to the end of the order if it is the current one. */
+    private synchronized void moveToEnd(ServerAddress server) {
         Map<String, ServerAddress> alive = ordered();
         if (!order.isEmpty() && server.equals(alive.get(order.getFirst()))) {
             order.addLast(order.removeFirst());

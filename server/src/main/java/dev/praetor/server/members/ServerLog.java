@@ -7,9 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the log which servers come and go, in Consul's words.
+ * Logs servers joining and leaving, using Consul's messages.
  *
- * @param wide whether it listens to the wide pool rather than to that of the datacenter
+ * @param wide whether this listens to the WAN pool rather than the LAN pool
  */
 public record ServerLog(boolean wide) implements PoolListener {
 

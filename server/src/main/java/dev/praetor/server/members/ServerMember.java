@@ -11,19 +11,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server as it shows in gossip, of the local or of the wide pool (wire-gossip.md section 10).
+ * A server as it appears in the LAN or WAN pool (wire-gossip.md section 10).
  *
- * @param name the name of its node, without the datacenter that the wide pool appends
- * @param id its node ID, empty when it says none
- * @param address of its server port
- * @param bootstrap whether it may begin a cluster alone
- * @param expect with how many servers it begins a cluster, 0 for not at all
+ * @param name its node name, without the datacenter suffix used in the WAN pool
+ * @param id its node ID, or empty if not advertised
+ * @param address the address of its server port
+ * @param bootstrap whether it may bootstrap a cluster alone
+ * @param expect its {@code bootstrap_expect} value, or 0 if unset
  * @param nonVoter whether it never votes
- * @param build the first version number in its build
- * @param raftVersion the version of Raft that it speaks, 0 when it says none
- * @param wanJoinPort the port of its wide pool, 0 when it says none
- * @param tls whether its server port speaks TLS
- * @param member as it is in its pool
+ * @param build the first version number in its build tag
+ * @param raftVersion its Raft protocol version, or 0 if not advertised
+ * @param wanJoinPort its WAN gossip port, or 0 if not advertised
+ * @param tls whether its server port supports TLS
+ * @param member the underlying pool member
  */
 public record ServerMember(
         String name,
@@ -39,13 +39,13 @@ public record ServerMember(
         boolean tls,
         Member member) {
 
-    /** The value of the tag {@code role} of servers. */
+    /** The value of the {@code role} tag for servers. */
     public static final String ROLE = "consul";
 
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
     private static final int MAX_PORT = 65_535;
 
-    /** A member as a server; null when it is none, or when what it says of itself cannot be read. */
+    /** Parses a member as a server. Returns null if it is not a server or its tags are invalid. */
     public static @Nullable ServerMember of(Member member) {
         if (!member.tag("role").equals(ROLE)) {
             return null;
@@ -102,7 +102,7 @@ public record ServerMember(
         });
     }
 
-    /** One that names ports of gRPC names at least one that is a port. */
+    /** If a server advertises gRPC ports, at least one must be valid. */
     private static boolean hasGrpc(Member member) {
         String plain = member.tags().get("grpc_port");
         String secure = member.tags().get("grpc_tls_port");
@@ -114,24 +114,27 @@ public record ServerMember(
             return false;
         }
         try {
-            // As Consul reads it: anything above 0.
+            // Consul accepts any positive number.
             return Integer.parseInt(text) > 0;
         } catch (NumberFormatException notANumber) {
             return false;
         }
     }
 
-    /** The address of its server port as it stands in Raft's configuration: {@code ip:port}, IPv6 in brackets. */
+    /**
+     * Returns the server's address as it appears in the Raft configuration: {@code ip:port}, with an IPv6 address in
+     * brackets.
+     */
     public String raftAddress() {
         return GoAddress.text(address);
     }
 
-    /** Where its calls go. */
+    /** Returns the address for RPCs. */
     public ServerAddress rpcAddress() {
         return new ServerAddress(datacenter, name, address, tls);
     }
 
-    /** How log lines name it. */
+    /** Returns the description used in log lines. */
     String description() {
         return member.name() + " (Addr: tcp/" + raftAddress() + ") (DC: " + datacenter + ")";
     }

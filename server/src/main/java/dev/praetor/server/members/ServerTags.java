@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a server says of itself in gossip (wire-gossip.md section 10).
+ * The gossip tags of a server (wire-gossip.md section 10).
  *
  * @param id its node ID
  * @param port its server port
- * @param grpcPort 0 or less for none
- * @param grpcTlsPort 0 or less for none
- * @param wanPort the port of its wide pool; 0 or less for none
- * @param bootstrap whether it may begin a cluster alone
- * @param expect with how many servers it begins a cluster; 0 for not at all
- * @param acls whether it controls access
- * @param tls whether its server port speaks TLS
+ * @param grpcPort 0 or less if disabled
+ * @param grpcTlsPort 0 or less if disabled
+ * @param wanPort its WAN gossip port; 0 or less if disabled
+ * @param bootstrap whether it may bootstrap a cluster alone
+ * @param expect its {@code bootstrap_expect} value, or 0 if unset
+ * @param acls whether ACLs are enabled
+ * @param tls whether its server port supports TLS
  */
 public record ServerTags(
         String datacenter,
@@ -37,7 +37,7 @@ public record ServerTags(
 
     private static final Member.Versions VERSIONS = new Member.Versions(1, 5, 2, 2, 5, 4);
 
-    /** The tags for the local pool. */
+    /** Returns the tags for the LAN pool. */
     public Map<String, String> lan() {
         Map<String, String> tags = wan();
         if (wanPort > 0) {
@@ -46,7 +46,7 @@ public record ServerTags(
         return tags;
     }
 
-    /** The tags for the wide pool. */
+    /** Returns the tags for the WAN pool. */
     public Map<String, String> wan() {
         Map<String, String> tags = new TreeMap<>();
         tags.put("role", ServerMember.ROLE);
@@ -80,12 +80,12 @@ public record ServerTags(
         return tags;
     }
 
-    /** A member that is alive and says this, as Consul's agents show themselves. */
+    /** Returns a live member with these tags and Consul's protocol versions. */
     public static Member member(String name, InetSocketAddress address, Map<String, String> tags) {
         return new Member(name, address, tags, MemberStatus.ALIVE, VERSIONS);
     }
 
-    /** The pools of a server that is alone, without a network. */
+    /** Returns the pools of a standalone server without a network. */
     public static Pools alone(ServerSettings settings) {
         ServerTags tags = new ServerTags(
                 settings.datacenter(),

@@ -22,10 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Introduces the servers of this datacenter to the wide pool, so that one that is in it brings the others along (wire-gossip.md section 10). Looks who is
- * missing there whenever a server comes into the local pool, and each minute. Servers that are not Praetor's are left out.
+ * Joins this datacenter's servers to the WAN pool, so that once one server has joined the others follow (flood join;
+ * wire-gossip.md section 10). Checks for missing servers every minute and whenever a server joins the LAN pool. Skips
+ * non-Praetor servers.
  *
- * <p>State is guarded by this object's lock, which is not held while others' code runs.
+ * <p>State is guarded by this object's lock, which is not held while calling other code.
  */
 public final class WanIntroducer implements PoolListener, AutoCloseable {
 
@@ -40,7 +41,6 @@ public final class WanIntroducer implements PoolListener, AutoCloseable {
     private boolean closed;
     private Timers.@Nullable Timeout next;
 
-    /** Does nothing before it is started. */
     public WanIntroducer(String datacenter, Pool lan, PoolHub lanEvents, Pool wan, Timers timers) {
         this.datacenter = datacenter;
         this.lan = lan;
@@ -49,22 +49,22 @@ public final class WanIntroducer implements PoolListener, AutoCloseable {
         this.timers = timers;
     }
 
-    /** Begins to look. Once. */
+    /** Starts the checks. Call only once. */
     public void start() {
         lanEvents.add(this);
-        lookAndGoOn();
+        joinAndReschedule();
     }
 
-    private void lookAndGoOn() {
-        Tasks.run("wan_join", this::look);
+    private void joinAndReschedule() {
+        Tasks.run("wan_join", this::joinMissing);
         synchronized (this) {
             if (!closed) {
-                next = timers.schedule(INTERVAL, this::lookAndGoOn);
+                next = timers.schedule(INTERVAL, this::joinAndReschedule);
             }
         }
     }
 
-    private void look() {
+    private void joinMissing() {
         if (isClosed()) {
             return;
         }
@@ -81,12 +81,12 @@ public final class WanIntroducer implements PoolListener, AutoCloseable {
     }
 
     /**
-     * The servers that are missing in the wide pool. Pure.
+     * Finds the servers that are missing from the WAN pool. Pure.
      *
-     * @param datacenter of this agent
-     * @param lan the members of the local pool
-     * @param wan the members of the wide pool
-     * @return addresses for {@link dev.praetor.gossip.Pool#join}, {@code node.dc/ip:port} each
+     * @param datacenter the local datacenter
+     * @param lan the members of the LAN pool
+     * @param wan the members of the WAN pool
+     * @return addresses for {@link dev.praetor.gossip.Pool#join}, each as {@code node.dc/ip:port}
      */
     static List<String> missing(String datacenter, List<Member> lan, List<Member> wan) {
         Set<String> known = new HashSet<>();
@@ -117,7 +117,7 @@ public final class WanIntroducer implements PoolListener, AutoCloseable {
     public void member(MemberEvent event) {
         boolean came = event.kind() == MemberEvent.Kind.JOINED || event.kind() == MemberEvent.Kind.UPDATED;
         if (came && event.member().tag("role").equals(ServerMember.ROLE)) {
-            look();
+            joinMissing();
         }
     }
 
@@ -128,7 +128,7 @@ public final class WanIntroducer implements PoolListener, AutoCloseable {
         return closed;
     }
 
-    /** Looks no more. Idempotent. */
+    /** Stops the checks. Idempotent. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -5,7 +5,7 @@ import dev.praetor.gossip.Member;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Who may be in the wide pool: servers (wire-gossip.md section 10). */
+/** Admission rule for the WAN pool: only servers may join (wire-gossip.md section 10). */
 public record WanRule() implements AdmissionRule {
 
     @Override

@@ -1,4 +1,4 @@
-/** What servers and clients say of themselves in gossip: Consul's tags (wire-gossip.md section 10). */
+/** Gossip membership of servers and clients, based on Consul's tags (wire-gossip.md section 10). */
 @NullMarked
 package dev.praetor.server.members;
 

@@ -21,19 +21,22 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 
-/** Has a server begin a cluster with those that gossip shows, when {@code bootstrap_expect} says so. Looks at every change of the pool. Any thread. */
+/**
+ * Implements {@code bootstrap_expect}: bootstraps a cluster from the servers in gossip. Checks on every change to the
+ * pool. Thread-safe.
+ */
 public final class Bootstrap implements PoolListener {
 
-    private static final Duration QUESTION_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RPC_TIMEOUT = Duration.ofSeconds(5);
 
     private final Pools pools;
     private final ServerRule rule;
     private final BootstrapExpect expect;
 
     /**
-     * Makes it; it looks for the first time when it is told to.
+     * The first check happens on {@link #look} or a member event.
      *
-     * @param rule which servers may be members of our log
+     * @param rule decides which servers may be Raft peers
      * @param executor runs one task at a time
      */
     public Bootstrap(
@@ -52,12 +55,12 @@ public final class Bootstrap implements PoolListener {
                 settings.nodeId(),
                 this::candidates,
                 new ConsensusLog(consensus),
-                server -> client.call(server, Methods.STATUS_PEERS, DCSpecificRequestCodec.ZERO, QUESTION_TIMEOUT),
+                server -> client.call(server, Methods.STATUS_PEERS, DCSpecificRequestCodec.ZERO, RPC_TIMEOUT),
                 timers,
                 executor);
     }
 
-    /** Looks whether the servers are there. */
+    /** Checks whether the expected servers are present. */
     public void look() {
         expect.look();
     }
@@ -88,7 +91,7 @@ public final class Bootstrap implements PoolListener {
                 rule.refusal(server).isEmpty());
     }
 
-    /** The log as it is begun. */
+    /** Adapts the Raft node for bootstrapping. */
     private record ConsensusLog(Consensus consensus) implements BootstrapExpect.Log {
 
         @Override

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Begins a cluster once as many servers as expected have found each other. Before that each of the others is asked whether it belongs to one already, so that
- * a server that lost its data joins its cluster again rather than beginning a second one.
+ * Bootstraps a cluster once the expected number of servers have found each other. It first asks each server whether it
+ * already has peers, so that a server that lost its data rejoins its cluster instead of starting a second one.
  *
  * <p>State is owned by the given executor, which runs one task at a time.
  */
@@ -24,17 +24,17 @@ final class BootstrapExpect {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final int ATTEMPTS = 6;
 
-    /** The log that is to begin. */
+    /** The Raft log to bootstrap. */
     interface Log {
 
-        /** Whether it never held anything, so that it may begin. */
+        /** Returns whether the log has never held an entry and so can be bootstrapped. */
         boolean isEmpty();
 
-        /** Begins it with these servers as voters. Without effect unless it is empty. */
+        /** Bootstraps the log with these servers as voters. Does nothing unless it is empty. */
         void begin(List<ExpectedServers.Candidate> servers);
     }
 
-    /** Asks a server for the members of its log ({@code Status.Peers}). */
+    /** Queries a server for its Raft peers ({@code Status.Peers}). */
     @FunctionalInterface
     interface PeersQuery {
 
@@ -48,15 +48,15 @@ final class BootstrapExpect {
     private final PeersQuery query;
     private final Timers timers;
     private final Executor executor;
-    private boolean over;
+    private boolean finished;
     private boolean asking;
     private String lastConflict = "";
 
     /**
-     * Makes it; nothing happens before the first look.
+     * Does nothing until {@link #look} is called.
      *
      * @param self this server's node ID
-     * @param servers the living servers of the LAN pool, this one included
+     * @param servers the live servers in the LAN pool, including this one
      * @param executor runs one task at a time
      */
     BootstrapExpect(
@@ -76,17 +76,17 @@ final class BootstrapExpect {
         this.executor = executor;
     }
 
-    /** Looks whether the servers are there; called whenever one comes. Any thread. */
+    /** Checks whether the expected servers are present. Called whenever a server joins. Thread-safe. */
     void look() {
         executor.execute(this::decide);
     }
 
     private void decide() {
-        if (over || asking) {
+        if (finished || asking) {
             return;
         }
         if (!log.isEmpty()) {
-            over = true;
+            finished = true;
             return;
         }
         switch (rule.decide(servers.get())) {
@@ -99,7 +99,7 @@ final class BootstrapExpect {
             }
             case ExpectedServers.Never(String reason) -> {
                 LOG.error(reason);
-                over = true;
+                finished = true;
             }
             case ExpectedServers.Ready(List<ExpectedServers.Candidate> found) -> {
                 asking = true;
@@ -142,7 +142,7 @@ final class BootstrapExpect {
                 LOG.atInfo()
                         .addKeyValue("server", server.address().nodeName())
                         .log("Existing Raft peers reported by server, disabling bootstrap mode");
-                over = true;
+                finished = true;
             }
             case Outcome.Failure<List<String>>(Throwable cause) -> retry(found, next, attempt, server, cause);
         }
@@ -155,7 +155,7 @@ final class BootstrapExpect {
             ExpectedServers.Candidate server,
             Throwable cause) {
         if (attempt + 1 == ATTEMPTS) {
-            // Looked at again with the next server that comes, or after a while.
+            // Check again when the next server joins, or after a delay.
             asking = false;
             timers.schedule(Duration.ofSeconds(1L << ATTEMPTS), this::look);
             return;
@@ -170,7 +170,7 @@ final class BootstrapExpect {
     }
 
     private void begin(List<ExpectedServers.Candidate> found) {
-        over = true;
+        finished = true;
         LOG.atInfo()
                 .addKeyValue(
                         "peers",

@@ -4,37 +4,37 @@ import dev.praetor.rpc.ServerAddress;
 import java.util.List;
 
 /**
- * Decides whether the servers that gossip knows may begin a cluster ({@code bootstrap_expect}, config.md section 2). Pure.
+ * Decides whether the servers in gossip may bootstrap a cluster ({@code bootstrap_expect}, config.md section 2). Pure.
  *
- * @param expect how many servers this one waits for, at least 2
- * @param datacenter of this server
+ * @param expect how many servers to wait for, at least 2
+ * @param datacenter the local datacenter
  */
 record ExpectedServers(int expect, String datacenter) {
 
     /**
-     * A server of the pool.
+     * A server in the pool.
      *
      * @param id its node ID
-     * @param address of its server port
-     * @param bootstrap whether it begins a cluster alone
-     * @param expect how many servers it waits for; 0 when it waits for none
-     * @param ours whether it is a Praetor, so that it can be a member of our log
+     * @param address the address of its server port
+     * @param bootstrap whether it bootstraps a cluster alone
+     * @param expect how many servers it waits for, or 0 if unset
+     * @param ours whether it is a Praetor server and so can be a Raft peer
      */
     record Candidate(String id, ServerAddress address, boolean bootstrap, int expect, boolean ours) {}
 
-    /** What follows. */
+    /** The result of the decision. */
     sealed interface Verdict {}
 
-    /** Not all are there yet. */
+    /** Some servers are still missing. */
     record Wait() implements Verdict {}
 
-    /** This server never begins a cluster; the reason is for the log. */
+    /** This server will never bootstrap a cluster. The reason is logged. */
     record Never(String reason) implements Verdict {}
 
-    /** One of the servers is set up otherwise, which may change; the reason is for the log. */
+    /** A server has a conflicting configuration, which may still change. The reason is logged. */
     record Conflict(String reason) implements Verdict {}
 
-    /** These servers begin a cluster, unless one of them belongs to one already. */
+    /** These servers can bootstrap a cluster, unless one of them already belongs to one. */
     record Ready(List<Candidate> servers) implements Verdict {}
 
     Verdict decide(List<Candidate> servers) {
@@ -45,8 +45,8 @@ record ExpectedServers(int expect, String datacenter) {
             String name = server.address().nodeName();
             if (!server.ours()) {
                 return new Conflict(
-                        "Member " + name + " is a server of the same datacenter that is not Praetor's: its log is"
-                                + " another one, no cluster is begun beside it");
+                        "Member " + name + " is a non-Praetor server in the same datacenter. Its Raft log is"
+                                + " incompatible, so no cluster will be bootstrapped until it leaves.");
             }
             if (server.expect() != 0 && server.expect() != expect) {
                 return new Conflict("Member " + name

@@ -15,20 +15,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs what a server without a cluster waits for: first after 5 s, then at growing intervals, until it belongs to a cluster. Any thread.
+ * Logs why a server has no cluster yet: first after 5 s, then at increasing intervals until it joins one. Thread-safe.
  *
- * @param expect how many servers begin a cluster together ({@code bootstrap_expect}); below 2 when this server waits to be added
- * @param found the number of servers of this datacenter that are there, this one included
- * @param over whether the server belongs to a cluster, or has ended
- * @param log takes the sentences
+ * @param expect the {@code bootstrap_expect} value; below 2 if this server waits to be added
+ * @param found the number of live servers in this datacenter, including this one
+ * @param over whether the server has joined a cluster or shut down
+ * @param log receives the messages
  */
 public record MissingCluster(int expect, IntSupplier found, BooleanSupplier over, Timers timers, Consumer<String> log) {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final Duration FIRST = Duration.ofSeconds(5);
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final Duration MAX_INTERVAL = Duration.ofMinutes(10);
 
-    /** The one of a server; tells it in the log. */
+    /** Creates an instance that writes warnings to the server's log. */
     public static MissingCluster of(ServerSettings settings, Consensus consensus, Pool lan, Timers timers) {
         return new MissingCluster(
                 settings.bootstrapExpect(),
@@ -47,22 +47,22 @@ public record MissingCluster(int expect, IntSupplier found, BooleanSupplier over
                 .count();
     }
 
-    /** Begins to wait. */
+    /** Schedules the first check. */
     public void begin() {
-        lookAfter(FIRST);
+        scheduleCheck(FIRST);
     }
 
-    private void lookAfter(Duration pause) {
-        timers.schedule(pause, () -> look(pause));
+    private void scheduleCheck(Duration pause) {
+        timers.schedule(pause, () -> check(pause));
     }
 
-    private void look(Duration pause) {
+    private void check(Duration pause) {
         if (over.getAsBoolean()) {
             return;
         }
         Tasks.run("missing_cluster", this::report);
         Duration next = pause.multipliedBy(2);
-        lookAfter(next.compareTo(LONGEST) < 0 ? next : LONGEST);
+        scheduleCheck(next.compareTo(MAX_INTERVAL) < 0 ? next : MAX_INTERVAL);
     }
 
     private void report() {

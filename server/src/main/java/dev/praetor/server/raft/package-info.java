@@ -1,4 +1,4 @@
-/** The server's side of its place in the replicated log: how a cluster begins, where its members are. */
+/** Bootstraps a Raft cluster from the servers in gossip. */
 @NullMarked
 package dev.praetor.server.raft;
 

@@ -7,19 +7,24 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** What the leader of a datacenter that is not the primary one copies of access control: policies and roles always, tokens when the settings say so. */
+/**
+ * ACL replication, run by the leader of a secondary datacenter. Policies and roles are always replicated; tokens only
+ * if configured.
+ */
 public final class AclReplication {
 
     private AclReplication() {}
 
-    /** Its duties, all on the executor of the tools. */
+    /** Returns the replication duties, all running on the executor in {@code tools}. */
     static List<LeaderDuty> duties(ReplicationTools tools, AclStatus status) {
         return factories(tools, status).values().stream()
                 .map(factory -> factory.apply(tools.executor()))
                 .toList();
     }
 
-    /** Its duties by name, each created from the executor that it runs on; none in the primary datacenter. */
+    /**
+     * Returns factories for the duties by name, each taking the executor to run on. Empty in the primary datacenter.
+     */
     public static Map<String, Function<Executor, LeaderDuty>> factories(ReplicationTools tools, AclStatus status) {
         PrimarySettings settings = tools.settings();
         Map<String, Function<Executor, LeaderDuty>> duties = new LinkedHashMap<>();
@@ -29,19 +34,19 @@ public final class AclReplication {
         duties.put("acl_replication_status", _ -> status);
         duties.put(
                 "acl_policy_replication",
-                executor -> copying(new CopiedPolicies(settings.name()), tools.on(executor), status.ofPolicies()));
+                executor -> replicator(new CopiedPolicies(settings.name()), tools.on(executor), status.ofPolicies()));
         duties.put(
                 "acl_role_replication",
-                executor -> copying(new CopiedRoles(settings.name()), tools.on(executor), status.ofRoles()));
+                executor -> replicator(new CopiedRoles(settings.name()), tools.on(executor), status.ofRoles()));
         if (settings.copiesTokens()) {
             duties.put(
                     "acl_token_replication",
-                    executor -> copying(new CopiedTokens(settings.name()), tools.on(executor), status.ofTokens()));
+                    executor -> replicator(new CopiedTokens(settings.name()), tools.on(executor), status.ofTokens()));
         }
         return duties;
     }
 
-    private static <S, R> LeaderDuty copying(Copied<S, R> copied, ReplicationTools tools, RoundObserver observer) {
+    private static <S, R> LeaderDuty replicator(Copied<S, R> copied, ReplicationTools tools, RoundObserver observer) {
         return new Replicator<>(copied, tools, true, Pace::ofAccessControl, observer);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What the copying of policies, roles and tokens has in common. */
+/** Helpers shared by policy, role and token replication. */
 final class AclRows {
 
     private AclRows() {}
@@ -19,7 +19,7 @@ final class AclRows {
         return list == null ? List.of() : list;
     }
 
-    /** IDs are compared without regard to case. */
+    /** IDs are case-insensitive. */
     static String key(String id) {
         return id.toLowerCase(Locale.ROOT);
     }
@@ -28,7 +28,7 @@ final class AclRows {
         return state.table(table).rows().prefix(new byte[0]).toList();
     }
 
-    /** The keys of rows whose names other rows are to have. */
+    /** Returns the keys of existing rows whose names conflict with the rows to be written. */
     static <R> List<String> namesakes(
             StateSnapshot state,
             Table<R> table,

@@ -10,7 +10,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
-/** How the copying of policies, roles and tokens goes on this server (http-api.md row 4). Written on the leader's executor, read by any thread. */
+/**
+ * The status of ACL replication on this server (http-api.md row 4). Written on the leader's executor and read by any
+ * thread.
+ */
 public final class AclStatus implements LeaderDuty {
 
     private final PrimarySettings settings;
@@ -22,7 +25,7 @@ public final class AclStatus implements LeaderDuty {
         this.clock = clock;
     }
 
-    /** The present one; all zero where nothing was ever copied. */
+    /** Returns the current status, which is all zeros if replication has never run. */
     public ACLReplicationStatus now() {
         return status;
     }

@@ -5,24 +5,24 @@ import dev.praetor.model.wire.MsgpackWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts lists into pieces that fit into one command of the log each (semantics.md 11.12). */
+/** Splits lists into batches that each fit into one Raft command (semantics.md 11.12). */
 public final class Batches {
 
-    private static final int MOST_KEYS = 4096;
-    private static final int MOST_BYTES = 256 * 1024;
+    private static final int MAX_KEYS = 4096;
+    private static final int MAX_BYTES = 256 * 1024;
 
     private Batches() {}
 
-    /** Keys, 4,096 in each piece at most. */
+    /** Splits keys into batches of at most 4,096. */
     public static List<List<String>> ofKeys(List<String> keys) {
         List<List<String>> pieces = new ArrayList<>();
-        for (int from = 0; from < keys.size(); from += MOST_KEYS) {
-            pieces.add(List.copyOf(keys.subList(from, Math.min(keys.size(), from + MOST_KEYS))));
+        for (int from = 0; from < keys.size(); from += MAX_KEYS) {
+            pieces.add(List.copyOf(keys.subList(from, Math.min(keys.size(), from + MAX_KEYS))));
         }
         return pieces;
     }
 
-    /** Objects, each piece 256 KiB long at most unless it is a single one. */
+    /** Splits objects into batches of at most 256 KiB. A larger object gets its own batch. */
     public static <R> List<List<R>> ofObjects(List<R> objects, Codec<R> codec) {
         List<List<R>> pieces = new ArrayList<>();
         List<R> piece = new ArrayList<>();
@@ -31,7 +31,7 @@ public final class Batches {
             MsgpackWriter out = new MsgpackWriter();
             out.value(object, codec);
             int length = out.toByteArray().length;
-            if (!piece.isEmpty() && bytes + length > MOST_BYTES) {
+            if (!piece.isEmpty() && bytes + length > MAX_BYTES) {
                 pieces.add(List.copyOf(piece));
                 piece.clear();
                 bytes = 0;

@@ -11,23 +11,31 @@ import dev.praetor.state.command.Command;
 import java.time.Duration;
 import java.util.List;
 
-/** Has commands applied in portions, a hundred a second at most, so that clients' writes find their way between them. Any thread. */
+/**
+ * Applies commands in batches, at most 100 batches per second, so that client writes can interleave with them.
+ * Thread-safe.
+ */
 final class CommandQueue {
 
-    private static final Duration BETWEEN = Duration.ofMillis(10);
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(10);
 
     private final Consensus consensus;
     private final Timers timers;
-    private final int portion;
+    private final int batchSize;
 
-    /** @param portion how many commands are under way at once */
-    CommandQueue(Consensus consensus, Timers timers, int portion) {
+    /**
+     * @param batchSize how many commands may be in flight at once
+     */
+    CommandQueue(Consensus consensus, Timers timers, int batchSize) {
         this.consensus = consensus;
         this.timers = timers;
-        this.portion = portion;
+        this.batchSize = batchSize;
     }
 
-    /** Applies them in their order within a term; fails with {@link RpcException} at the first that is refused, and leaves out the portions that follow it. */
+    /**
+     * Applies the commands in order within a term. Fails with {@link RpcException} at the first rejected command and
+     * skips the remaining batches.
+     */
     Reply<Void> apply(long term, List<Command> commands) {
         if (commands.isEmpty()) {
             return Reply.done();
@@ -38,7 +46,7 @@ final class CommandQueue {
     }
 
     private void apply(long term, List<Command> commands, PendingReply<Void> done) {
-        int count = Math.min(portion, commands.size());
+        int count = Math.min(batchSize, commands.size());
         Reply<Void> applied = Reply.done();
         for (Command command : commands.subList(0, count)) {
             Reply<Void> next = applied(command, term);
@@ -48,7 +56,7 @@ final class CommandQueue {
             if (outcome instanceof Outcome.Failure<Void> || count == commands.size()) {
                 done.complete(outcome);
             } else {
-                timers.schedule(BETWEEN, () -> apply(term, commands.subList(count, commands.size()), done));
+                timers.schedule(BATCH_INTERVAL, () -> apply(term, commands.subList(count, commands.size()), done));
             }
         });
     }

@@ -7,46 +7,52 @@ import dev.praetor.state.command.Command;
 import java.util.List;
 
 /**
- * One kind of object that is written in the primary datacenter and copied to the others. Implementations keep nothing between two calls. Any thread.
+ * A kind of object that is written in the primary datacenter and replicated to the others. Implementations are
+ * stateless and thread-safe.
  *
- * @param <S> an object as the primary lists it, perhaps shortened
- * @param <R> a whole object
+ * @param <S> the object as the primary lists it, possibly a stub
+ * @param <R> the full object
  */
 public interface Copied<S, R> {
 
-    /** What messages call it: {@code ACL policy}. */
+    /** Returns the name used in messages, such as {@code ACL policy}. */
     String name();
 
-    /** The kind in the names of metrics, such as {@code acl-policies}. */
+    /** Returns the name used in metrics, such as {@code acl-policies}. */
     String metric();
 
-    /** Asks the primary for all objects. Fails with {@link dev.praetor.server.route.RpcException}, also when the answer hides something. */
+    /**
+     * Lists all objects in the primary. Fails with {@link dev.praetor.server.route.RpcException}, including when the
+     * response is filtered or redacted.
+     */
     Reply<Listing<S>> list(Primary primary, QueryOptions options);
 
-    /** What a comparison looks at in an object that was listed. */
+    /** Returns the fields of a listed object that are compared. */
     Entry entry(S listed);
 
-    /** The same of all objects that this datacenter has a copy of. */
+    /** Returns the compared fields of all local replicas. */
     List<Entry> here(StateSnapshot state);
 
-    /** The whole objects of some that were listed, without those that are gone by now. Fails as {@link #list} does. */
+    /**
+     * Fetches the full objects for listed ones, omitting any that have since been deleted. Fails like {@link #list}.
+     */
     Reply<List<R>> whole(Primary primary, List<S> listed, QueryOptions options);
 
     /**
-     * The keys of objects here that have to go before others can be written, because they have a name that one of those is to have. They are written again in the
-     * same round, as the primary has no two objects with one name.
+     * Returns the keys of local objects that must be deleted first because their names conflict with objects to be
+     * written. They are rewritten in the same round, since names are unique in the primary.
      */
     default List<String> inTheWay(StateSnapshot state, List<R> written) {
         return List.of();
     }
 
-    /** The commands that remove objects, none of them too long for the log. */
+    /** Returns commands that delete objects, each small enough for the log. */
     List<Command> removals(List<String> keys);
 
-    /** The commands that write objects, likewise. */
+    /** Returns commands that write objects, each small enough for the log. */
     List<Command> writes(List<R> objects);
 
-    /** How many of these commands may be under way at once without holding up clients' writes. */
+    /** Returns how many commands may be in flight at once without delaying client writes. */
     default int atOnce() {
         return 1;
     }

@@ -23,10 +23,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Configuration entries, but for the services that a datacenter exports. Lists have them whole.
+ * Replicates config entries, except exported services. Lists contain the full entries.
  *
- * @param datacenter the primary one
- * @param state of this datacenter, to find entries that go
+ * @param datacenter the primary datacenter
+ * @param state the local state, used to find entries to delete
  */
 record CopiedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
         implements Copied<ConfigEntry, ConfigEntry> {
@@ -35,7 +35,7 @@ record CopiedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
             .filter(kind -> !kind.equals(EntryKind.EXPORTED_SERVICES.text()))
             .toList();
 
-    /** Entries of these kinds come first, in this order, as the others are checked against them. */
+    /** These kinds are written first, in this order, because other kinds are validated against them. */
     private static final List<EntryKind> FIRST = List.of(
             EntryKind.PROXY_DEFAULTS,
             EntryKind.SERVICE_DEFAULTS,
@@ -66,7 +66,7 @@ record CopiedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
         return primary.call(ConfigMethods.LIST_ALL, new ConfigEntryListAllRequest(KINDS, datacenter, options))
                 .map(answer -> {
                     if (answer.meta().resultsFilteredByAcls()) {
-                        throw new RpcException("the replication token may not read all configuration entries");
+                        throw new RpcException("the replication token lacks permission to read all config entries");
                     }
                     return new Listing<>(answer.entries(), answer.meta().index());
                 });
@@ -88,7 +88,7 @@ record CopiedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
         return entry.kind() + "/" + Names.lower(entry.name());
     }
 
-    private static List<ConfigEntry> copies(StateSnapshot state) {
+    private static List<ConfigEntry> replicas(StateSnapshot state) {
         return AclRows.all(state, ConfigTables.ENTRIES).stream()
                 .filter(entry -> KINDS.contains(entry.kind()))
                 .toList();
@@ -96,7 +96,7 @@ record CopiedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
 
     @Override
     public List<Entry> here(StateSnapshot now) {
-        return copies(now).stream().map(this::entry).toList();
+        return replicas(now).stream().map(this::entry).toList();
     }
 
     @Override
@@ -107,7 +107,7 @@ record CopiedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
     @Override
     public List<Command> removals(List<String> keys) {
         Set<String> gone = new HashSet<>(keys);
-        return copies(state.get()).stream()
+        return replicas(state.get()).stream()
                 .filter(entry -> gone.contains(key(entry)))
                 .sorted(ORDER.reversed())
                 .map(entry -> command(ConfigEntryRequest.DELETE, entry))
@@ -122,7 +122,7 @@ record CopiedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
                 .toList();
     }
 
-    /** Each command has a single entry, mostly a small one. */
+    /** Each command holds a single, usually small, entry. */
     @Override
     public int atOnce() {
         return 64;

@@ -17,9 +17,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What is known of all datacenters. Lists have it whole.
+ * Replicates federation states. Lists contain the full states.
  *
- * @param datacenter the primary one
+ * @param datacenter the primary datacenter
  */
 record CopiedFederationStates(String datacenter) implements Copied<FederationState, FederationState> {
 

@@ -17,9 +17,9 @@ import dev.praetor.state.command.MessageType;
 import java.util.List;
 
 /**
- * Policies, the built-in ones too.
+ * Replicates policies, including the built-in ones.
  *
- * @param datacenter the primary one
+ * @param datacenter the primary datacenter
  */
 record CopiedPolicies(String datacenter) implements Copied<ACLPolicyListStub, ACLPolicy> {
 

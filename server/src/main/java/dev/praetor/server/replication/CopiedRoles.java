@@ -16,9 +16,9 @@ import dev.praetor.state.command.MessageType;
 import java.util.List;
 
 /**
- * Roles. They may arrive before the policies that they name.
+ * Replicates roles. A role may arrive before the policies it references.
  *
- * @param datacenter the primary one
+ * @param datacenter the primary datacenter
  */
 record CopiedRoles(String datacenter) implements Copied<ACLRole, ACLRole> {
 

@@ -22,13 +22,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Global tokens; the local ones of either datacenter stay where they are.
+ * Replicates global tokens. Local tokens in either datacenter are left alone.
  *
- * @param datacenter the primary one
+ * @param datacenter the primary datacenter
  */
 record CopiedTokens(String datacenter) implements Copied<ACLTokenListStub, ACLToken> {
 
-    /** Stands for secrets in the answer to a token that may not read them. */
+    /** The placeholder for secrets that the requesting token may not read. */
     private static final String HIDDEN = "<hidden>";
 
     private static final String NO_SECRETS =
@@ -64,7 +64,7 @@ record CopiedTokens(String datacenter) implements Copied<ACLTokenListStub, ACLTo
                 listed.raftIndex().modifyIndex());
     }
 
-    /** The hash is not about the secret, which is another one when a token was removed and made again. */
+    /** The hash does not cover the secret, which changes if a token is deleted and recreated. */
     private static @Nullable Bytes content(@Nullable Bytes hash, String secret) {
         if (hash == null) {
             return null;

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What makes a copy equal to its original (semantics.md 11.12).
+ * The changes that bring a replica in line with the primary (semantics.md 11.12).
  *
- * @param removed keys of objects that only the copy has, in their order
- * @param written keys of objects that the copy lacks or has otherwise, in their order
+ * @param removed the sorted keys of objects that exist only in the replica
+ * @param written the sorted keys of objects that are missing or different in the replica
  */
 public record Difference(List<String> removed, List<String> written) {
 
     /**
-     * Compares the objects of two datacenters, which may come in any order. Keys are unique on each side.
+     * Compares the objects of two datacenters, given in any order. Keys must be unique on each side.
      *
-     * @param since up to this index of the original the copy is known to be equal; 0 when nothing is known
+     * @param since the primary's index up to which the replica is known to match; 0 if unknown
      */
     public static Difference of(List<Entry> original, List<Entry> copy, @Unsigned long since) {
         List<Entry> there = sorted(original);

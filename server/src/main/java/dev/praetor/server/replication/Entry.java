@@ -5,11 +5,11 @@ import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a comparison of two datacenters looks at in an object.
+ * The fields of an object that replication compares.
  *
- * @param key tells it from the others, on both sides
- * @param content equal for equal objects; {@code null} where nobody knows, so that it counts as another one
- * @param index of its last change, in the datacenter that it was read from
+ * @param key identifies the object in both datacenters
+ * @param content equal for equal objects; {@code null} if unknown, which counts as different
+ * @param index the modify index in the datacenter it was read from
  */
 public record Entry(
         String key, @Nullable Bytes content, @Unsigned long index) {}

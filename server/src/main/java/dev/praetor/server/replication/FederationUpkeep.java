@@ -28,34 +28,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the primary datacenter by which mesh gateways this one is reached, as soon as that changes; the primary also forgets datacenters that are gone, once an hour
- * (semantics.md 13.4). State is owned by the leader's executor.
+ * Reports this datacenter's mesh gateways to the primary datacenter whenever they change. The primary also prunes the
+ * states of departed datacenters once an hour (semantics.md 13.4). State is owned by the leader's executor.
  */
 final class FederationUpkeep implements LeaderDuty {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
-    private static final Duration BETWEEN_REMOVALS = Duration.ofHours(1);
+    private static final Duration SYNC_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration PRUNE_INTERVAL = Duration.ofHours(1);
     private static final RaftIndex NO_INDEX = new RaftIndex(0, 0);
 
     private final ReplicationTools tools;
     private final Supplier<List<String>> others;
     private final LeaderWrites writes;
 
-    /** Counts starts and stops, so that what was begun before the last one is told apart. */
-    private long turn;
+    /** Incremented on every start and stop, so that stale callbacks can be ignored. */
+    private long generation;
 
     private long term;
     private long removedNanos;
     private Pace pace;
 
-    /** The index of the newest change that was looked at. */
+    /** The index of the latest change that was processed. */
     private @Unsigned long seen;
 
-    private @Nullable List<CheckServiceNode> told;
+    private @Nullable List<CheckServiceNode> reported;
     private Timers.@Nullable Timeout next;
 
-    /** @param others the names of all other datacenters that are known */
+    /**
+     * @param others supplies the names of all other known datacenters
+     */
     FederationUpkeep(ReplicationTools tools, Supplier<List<String>> others) {
         this.tools = tools;
         this.others = others;
@@ -65,44 +67,45 @@ final class FederationUpkeep implements LeaderDuty {
 
     @Override
     public void start(long newTerm) {
-        turn++;
+        generation++;
         term = newTerm;
         removedNanos = tools.clock().nanoTime();
         pace = Pace.ofOthers(removedNanos);
         seen = 0;
-        told = null;
-        look();
+        reported = null;
+        sync();
     }
 
-    private void look() {
+    private void sync() {
         StateSnapshot state = tools.consensus().snapshot();
-        if (tools.settings().isHere() && tools.clock().nanoTime() - removedNanos >= BETWEEN_REMOVALS.toNanos()) {
+        if (tools.settings().isHere() && tools.clock().nanoTime() - removedNanos >= PRUNE_INTERVAL.toNanos()) {
             removedNanos = tools.clock().nanoTime();
             removeUnknown(state);
         }
         @Unsigned long newest = newestChange(state);
         if (newest == seen) {
-            lookLater();
+            scheduleSync();
             return;
         }
         List<CheckServiceNode> gateways = MeshGateways.in(state);
         FederationState copy = state.table(FederationTables.STATES)
                 .rows()
                 .get(FederationTables.key(tools.settings().own()));
-        // What comes back from the primary may have another form than what was told, so both are looked at.
+        // The primary may return the gateways in a different representation, so compare with both the sent and the
+        // replicated version.
         boolean known = copy != null
-                && (told != null && MeshGateways.areSame(gateways, told)
+                && (reported != null && MeshGateways.areSame(gateways, reported)
                         || MeshGateways.areSame(
                                 gateways, copy.meshGateways() == null ? List.of() : copy.meshGateways()));
         if (known) {
             seen = newest;
-            lookLater();
+            scheduleSync();
             return;
         }
-        tell(gateways, newest);
+        report(gateways, newest);
     }
 
-    /** The index of the newest write that could concern gateways. */
+    /** Returns the index of the latest write that could affect gateways. */
     private static @Unsigned long newestChange(StateSnapshot state) {
         @Unsigned long newest = 0;
         for (Table<?> table : List.of(Tables.SERVICES, Tables.NODES, Tables.CHECKS, Tables.FEDERATION_STATES)) {
@@ -111,14 +114,14 @@ final class FederationUpkeep implements LeaderDuty {
         return newest;
     }
 
-    private void tell(List<CheckServiceNode> gateways, @Unsigned long newest) {
+    private void report(List<CheckServiceNode> gateways, @Unsigned long newest) {
         FederationState own = new FederationState(
                 tools.settings().own(),
                 gateways.isEmpty() ? null : gateways,
                 Instant.ofEpochMilli(tools.clock().wallMillis()),
                 0,
                 NO_INDEX);
-        long mine = turn;
+        long mine = generation;
         if (tools.settings().isHere()) {
             write(FederationStateRequest.UPSERT, own, applied -> done(mine, applied, gateways, newest));
             return;
@@ -153,15 +156,15 @@ final class FederationUpkeep implements LeaderDuty {
 
     private void done(long mine, boolean successful, List<CheckServiceNode> gateways, @Unsigned long newest) {
         tools.executor().execute(() -> {
-            if (turn != mine) {
+            if (generation != mine) {
                 return;
             }
             pace = successful ? pace.succeeded() : pace.failed();
             if (successful) {
-                told = gateways;
+                reported = gateways;
                 seen = newest;
             }
-            lookLater();
+            scheduleSync();
         });
     }
 
@@ -175,22 +178,22 @@ final class FederationUpkeep implements LeaderDuty {
         }
     }
 
-    private void lookLater() {
-        long mine = turn;
+    private void scheduleSync() {
+        long mine = generation;
         Duration pause = pace.untilNext(tools.clock().nanoTime());
         next = tools.timers()
                 .schedule(
-                        pause.compareTo(BETWEEN_LOOKS) > 0 ? pause : BETWEEN_LOOKS,
+                        pause.compareTo(SYNC_INTERVAL) > 0 ? pause : SYNC_INTERVAL,
                         () -> tools.executor().execute(() -> {
-                            if (turn == mine) {
-                                look();
+                            if (generation == mine) {
+                                sync();
                             }
                         }));
     }
 
     @Override
     public void stop() {
-        turn++;
+        generation++;
         if (next != null) {
             next.cancel();
         }

@@ -4,8 +4,8 @@ import dev.praetor.model.wire.Unsigned;
 import java.util.List;
 
 /**
- * All objects of a kind, as the primary datacenter lists them.
+ * All objects of one kind, as listed by the primary datacenter.
  *
- * @param index of the list, for the question whether anything changed since
+ * @param index the index of the list, for the next blocking query
  */
 public record Listing<S>(List<S> objects, @Unsigned long index) {}

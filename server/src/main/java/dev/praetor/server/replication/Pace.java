@@ -3,32 +3,33 @@ package dev.praetor.server.replication;
 import java.time.Duration;
 
 /**
- * When rounds begin: five at once, then one a second; after failures later and later, until one succeeds (semantics.md 11.12; the longest pause is shorter than
- * there, so that copies are right again soon after the primary is back). Immutable and pure: times are readings of a monotonic clock that the caller gives.
+ * Rate limit and backoff for replication rounds: a burst of five, then one per second, with exponential backoff after
+ * failures (semantics.md 11.12). The maximum backoff is shorter than specified there, so that replicas catch up soon
+ * after the primary returns. Immutable and pure: the caller passes monotonic clock readings.
  *
- * @param freeNanos when a round may begin that follows all others at one a second
- * @param failures how many rounds failed since the last that did not
- * @param first how long to wait after the first failure; twice as long after each that follows, 16 s at most
+ * @param freeNanos when the next round could start at a steady rate of one per second
+ * @param failures the number of consecutive failed rounds
+ * @param first the delay after the first failure; doubles with each further failure, up to 16 s
  */
 public record Pace(long freeNanos, int failures, Duration first) {
 
-    private static final long BETWEEN = Duration.ofSeconds(1).toNanos();
-    private static final int AT_ONCE = 5;
-    private static final Duration LONGEST = Duration.ofSeconds(16);
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final int BURST = 5;
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(16);
 
-    /** That of policies, roles and tokens. */
+    /** Returns the initial pace for policies, roles and tokens. */
     public static Pace ofAccessControl(long nowNanos) {
         return new Pace(nowNanos, 0, Duration.ofSeconds(2));
     }
 
-    /** That of all else. */
+    /** Returns the initial pace for all other kinds. */
     public static Pace ofOthers(long nowNanos) {
         return new Pace(nowNanos, 0, Duration.ofSeconds(1));
     }
 
-    /** How long the next round has to wait; zero for not at all. */
+    /** Returns the delay before the next round, which may be zero. */
     public Duration untilNext(long nowNanos) {
-        long early = freeNanos - (AT_ONCE - 1) * BETWEEN - nowNanos;
+        long early = freeNanos - (BURST - 1) * INTERVAL_NANOS - nowNanos;
         Duration turn = Duration.ofNanos(Math.max(0, early));
         Duration pause = afterFailures();
         return pause.compareTo(turn) > 0 ? pause : turn;
@@ -38,23 +39,23 @@ public record Pace(long freeNanos, int failures, Duration first) {
         if (failures == 0) {
             return Duration.ZERO;
         }
-        // Beyond 20 doublings the longest one is reached anyway.
+        // Twenty doublings always exceed the maximum.
         Duration pause = first.multipliedBy(1L << Math.min(failures - 1, 20));
-        return pause.compareTo(LONGEST) > 0 ? LONGEST : pause;
+        return pause.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : pause;
     }
 
-    /** After a round began. */
+    /** Returns the pace after a round starts. */
     public Pace begun(long nowNanos) {
         long from = freeNanos - nowNanos > 0 ? freeNanos : nowNanos;
-        return new Pace(from + BETWEEN, failures, first);
+        return new Pace(from + INTERVAL_NANOS, failures, first);
     }
 
-    /** After a round succeeded. */
+    /** Returns the pace after a round succeeds. */
     public Pace succeeded() {
         return new Pace(freeNanos, 0, first);
     }
 
-    /** After a round failed. */
+    /** Returns the pace after a round fails. */
     public Pace failed() {
         return new Pace(freeNanos, failures + 1, first);
     }

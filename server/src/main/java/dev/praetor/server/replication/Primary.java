@@ -3,19 +3,19 @@ package dev.praetor.server.replication;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.server.route.Method;
 
-/** Asks servers of the primary datacenter. Any thread. */
+/** Sends RPCs to the servers of the primary datacenter. Thread-safe. */
 @FunctionalInterface
 public interface Primary {
 
     /**
-     * Makes a call once.
+     * Sends an RPC without retrying.
      *
-     * @param request names the primary datacenter
-     * @return fails with {@link dev.praetor.server.route.RpcException} when the call is refused, or nobody is there
+     * @param request must name the primary datacenter
+     * @return fails with {@link dev.praetor.server.route.RpcException} if the RPC is rejected or no server is reachable
      */
     <Q, R> Reply<R> call(Method<Q, R> method, Q request);
 
-    /** Whether any of its servers was met yet. */
+    /** Returns whether any server of the primary datacenter has been discovered. */
     default boolean isKnown() {
         return true;
     }

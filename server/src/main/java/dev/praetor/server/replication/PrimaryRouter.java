@@ -9,10 +9,10 @@ import dev.praetor.server.route.Router;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends what only the primary datacenter answers there, by naming it in the request. Any thread.
+ * Redirects requests that only the primary datacenter can handle by rewriting their datacenter. Thread-safe.
  *
- * @param next carries requests to the datacenter that they name
- * @param accessControl whether it is on
+ * @param next routes a request to the datacenter it names
+ * @param accessControl whether ACLs are enabled
  */
 public record PrimaryRouter(Router next, PrimarySettings settings, boolean accessControl) implements Router {
 

@@ -4,33 +4,34 @@ import dev.praetor.server.auth.remote.AnswerTimes;
 import java.util.function.Supplier;
 
 /**
- * What a server knows of the primary datacenter.
+ * A server's settings for the primary datacenter.
  *
- * @param own the datacenter of this server
- * @param name the primary one, which is {@code own} on its servers
- * @param copiesTokens whether tokens are copied too ({@code acl.enable_token_replication}), rather than asked for one by one
- * @param token the secret that allows copying, empty for none; asked each time, as it may be set while the server runs
- * @param times how long its answers about tokens are believed where there are no copies
+ * @param own the local datacenter
+ * @param name the primary datacenter, which may equal {@code own}
+ * @param copiesTokens whether tokens are replicated ({@code acl.enable_token_replication}) rather than resolved one at
+ *     a time
+ * @param token the replication token, or empty if unset; read on every use because it can be set at runtime
+ * @param times how long to cache the primary's ACL responses for objects that are not replicated
  */
 public record PrimarySettings(
         String own, String name, boolean copiesTokens, Supplier<String> token, AnswerTimes times) {
 
-    /** Those of a datacenter that is the primary one itself. */
+    /** Returns the settings for a server in the primary datacenter. */
     public static PrimarySettings here(String datacenter) {
         return new PrimarySettings(datacenter, datacenter, false, () -> "", AnswerTimes.DEFAULT);
     }
 
-    /** Whether this server is in the primary datacenter. */
+    /** Returns whether this server is in the primary datacenter. */
     public boolean isHere() {
         return own.equals(name);
     }
 
-    /** Whether this datacenter has tokens of its own: a copy of the global ones, and local ones. */
+    /** Returns whether this datacenter stores tokens, both global and local. */
     public boolean hasTokens() {
         return isHere() || copiesTokens && !token.get().isEmpty();
     }
 
-    /** Never shows the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "PrimarySettings[name=" + name + ", copiesTokens=" + copiesTokens + "]";

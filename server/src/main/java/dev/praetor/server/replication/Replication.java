@@ -21,7 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** All that ties a server to the primary datacenter: the way there, and the copying from it. Any thread. */
+/** A server's link to the primary datacenter: routing requests to it and replicating from it. Thread-safe. */
 public final class Replication {
 
     private final AclSettings acl;
@@ -29,14 +29,14 @@ public final class Replication {
     private final ReplicationTools tools;
     private final AclStatus status;
 
-    /** Those of another datacenter's tokens; {@code null} in the primary one. */
-    private volatile @Nullable PrimaryRights asked;
+    /** Resolves tokens in a secondary datacenter; {@code null} in the primary. */
+    private volatile @Nullable PrimaryRights secondaryResolver;
 
     /**
-     * Reaches nobody before there is a {@link #router}.
+     * The primary is unreachable until {@link #router} is called.
      *
-     * @param executor the leader's, which runs one task at a time
-     * @param figures learns how copying goes
+     * @param executor the leader's executor, which runs one task at a time
+     * @param metrics receives replication metrics
      */
     public Replication(
             PrimarySettings settings,
@@ -45,14 +45,14 @@ public final class Replication {
             Clock clock,
             Timers timers,
             Executor executor,
-            LeaderObserver figures) {
+            LeaderObserver metrics) {
         this.acl = acl;
         this.primary = new RoutedPrimary(settings.name());
-        this.tools = new ReplicationTools(settings, primary, consensus, clock, timers, executor, figures);
+        this.tools = new ReplicationTools(settings, primary, consensus, clock, timers, executor, metrics);
         this.status = new AclStatus(settings, clock);
     }
 
-    /** What the leader does: it copies in other datacenters than the primary one, and tells all of this one's mesh gateways. */
+    /** Adds the leader duties: replication in secondary datacenters, and reporting this datacenter's mesh gateways. */
     public void addDuties(LeaderDuties duties) {
         if (acl.enabled()) {
             AclReplication.factories(tools, status).forEach(duties::add);
@@ -79,10 +79,10 @@ public final class Replication {
     }
 
     /**
-     * The router for requests of clients and of other servers.
+     * Returns the router for requests from clients and other servers.
      *
-     * @param next carries each request to the datacenter that it names
-     * @param others the names of all other datacenters that are known
+     * @param next routes a request to the datacenter it names
+     * @param others supplies the names of all other known datacenters
      */
     public Router router(Router next, Supplier<List<String>> others) {
         primary.attach(next, others);
@@ -90,48 +90,48 @@ public final class Replication {
     }
 
     /**
-     * The rights of tokens, with access control on.
+     * Returns the token resolver to use when ACLs are enabled.
      *
-     * @param copies the rights of tokens that this datacenter has, which are all in the primary one
-     * @param executor goes on with answers of the primary
+     * @param local resolves locally stored tokens, which in the primary datacenter is all of them
+     * @param executor processes responses from the primary
      */
-    public TokenRights rights(TokenRights copies, Executor executor) {
+    public TokenRights rights(TokenRights local, Executor executor) {
         PrimarySettings settings = tools.settings();
         if (settings.isHere()) {
-            return copies;
+            return local;
         }
         Consensus consensus = tools.consensus();
         PrimaryRights rights = new PrimaryRights(
                 () -> settings.copiesTokens()
                         && consensus.snapshot().table(AclTables.TOKENS).lastChange() != 0,
-                copies,
+                local,
                 new RemoteRights(
                         new RemoteSettings(acl.allowByDefault(), acl.downPolicy(), settings.times()),
                         new AclCalls(primary, settings.own(), settings.name(), executor),
-                        () -> copiedPolicies(consensus.snapshot()),
+                        () -> replicatedPolicies(consensus.snapshot()),
                         RemoteObserver.NONE,
                         tools.clock()),
                 tools.clock());
-        asked = rights;
+        secondaryResolver = rights;
         return rights;
     }
 
-    /** Whether the rights of tokens are known as well as they can be; see {@link PrimaryRights#isPrepared}. */
+    /** Returns whether token resolution is ready; see {@link PrimaryRights#isPrepared}. */
     public boolean isPrepared() {
-        PrimaryRights rights = asked;
+        PrimaryRights rights = secondaryResolver;
         return rights == null || rights.isPrepared();
     }
 
-    private static AclLookup copiedPolicies(StateSnapshot state) {
+    private static AclLookup replicatedPolicies(StateSnapshot state) {
         return state.table(AclTables.POLICIES).lastChange() == 0 ? AclLookup.NOTHING : AclLookup.in(state);
     }
 
-    /** Asks the primary datacenter. */
+    /** Returns the client for the primary datacenter. */
     public Primary primary() {
         return primary;
     }
 
-    /** How the copying of access control goes. */
+    /** Returns the status of ACL replication. */
     public AclStatus status() {
         return status;
     }

@@ -7,11 +7,11 @@ import dev.praetor.server.leader.LeaderObserver;
 import java.util.concurrent.Executor;
 
 /**
- * What copying works with.
+ * The dependencies of replication.
  *
- * @param consensus of this datacenter, where copies are written
- * @param executor the leader's, which runs one task at a time
- * @param figures learns how copying goes
+ * @param consensus the local Raft node, to which replicas are written
+ * @param executor the leader's executor, which runs one task at a time
+ * @param figures receives replication metrics
  */
 public record ReplicationTools(
         PrimarySettings settings,

@@ -12,18 +12,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies one kind of object from the primary datacenter for as long as this server leads, round after round (semantics.md 11.12). State is owned by the leader's
- * executor.
+ * Replicates one kind of object from the primary datacenter in rounds while this server is the leader (semantics.md
+ * 11.12). State is owned by the leader's executor.
  */
 public final class Replicator<S, R> implements LeaderDuty {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.replication");
 
-    /** How often to look for a token to copy with. */
-    private static final Duration UNTIL_TOKEN = Duration.ofSeconds(1);
+    /** How often to check for a replication token. */
+    private static final Duration TOKEN_POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** How often to look whether the primary datacenter is met, where it was not yet: a new server may lead before it has joined the wide pool. */
-    private static final Duration UNTIL_MET = Duration.ofMillis(100);
+    /**
+     * How often to check whether the primary datacenter has been discovered. A new server may become leader before it
+     * joins the WAN pool.
+     */
+    private static final Duration DISCOVERY_POLL_INTERVAL = Duration.ofMillis(100);
 
     private final Copied<S, R> copied;
     private final ReplicationTools tools;
@@ -32,7 +35,7 @@ public final class Replicator<S, R> implements LeaderDuty {
     private final RoundObserver observer;
     private final CommandQueue commands;
 
-    /** Counts starts and stops, so that what was begun before the last one is told apart. */
+    /** Incremented on every start and stop, so that stale callbacks can be ignored. */
     private long turn;
 
     private long term;
@@ -42,10 +45,8 @@ public final class Replicator<S, R> implements LeaderDuty {
     private @Nullable Reply<Long> round;
 
     /**
-     * Copies nothing yet.
-     *
-     * @param needsToken whether nothing is copied without a token to copy with
-     * @param firstPace of a new leader, from the monotonic time
+     * @param needsToken whether replication requires a replication token
+     * @param firstPace creates a new leader's initial pace from the monotonic time
      */
     public Replicator(
             Copied<S, R> copied,
@@ -78,7 +79,7 @@ public final class Replicator<S, R> implements LeaderDuty {
     private void begin() {
         String secret = tools.settings().token().get();
         if (needsToken && secret.isEmpty()) {
-            beginAfter(UNTIL_TOKEN);
+            beginAfter(TOKEN_POLL_INTERVAL);
             return;
         }
         pace = pace.begun(now());
@@ -115,16 +116,16 @@ public final class Replicator<S, R> implements LeaderDuty {
         if (tools.primary().isKnown()) {
             beginAfter(pause);
         } else {
-            beginWhenMet(now() + pause.toNanos());
+            beginWhenDiscovered(now() + pause.toNanos());
         }
     }
 
-    /** Begins as soon as the primary datacenter is met, at a time at the latest. */
-    private void beginWhenMet(long latestNanos) {
+    /** Starts a round as soon as the primary datacenter is discovered, or at the deadline. */
+    private void beginWhenDiscovered(long latestNanos) {
         if (tools.primary().isKnown() || now() - latestNanos >= 0) {
             begin();
         } else {
-            after(UNTIL_MET, () -> beginWhenMet(latestNanos));
+            after(DISCOVERY_POLL_INTERVAL, () -> beginWhenDiscovered(latestNanos));
         }
     }
 
@@ -132,7 +133,7 @@ public final class Replicator<S, R> implements LeaderDuty {
         after(pause, this::begin);
     }
 
-    /** Runs a step after a pause, unless this is started or stopped meanwhile. */
+    /** Runs a step after a delay, unless the duty is started or stopped in the meantime. */
     private void after(Duration pause, Runnable step) {
         long mine = turn;
         next = tools.timers()

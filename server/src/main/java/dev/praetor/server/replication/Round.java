@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Asks the primary datacenter once for all objects of a kind, and writes here what differs.
+ * One replication round: lists all objects of a kind in the primary datacenter and writes the differences locally.
  *
- * @param commands takes what is written
- * @param term all that is written belongs to it
- * @param secret allows the copying
- * @param last the index of the list that the copy was made equal to; 0 for none
+ * @param commands applies the writes
+ * @param term the term of all writes
+ * @param secret the replication token
+ * @param last the primary's index at the last successful round, or 0 if there was none
  */
 record Round<S, R>(
         Copied<S, R> copied,
@@ -28,7 +28,7 @@ record Round<S, R>(
         String secret,
         @Unsigned long last) {
 
-    /** Waits until the list has changed, unless there was none before; answers the index of the list that the copy is equal to then. */
+    /** Waits for the list to change, except in the first round, and returns the index that has then been replicated. */
     Reply<Long> run() {
         return handedOver(copied.list(tools.primary(), options(last))).then(this::copy);
     }
@@ -41,7 +41,9 @@ record Round<S, R>(
                 .build();
     }
 
-    /** Goes on with an answer on the leader's executor rather than on the network's threads, as there may be many objects to compare. */
+    /**
+     * Moves processing from the network threads to the leader's executor, because there may be many objects to compare.
+     */
     private <T> Reply<T> handedOver(Reply<T> reply) {
         PendingReply<T> result = new PendingReply<>(reply::cancel);
         reply.whenDone(outcome -> tools.executor().execute(() -> result.complete(outcome)));
@@ -49,7 +51,7 @@ record Round<S, R>(
     }
 
     private Reply<Long> copy(Listing<S> listing) {
-        // After a restore in the primary its indexes may begin anew.
+        // The primary's index may go backwards after a restore.
         @Unsigned long since = Long.compareUnsigned(listing.index(), last) < 0 ? 0 : last;
         Map<String, S> listed = new HashMap<>();
         List<Entry> original = new ArrayList<>();
@@ -86,7 +88,7 @@ record Round<S, R>(
         return all;
     }
 
-    /** Never shows the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "Round[" + copied.name() + ", last=" + Long.toUnsignedString(last) + "]";

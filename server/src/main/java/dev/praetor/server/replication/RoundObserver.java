@@ -2,15 +2,15 @@ package dev.praetor.server.replication;
 
 import dev.praetor.model.wire.Unsigned;
 
-/** Learns what came of the rounds of one kind of object. Called on the leader's executor. */
+/** Receives the results of the replication rounds for one kind of object. Called on the leader's executor. */
 public interface RoundObserver {
 
-    /** Nobody who wants to know. */
+    /** Ignores all events. */
     RoundObserver NONE = new RoundObserver() {};
 
-    /** The copy is equal to what the primary had at an index of its own. */
+    /** Called when replication has caught up to an index of the primary. */
     default void succeeded(@Unsigned long index) {}
 
-    /** Nothing, or not all, was copied. */
+    /** Called when replication failed in whole or in part. */
     default void failed(String cause) {}
 }

@@ -11,25 +11,29 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reaches the primary datacenter through the router of this server, which is made after those who ask. Any thread. */
+/**
+ * Reaches the primary datacenter through this server's router, which is created after this object's users. Thread-safe.
+ */
 final class RoutedPrimary implements Primary, Router {
 
     private final String name;
     private volatile @Nullable Router router;
     private volatile Supplier<List<String>> datacenters = List::of;
 
-    /** @param name of the primary datacenter */
+    /**
+     * @param name the primary datacenter
+     */
     RoutedPrimary(String name) {
         this.name = name;
     }
 
-    /** Names the router, and who knows the other datacenters; until then nobody is there. */
+    /** Sets the router and the source of datacenter names. Calls fail until then. */
     void attach(Router made, Supplier<List<String>> others) {
         datacenters = others;
         router = made;
     }
 
-    /** The names of all other datacenters that are known. */
+    /** Returns the names of all other known datacenters. */
     List<String> others() {
         return datacenters.get();
     }

@@ -1,4 +1,4 @@
-/** Copies to this datacenter what is written in the primary one. */
+/** Replicates data from the primary datacenter. */
 @NullMarked
 package dev.praetor.server.replication;
 

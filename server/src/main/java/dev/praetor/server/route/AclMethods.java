@@ -99,10 +99,10 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** The methods of access control, one constant each (wire-rpc.md section 5). */
+/** The ACL RPC methods (wire-rpc.md section 5). */
 public final class AclMethods {
 
-    /** Makes the first token with all rights, once. */
+    /** Creates the initial management token. Succeeds only once. */
     public static final Method<ACLInitialTokenBootstrapRequest, ACLToken> BOOTSTRAP = new Method<>(
             "ACL.BootstrapTokens",
             RateClass.WRITE,
@@ -110,7 +110,7 @@ public final class AclMethods {
             ACLInitialTokenBootstrapRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);
 
-    /** A token by its accessor, or by its secret for whoever knows that. */
+    /** Reads a token by accessor ID or secret ID. */
     public static final Method<ACLTokenGetRequest, ACLTokenResponse> TOKEN_READ = new Method<>(
             "ACL.TokenRead",
             RateClass.READ,
@@ -127,7 +127,7 @@ public final class AclMethods {
             ACLTokenGetRequestCodec.INSTANCE,
             ACLTokenResponseCodec.INSTANCE);
 
-    /** Makes a token with the links of another one. */
+    /** Creates a token with the same links as another. */
     public static final Method<ACLTokenSetRequest, ACLToken> TOKEN_CLONE = new Method<>(
             "ACL.TokenClone",
             RateClass.WRITE,
@@ -147,7 +147,7 @@ public final class AclMethods {
             ACLTokenSetRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);
 
-    /** Removes a token; answers its accessor. */
+    /** Deletes a token and returns its accessor ID. */
     public static final Method<ACLTokenDeleteRequest, String> TOKEN_DELETE = new Method<>(
             "ACL.TokenDelete",
             RateClass.WRITE,
@@ -155,7 +155,7 @@ public final class AclMethods {
             ACLTokenDeleteRequestCodec.INSTANCE,
             Codecs.STRING);
 
-    /** Tokens, without secrets for who may not write. */
+    /** Lists tokens. Secrets are redacted unless the caller has write permission. */
     public static final Method<ACLTokenListRequest, ACLTokenListResponse> TOKEN_LIST = new Method<>(
             "ACL.TokenList",
             RateClass.READ,
@@ -163,7 +163,7 @@ public final class AclMethods {
             ACLTokenListRequestCodec.INSTANCE,
             ACLTokenListResponseCodec.INSTANCE);
 
-    /** Tokens by their accessors, for replication. */
+    /** Reads tokens by accessor ID, for replication. */
     public static final Method<ACLTokenBatchGetRequest, ACLTokenBatchResponse> TOKEN_BATCH_READ = new Method<>(
             "ACL.TokenBatchRead",
             RateClass.READ,
@@ -175,7 +175,7 @@ public final class AclMethods {
             ACLTokenBatchGetRequestCodec.INSTANCE,
             ACLTokenBatchResponseCodec.INSTANCE);
 
-    /** One policy, or none. */
+    /** Reads a policy, if it exists. */
     public static final Method<ACLPolicyGetRequest, ACLPolicyResponse> POLICY_READ = new Method<>(
             "ACL.PolicyRead",
             RateClass.READ,
@@ -183,7 +183,7 @@ public final class AclMethods {
             ACLPolicyGetRequestCodec.INSTANCE,
             ACLPolicyResponseCodec.INSTANCE);
 
-    /** Policies by their IDs, for replication. */
+    /** Reads policies by ID, for replication. */
     public static final Method<ACLPolicyBatchGetRequest, ACLPolicyBatchResponse> POLICY_BATCH_READ = new Method<>(
             "ACL.PolicyBatchRead",
             RateClass.READ,
@@ -203,7 +203,7 @@ public final class AclMethods {
             ACLPolicySetRequestCodec.INSTANCE,
             ACLPolicyCodec.INSTANCE);
 
-    /** Removes a policy; answers its name. */
+    /** Deletes a policy and returns its name. */
     public static final Method<ACLPolicyDeleteRequest, String> POLICY_DELETE = new Method<>(
             "ACL.PolicyDelete",
             RateClass.WRITE,
@@ -215,7 +215,7 @@ public final class AclMethods {
             ACLPolicyDeleteRequestCodec.INSTANCE,
             Codecs.STRING);
 
-    /** All policies without their rules. */
+    /** Lists all policies without their rules. */
     public static final Method<ACLPolicyListRequest, ACLPolicyListResponse> POLICY_LIST = new Method<>(
             "ACL.PolicyList",
             RateClass.READ,
@@ -223,7 +223,7 @@ public final class AclMethods {
             ACLPolicyListRequestCodec.INSTANCE,
             ACLPolicyListResponseCodec.INSTANCE);
 
-    /** Policies of the very token that asks, for client agents. */
+    /** Reads the policies of the requesting token, for client agents. */
     public static final Method<ACLPolicyBatchGetRequest, ACLPolicyBatchResponse> POLICY_RESOLVE = new Method<>(
             "ACL.PolicyResolve",
             RateClass.READ,
@@ -235,7 +235,7 @@ public final class AclMethods {
             ACLPolicyBatchGetRequestCodec.INSTANCE,
             ACLPolicyBatchResponseCodec.INSTANCE);
 
-    /** One role, or none. */
+    /** Reads a role, if it exists. */
     public static final Method<ACLRoleGetRequest, ACLRoleResponse> ROLE_READ = new Method<>(
             "ACL.RoleRead",
             RateClass.READ,
@@ -243,7 +243,7 @@ public final class AclMethods {
             ACLRoleGetRequestCodec.INSTANCE,
             ACLRoleResponseCodec.INSTANCE);
 
-    /** Roles by their IDs, for replication. */
+    /** Reads roles by ID, for replication. */
     public static final Method<ACLRoleBatchGetRequest, ACLRoleBatchResponse> ROLE_BATCH_READ = new Method<>(
             "ACL.RoleBatchRead",
             RateClass.READ,
@@ -263,7 +263,7 @@ public final class AclMethods {
             ACLRoleSetRequestCodec.INSTANCE,
             ACLRoleCodec.INSTANCE);
 
-    /** Removes a role; answers its name. */
+    /** Deletes a role and returns its name. */
     public static final Method<ACLRoleDeleteRequest, String> ROLE_DELETE = new Method<>(
             "ACL.RoleDelete",
             RateClass.WRITE,
@@ -275,7 +275,7 @@ public final class AclMethods {
             ACLRoleDeleteRequestCodec.INSTANCE,
             Codecs.STRING);
 
-    /** Roles, all of them or those with a policy. */
+    /** Lists roles, optionally filtered by policy. */
     public static final Method<ACLRoleListRequest, ACLRoleListResponse> ROLE_LIST = new Method<>(
             "ACL.RoleList",
             RateClass.READ,
@@ -283,7 +283,7 @@ public final class AclMethods {
             ACLRoleListRequestCodec.INSTANCE,
             ACLRoleListResponseCodec.INSTANCE);
 
-    /** Roles of the very token that asks, for client agents. */
+    /** Reads the roles of the requesting token, for client agents. */
     public static final Method<ACLRoleBatchGetRequest, ACLRoleBatchResponse> ROLE_RESOLVE = new Method<>(
             "ACL.RoleResolve",
             RateClass.READ,
@@ -295,7 +295,7 @@ public final class AclMethods {
             ACLRoleBatchGetRequestCodec.INSTANCE,
             ACLRoleBatchResponseCodec.INSTANCE);
 
-    /** One binding rule, or none. */
+    /** Reads a binding rule, if it exists. */
     public static final Method<ACLBindingRuleGetRequest, ACLBindingRuleResponse> BINDING_RULE_READ = new Method<>(
             "ACL.BindingRuleRead",
             RateClass.READ,
@@ -319,7 +319,7 @@ public final class AclMethods {
             ACLBindingRuleDeleteRequestCodec.INSTANCE,
             Codecs.BOOL);
 
-    /** Binding rules, all of them or those of an auth method. */
+    /** Lists binding rules, optionally filtered by auth method. */
     public static final Method<ACLBindingRuleListRequest, ACLBindingRuleListResponse> BINDING_RULE_LIST = new Method<>(
             "ACL.BindingRuleList",
             RateClass.READ,
@@ -327,7 +327,7 @@ public final class AclMethods {
             ACLBindingRuleListRequestCodec.INSTANCE,
             ACLBindingRuleListResponseCodec.INSTANCE);
 
-    /** One auth method, or none. */
+    /** Reads an auth method, if it exists. */
     public static final Method<ACLAuthMethodGetRequest, ACLAuthMethodResponse> AUTH_METHOD_READ = new Method<>(
             "ACL.AuthMethodRead",
             RateClass.READ,
@@ -343,7 +343,7 @@ public final class AclMethods {
             ACLAuthMethodSetRequestCodec.INSTANCE,
             ACLAuthMethodCodec.INSTANCE);
 
-    /** Removes an auth method with the tokens of its logins. */
+    /** Deletes an auth method and the tokens created by its logins. */
     public static final Method<ACLAuthMethodDeleteRequest, Boolean> AUTH_METHOD_DELETE = new Method<>(
             "ACL.AuthMethodDelete",
             RateClass.WRITE,
@@ -351,7 +351,7 @@ public final class AclMethods {
             ACLAuthMethodDeleteRequestCodec.INSTANCE,
             Codecs.BOOL);
 
-    /** All auth methods without their configuration. */
+    /** Lists all auth methods without their configuration. */
     public static final Method<ACLAuthMethodListRequest, ACLAuthMethodListResponse> AUTH_METHOD_LIST = new Method<>(
             "ACL.AuthMethodList",
             RateClass.READ,
@@ -359,7 +359,7 @@ public final class AclMethods {
             ACLAuthMethodListRequestCodec.INSTANCE,
             ACLAuthMethodListResponseCodec.INSTANCE);
 
-    /** Makes a token for a credential of another system. */
+    /** Exchanges an external credential for a token. */
     public static final Method<ACLLoginRequest, ACLToken> LOGIN = new Method<>(
             "ACL.Login",
             RateClass.WRITE,
@@ -367,7 +367,7 @@ public final class AclMethods {
             ACLLoginRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);
 
-    /** Removes the token that asks, which a login made. */
+    /** Deletes the requesting token, which must come from a login. */
     public static final Method<ACLLogoutRequest, Boolean> LOGOUT = new Method<>(
             "ACL.Logout",
             RateClass.WRITE,
@@ -375,7 +375,7 @@ public final class AclMethods {
             ACLLogoutRequestCodec.INSTANCE,
             Codecs.BOOL);
 
-    /** Whether the token that asks may do things. */
+    /** Checks the permissions of the requesting token. */
     public static final Method<RemoteACLAuthorizationRequest, List<ACLAuthorizationResponse>> AUTHORIZE = new Method<>(
             "ACL.Authorize",
             RateClass.READ,
@@ -383,7 +383,7 @@ public final class AclMethods {
             RemoteACLAuthorizationRequestCodec.INSTANCE,
             Codecs.list(ACLAuthorizationResponseCodec.INSTANCE));
 
-    /** How the copying from the primary datacenter goes. */
+    /** Returns the status of ACL replication. */
     public static final Method<DCSpecificRequest, ACLReplicationStatus> REPLICATION_STATUS = new Method<>(
             "ACL.ReplicationStatus",
             RateClass.READ,
@@ -391,7 +391,6 @@ public final class AclMethods {
             DCSpecificRequestCodec.INSTANCE,
             ACLReplicationStatusCodec.INSTANCE);
 
-    /** All of them. */
     public static final List<Method<?, ?>> ALL = List.of(
             BOOTSTRAP,
             TOKEN_READ,
@@ -432,12 +431,12 @@ public final class AclMethods {
         return accessControl;
     }
 
-    /** A datacenter without tokens of its own asks for each of them. */
+    /** A datacenter that stores no tokens forwards token requests to the primary. */
     private static boolean withoutTokens(Object request, boolean accessControl, boolean tokens) {
         return accessControl && !tokens;
     }
 
-    /** Local tokens of the primary datacenter are nobody's elsewhere, unless who asks names that datacenter. */
+    /** Excludes the primary's local tokens unless the request explicitly names that datacenter. */
     private static ACLTokenListRequest globalTokens(ACLTokenListRequest request, String primary) {
         return request.datacenter().equals(primary)
                 ? request
@@ -452,17 +451,19 @@ public final class AclMethods {
                         request.options());
     }
 
-    /** The same request for another datacenter. */
+    /** Returns a copy of the request addressed to another datacenter. */
     public static ACLTokenSetRequest moved(ACLTokenSetRequest request, String datacenter) {
         return new ACLTokenSetRequest(request.aclToken(), request.create(), datacenter, request.writeRequest());
     }
 
-    /** The same request for another datacenter. */
+    /** Returns a copy of the request addressed to another datacenter. */
     public static ACLTokenDeleteRequest moved(ACLTokenDeleteRequest request, String datacenter) {
         return new ACLTokenDeleteRequest(request.tokenId(), datacenter, request.writeRequest());
     }
 
-    /** Who reads a token by its secret has all rights to it; the secret may be unknown, which only the method itself can tell. */
+    /**
+     * Knowing a token's secret is sufficient to read it. Only the method itself can report that the secret is unknown.
+     */
     private static String tokenOfReader(ACLTokenGetRequest request) {
         return request.tokenIdType().equals(ACLTokenGetRequest.ACCESSOR)
                 ? request.options().token()

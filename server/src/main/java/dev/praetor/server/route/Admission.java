@@ -10,7 +10,7 @@ import dev.praetor.server.auth.HeldRights;
 import dev.praetor.server.auth.StreamTokens;
 import java.util.function.Supplier;
 
-/** Lets streams of changes begin, which any server answers from its own state as soon as it has heard of a leader. Any thread. */
+/** Admits change streams. Any server serves them from its own state once it has seen a leader. Thread-safe. */
 public final class Admission {
 
     private static final QueryOptions STALE =
@@ -30,16 +30,16 @@ public final class Admission {
     }
 
     /**
-     * Asks for the rights that a stream is sent under.
+     * Resolves the permissions under which a stream is served.
      *
-     * @param datacenter whose state is wanted; empty for this one
-     * @param end is told when the rights hold no longer, which may be before the reply is there
-     * @return fails with {@link RpcException} when the stream is refused
+     * @param datacenter the datacenter to read; empty for the local one
+     * @param end notified when the permissions are no longer valid, possibly before the reply completes
+     * @return fails with {@link RpcException} if the stream is rejected
      */
     public Reply<HeldRights> admit(String datacenter, String token, HeldRights.End end) {
         Supplier<Reply<HeldRights>> here = () -> tokens.hold(guard, token, end);
-        DCSpecificRequest question = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", STALE);
+        DCSpecificRequest request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", STALE);
         return placement.answer(
-                ROUTING, question, here, here, other -> Reply.failed(new RpcException(DatacenterCalls.NO_PATH)));
+                ROUTING, request, here, here, other -> Reply.failed(new RpcException(DatacenterCalls.NO_PATH)));
     }
 }

@@ -1,9 +1,10 @@
 package dev.praetor.server.route;
 
 /**
- * The reply to a call.
+ * The response to an RPC.
  *
- * @param value the reply as a record, with its query meta where the method has one
- * @param encodings the encoded forms of the reply's data (not of its meta), shared by all who got the same data
+ * @param value the response record, including query metadata if the method has any
+ * @param encodings cached encodings of the response data (excluding metadata), shared by all callers that received the
+ *     same data
  */
 public record Answer<R>(R value, Encodings encodings) {}

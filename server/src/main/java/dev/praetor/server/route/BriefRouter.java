@@ -4,8 +4,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 
 /**
- * The router of a client agent for questions that have another answer when no server gives one: it asks one server and then another, where
- * {@link ClientRouter} waits and tries again. Any thread.
+ * A client agent's router for requests that have a fallback if no server responds. It tries two servers, whereas
+ * {@link ClientRouter} waits and retries. Thread-safe.
  */
 public final class BriefRouter implements Router {
 
@@ -15,10 +15,8 @@ public final class BriefRouter implements Router {
     private final CallTimes times;
 
     /**
-     * Makes it.
-     *
-     * @param servers takes another server after each call that failed
-     * @param times how long a call may take
+     * @param servers switches to another server after each failed RPC
+     * @param times the RPC timeouts
      */
     public BriefRouter(ServerClient servers, CallTimes times) {
         this.servers = servers;

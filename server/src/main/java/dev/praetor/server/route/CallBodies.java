@@ -5,7 +5,7 @@ import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 
-/** Requests and replies as the msgpack of Consul's RPC (wire-rpc.md section 3). */
+/** Encodes and decodes the msgpack bodies of Consul's RPC protocol (wire-rpc.md section 3). */
 final class CallBodies {
 
     private CallBodies() {}
@@ -14,7 +14,7 @@ final class CallBodies {
         return encode(value, codec, new MsgpackWriter());
     }
 
-    /** A request without the token that it carries. */
+    /** Encodes a request without its token. */
     static <T> byte[] encodeWithoutToken(T value, Codec<T> codec) {
         return encode(value, codec, MsgpackWriter.withoutToken());
     }
@@ -24,7 +24,9 @@ final class CallBodies {
         return out.toByteArray();
     }
 
-    /** @throws dev.praetor.model.wire.MsgpackException when the bytes are no such value */
+    /**
+     * @throws dev.praetor.model.wire.MsgpackException if the bytes are not a valid value
+     */
     static <T> T decode(byte[] body, Codec<T> codec) {
         return decode(body, codec, DecodeBudget.forResponse());
     }

@@ -40,7 +40,7 @@ final class CallMemory {
             return call.get();
         }
         if (!budget.take(bytes)) {
-            // Consul's agents retry on the first words.
+            // Consul agents match the start of this message to decide to retry.
             throw MemoryLimitException.exhausted("rate limit exceeded, try again later or against a different server: "
                     + "requests in progress use the limit of " + limit + " bytes, a quarter of the server's heap");
         }

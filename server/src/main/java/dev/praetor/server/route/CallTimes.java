@@ -6,23 +6,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long calls to other servers may take (semantics.md 1.2).
+ * Timeouts for RPCs to other servers (semantics.md 1.2).
  *
- * @param call the time of one that is no blocking query ({@code limits.rpc_client_timeout}), asked at each
- * @param hold what a blocking query may take longer than it waits ({@code limits.rpc_hold_timeout})
- * @param waits how long one waits that names no time: other servers have the same configuration
+ * @param call the timeout for non-blocking RPCs ({@code limits.rpc_client_timeout}), read on every call
+ * @param hold the extra time allowed beyond a blocking query's wait ({@code limits.rpc_hold_timeout})
+ * @param waits the default wait of a blocking query, assuming that other servers have the same configuration
  */
 public record CallTimes(Supplier<Duration> call, Duration hold, QueryTimes waits) {
 
     private static final int JITTER_FRACTION = 16;
 
-    /** Keeps sums of times within what timers can count. */
+    /** Prevents sums of durations from overflowing the timers. */
     private static final Duration LONGEST = Duration.ofDays(3650);
 
     /**
-     * The time from the request to the reply. A time that the request names counts as it is, since the server that answers may allow more than this one.
+     * Returns the timeout for a request. An explicit wait time is not capped at the local maximum, since the remote
+     * server may allow more.
      *
-     * @param options of a read; {@code null} for any other request
+     * @param options the query options of a read; {@code null} for other requests
      */
     public Duration of(@Nullable QueryOptions options) {
         if (options == null || options.minQueryIndex() == 0) {

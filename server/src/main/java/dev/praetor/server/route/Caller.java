@@ -1,9 +1,9 @@
 package dev.praetor.server.route;
 
 /**
- * Where a call comes from. Its token is in the request, whatever way that came.
+ * The origin of an RPC. The token is always part of the request itself.
  *
- * @param source the address the request came from, for limits; empty when it came from this process
+ * @param source the source address, for rate limits; empty if the request came from this process
  */
 public record Caller(String source) {
 

@@ -4,8 +4,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 
 /**
- * The router of a client agent: it sends every call to a server. A call that failed without changing anything is repeated, usually at another server, until
- * {@code limits.rpc_hold_timeout} is over (wire-rpc.md 4.1). Any thread.
+ * A client agent's router, which sends every RPC to a server. An RPC that failed without side effects is retried,
+ * usually on another server, until {@code limits.rpc_hold_timeout} expires (wire-rpc.md 4.1). Thread-safe.
  */
 public final class ClientRouter implements Router {
 
@@ -14,10 +14,8 @@ public final class ClientRouter implements Router {
     private final CallTimes times;
 
     /**
-     * Makes it.
-     *
-     * @param hold one made by {@link LeaderHold#ofClient}; closed by whoever made it
-     * @param times how long a call may take
+     * @param hold created by {@link LeaderHold#ofClient} and closed by its creator
+     * @param times the RPC timeouts
      */
     public ClientRouter(ServerClient servers, LeaderHold hold, CallTimes times) {
         this.servers = servers;

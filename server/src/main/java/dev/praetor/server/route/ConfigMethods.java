@@ -17,14 +17,14 @@ import dev.praetor.model.config.IndexedGenericConfigEntries;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** The methods about configuration entries, one constant each (wire-rpc.md section 5). */
+/** The config entry RPC methods (wire-rpc.md section 5). */
 public final class ConfigMethods {
 
-    /** Writes an entry; answers whether it did. */
+    /** Writes an entry and returns whether it was written. */
     public static final Method<ConfigEntryRequest, Boolean> APPLY = new Method<>(
             "ConfigEntry.Apply",
             RateClass.WRITE,
-            Routing.<ConfigEntryRequest>write().onlyInPrimary(ConfigMethods::isCopied, ConfigMethods::moved),
+            Routing.<ConfigEntryRequest>write().onlyInPrimary(ConfigMethods::isReplicated, ConfigMethods::moved),
             ConfigEntryRequestCodec.INSTANCE,
             Codecs.BOOL);
 
@@ -32,15 +32,15 @@ public final class ConfigMethods {
     public static final Method<ConfigEntryRequest, ConfigEntryDeleteResponse> DELETE = new Method<>(
             "ConfigEntry.Delete",
             RateClass.WRITE,
-            Routing.<ConfigEntryRequest>write().onlyInPrimary(ConfigMethods::isCopied, ConfigMethods::moved),
+            Routing.<ConfigEntryRequest>write().onlyInPrimary(ConfigMethods::isReplicated, ConfigMethods::moved),
             ConfigEntryRequestCodec.INSTANCE,
             ConfigEntryDeleteResponseCodec.INSTANCE);
 
-    /** One entry. */
+    /** Reads an entry. */
     public static final Method<ConfigEntryQuery, ConfigEntryResponse> GET = new Method<>(
             "ConfigEntry.Get", RateClass.READ, Routing.read(), ConfigEntryQueryCodec.INSTANCE, EntryAnswers.ONE);
 
-    /** The entries of one kind, or of all. */
+    /** Lists the entries of one kind, or of all kinds. */
     public static final Method<ConfigEntryQuery, IndexedConfigEntries> LIST = new Method<>(
             "ConfigEntry.List",
             RateClass.READ,
@@ -48,7 +48,7 @@ public final class ConfigMethods {
             ConfigEntryQueryCodec.INSTANCE,
             IndexedConfigEntriesCodec.INSTANCE);
 
-    /** The entries of several kinds. */
+    /** Lists the entries of several kinds. */
     public static final Method<ConfigEntryListAllRequest, IndexedGenericConfigEntries> LIST_ALL = new Method<>(
             "ConfigEntry.ListAll",
             RateClass.READ,
@@ -60,8 +60,8 @@ public final class ConfigMethods {
 
     private ConfigMethods() {}
 
-    /** Entries are written in the primary datacenter, but for the services that a datacenter exports: those are nobody else's. */
-    private static boolean isCopied(ConfigEntryRequest request, boolean accessControl, boolean tokens) {
+    /** Entries are written in the primary datacenter, except exported services, which are local to each datacenter. */
+    private static boolean isReplicated(ConfigEntryRequest request, boolean accessControl, boolean tokens) {
         return request.entry() == null || !request.entry().kind().equals(EntryKind.EXPORTED_SERVICES.text());
     }
 

@@ -3,19 +3,19 @@ package dev.praetor.server.route;
 import dev.praetor.base.reply.Reply;
 import java.util.List;
 
-/** Carries calls to other datacenters. Any thread. */
+/** Sends RPCs to other datacenters. Thread-safe. */
 public interface DatacenterCalls {
 
-    /** What a request is told whose datacenter nobody knows. */
+    /** The error for a request to an unknown datacenter. */
     String NO_PATH = "No path to datacenter";
 
-    /** The names of all other datacenters that are known, in order. */
+    /** Returns the sorted names of all other known datacenters. */
     List<String> names();
 
     /**
-     * Makes a call at a server of another datacenter, once.
+     * Sends an RPC to a server in another datacenter, without retrying.
      *
-     * @return fails with {@link RpcException}, also when nobody knows the datacenter
+     * @return fails with {@link RpcException}, including when the datacenter is unknown
      */
     <Q, R> Reply<Answer<R>> call(String datacenter, Method<Q, R> method, Q request);
 }

@@ -3,19 +3,21 @@ package dev.praetor.server.route;
 import java.util.function.Supplier;
 
 /**
- * The encoded forms of one result. Each form is made once and shared by all readers. Whoever encodes names the form: the format, and all else that changes the
- * bytes, such as a filter or translated addresses. Any thread.
+ * Caches the encodings of one result. Each is computed once and shared by all readers. The caller's key, the form, must
+ * cover the format and anything else that affects the bytes, such as a filter or address translation. Thread-safe.
  */
 public interface Encodings {
 
-    /** The bytes of a form; calls the encoder when they are not kept. The array is shared and must not be changed. */
+    /**
+     * Returns the bytes for a form, calling the encoder on a cache miss. The array is shared and must not be modified.
+     */
     byte[] get(Object form, Supplier<byte[]> encoder);
 
-    /** Whether the bytes of a form are kept just now, so that {@link #get} costs nothing. */
+    /** Returns whether the form is currently cached, so that {@link #get} is cheap. */
     default boolean holds(Object form) {
         return false;
     }
 
-    /** Keeps nothing: for results that nobody shares. */
+    /** Caches nothing. For results that are not shared. */
     Encodings NONE = (form, encoder) -> encoder.get();
 }

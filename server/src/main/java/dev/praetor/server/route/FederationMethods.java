@@ -15,10 +15,10 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** The methods about what datacenters know of each other, one constant each (wire-rpc.md section 5). */
+/** The federation state RPC methods (wire-rpc.md section 5). */
 public final class FederationMethods {
 
-    /** Writes or removes what is known of a datacenter. */
+    /** Writes or deletes a datacenter's federation state. */
     public static final Method<FederationStateRequest, Boolean> APPLY = new Method<>(
             "FederationState.Apply",
             RateClass.EXEMPT,
@@ -30,7 +30,7 @@ public final class FederationMethods {
             FederationStateRequestCodec.INSTANCE,
             Codecs.BOOL);
 
-    /** What is known of one datacenter. */
+    /** Reads one datacenter's federation state. */
     public static final Method<FederationStateQuery, FederationStateResponse> GET = new Method<>(
             "FederationState.Get",
             RateClass.EXEMPT,
@@ -38,7 +38,7 @@ public final class FederationMethods {
             FederationStateQueryCodec.INSTANCE,
             FederationStateResponseCodec.INSTANCE);
 
-    /** What is known of all. */
+    /** Lists all federation states. */
     public static final Method<DCSpecificRequest, IndexedFederationStates> LIST = new Method<>(
             "FederationState.List",
             RateClass.EXEMPT,
@@ -46,7 +46,7 @@ public final class FederationMethods {
             DCSpecificRequestCodec.INSTANCE,
             IndexedFederationStatesCodec.INSTANCE);
 
-    /** The mesh gateways of all datacenters that have some. */
+    /** Lists the mesh gateways of every datacenter that has any. */
     public static final Method<DCSpecificRequest, DatacenterIndexedCheckServiceNodes> LIST_MESH_GATEWAYS = new Method<>(
             "FederationState.ListMeshGateways",
             RateClass.EXEMPT,

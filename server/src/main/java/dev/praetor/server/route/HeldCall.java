@@ -9,8 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call that needs a leader. It waits for an election or for its next attempt, runs, or is over. When its time is up, a waiting call fails at once; a running
- * one goes on, because it may have changed something already, and is not tried again. This object's lock guards its state and is not held while others' code runs.
+ * An RPC that needs a leader. It is waiting (for an election or a retry), running or finished. At the deadline a
+ * waiting call fails immediately. A running call continues, because it may already have had an effect, but is not
+ * retried. This object's lock guards the state and is not held while calling other code.
  */
 final class HeldCall<T> {
 
@@ -47,7 +48,7 @@ final class HeldCall<T> {
         return result;
     }
 
-    /** Makes the call if it can be answered now, else parks it. */
+    /** Runs the call if it can be handled now; otherwise parks it. */
     void attempt() {
         if (!hold.mayCall(stale)) {
             armDeadline();
@@ -80,7 +81,7 @@ final class HeldCall<T> {
     }
 
     private void outcome(Outcome<T> outcome) {
-        String text = textIfRepeatable(outcome);
+        String text = errorIfRetryable(outcome);
         if (text == null) {
             end();
             result.complete(outcome);
@@ -111,8 +112,8 @@ final class HeldCall<T> {
         }
     }
 
-    /** What to say of a call that may be made again when there is no time for that; {@code null} for any other outcome. */
-    private static @Nullable String textIfRepeatable(Outcome<?> outcome) {
+    /** Returns the error to report if a retryable failure runs out of time, or {@code null} for any other outcome. */
+    private static @Nullable String errorIfRetryable(Outcome<?> outcome) {
         if (!(outcome instanceof Outcome.Failure<?>(Throwable cause))) {
             return null;
         }
@@ -129,7 +130,7 @@ final class HeldCall<T> {
         }
     }
 
-    /** Closes the gap in which a call became over while it was being parked. */
+    /** Handles the race in which the call finishes while it is being parked. */
     private void forgetWhenOver() {
         boolean over;
         synchronized (this) {
@@ -140,7 +141,7 @@ final class HeldCall<T> {
         }
     }
 
-    /** Its time is over: ends a waiting call. */
+    /** Handles the deadline, failing the call if it is waiting. */
     void expire() {
         synchronized (this) {
             late = true;

@@ -15,10 +15,10 @@ import dev.praetor.model.intention.IntentionRequestCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** The methods about intentions, one constant each (wire-rpc.md section 5). */
+/** The intention RPC methods (wire-rpc.md section 5). */
 public final class IntentionMethods {
 
-    /** Writes or deletes an intention, always in the primary datacenter; answers the ID of one that has one. */
+    /** Writes or deletes an intention, always in the primary datacenter. Returns its ID if it has one. */
     public static final Method<IntentionRequest, String> APPLY = new Method<>(
             "Intention.Apply",
             RateClass.WRITE,
@@ -26,7 +26,7 @@ public final class IntentionMethods {
             IntentionRequestCodec.INSTANCE,
             Codecs.STRING);
 
-    /** One intention. */
+    /** Reads an intention. */
     public static final Method<IntentionQueryRequest, IndexedIntentions> GET = new Method<>(
             "Intention.Get",
             RateClass.READ,
@@ -34,7 +34,7 @@ public final class IntentionMethods {
             IntentionQueryRequestCodec.INSTANCE,
             IndexedIntentionsCodec.INSTANCE);
 
-    /** All intentions. */
+    /** Lists all intentions. */
     public static final Method<IntentionListRequest, IndexedIntentions> LIST = new Method<>(
             "Intention.List",
             RateClass.READ,
@@ -42,7 +42,7 @@ public final class IntentionMethods {
             IntentionListRequestCodec.INSTANCE,
             IndexedIntentionsCodec.INSTANCE);
 
-    /** The intentions that are about services. */
+    /** Lists the intentions that match the given services. */
     public static final Method<IntentionQueryRequest, IndexedIntentionMatches> MATCH = new Method<>(
             "Intention.Match",
             RateClass.READ,
@@ -50,7 +50,7 @@ public final class IntentionMethods {
             IntentionQueryRequestCodec.INSTANCE,
             IndexedIntentionMatchesCodec.INSTANCE);
 
-    /** Whether a service may connect to another. */
+    /** Checks whether one service may connect to another. */
     public static final Method<IntentionQueryRequest, IntentionQueryCheckResponse> CHECK = new Method<>(
             "Intention.Check",
             RateClass.READ,

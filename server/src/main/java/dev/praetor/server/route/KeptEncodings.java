@@ -4,10 +4,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Keeps the encoded forms of a result for as long as somebody has the result: the first ones, as clients may ask for endlessly many. Any thread. */
+/**
+ * Caches a result's encodings for the lifetime of the result. Only the first few are cached, because clients can
+ * request any number of variants. Thread-safe.
+ */
 public final class KeptEncodings implements Encodings {
 
-    private static final int MOST = 16;
+    private static final int MAX_ENCODINGS = 16;
 
     private final Map<Object, byte[]> forms = new ConcurrentHashMap<>();
 
@@ -17,7 +20,7 @@ public final class KeptEncodings implements Encodings {
         if (kept != null) {
             return kept;
         }
-        return forms.size() < MOST ? forms.computeIfAbsent(form, _ -> encoder.get()) : encoder.get();
+        return forms.size() < MAX_ENCODINGS ? forms.computeIfAbsent(form, _ -> encoder.get()) : encoder.get();
     }
 
     @Override

@@ -8,18 +8,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replies of other servers about the catalog. The same one comes again and again while nothing changes, so each is read once, and what it was encoded to for clients
- * is kept with it. Guarded by this object's lock, which is not held while replies are read.
+ * Caches catalog responses from other servers. The same response arrives repeatedly while nothing changes, so it is
+ * decoded once and stored with its client encodings. Guarded by this object's lock, which is not held while decoding.
  */
 final class KnownReplies {
 
-    /** Of what came over the network; what is kept for it takes some times as much. */
-    private static final int MOST_BYTES = 4 * 1024 * 1024;
+    /** Counts wire bytes; the cached objects take several times as much. */
+    private static final int MAX_BYTES = 4 * 1024 * 1024;
 
     private final Map<Received, Answer<?>> replies = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
-    /** The bytes of a reply to a method. */
+    /** The raw response to a method. */
     private record Received(String method, byte[] body, int hash) {
 
         Received(String method, byte[] body) {
@@ -40,9 +40,11 @@ final class KnownReplies {
         }
     }
 
-    /** @throws dev.praetor.model.wire.MsgpackException when the bytes are no reply to the method */
+    /**
+     * @throws dev.praetor.model.wire.MsgpackException if the bytes are not a valid response to the method
+     */
     <R> Answer<R> read(Method<?, R> method, byte[] body) {
-        if (!(method.replyCodec().zero() instanceof CatalogAnswer) || body.length > MOST_BYTES / 4) {
+        if (!(method.replyCodec().zero() instanceof CatalogAnswer) || body.length > MAX_BYTES / 4) {
             return new Answer<>(CallBodies.decode(body, method.replyCodec()), Encodings.NONE);
         }
         Received received = new Received(method.name(), body);
@@ -55,7 +57,7 @@ final class KnownReplies {
         return made;
     }
 
-    /** The method that is part of the key names the type of its replies. */
+    /** The cast is safe because the method in the key determines the response type. */
     @SuppressWarnings("unchecked")
     private synchronized <R> @Nullable Answer<R> find(Received received) {
         return (Answer<R>) replies.get(received);
@@ -66,7 +68,7 @@ final class KnownReplies {
             bytes += received.body.length;
         }
         Iterator<Received> oldest = replies.keySet().iterator();
-        while (bytes > MOST_BYTES) {
+        while (bytes > MAX_BYTES) {
             bytes -= oldest.next().body.length;
             oldest.remove();
         }

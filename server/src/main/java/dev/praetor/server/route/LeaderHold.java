@@ -13,14 +13,15 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Holds calls that need a leader until there is one, for {@code rpc_hold_timeout} at most (semantics.md 1.2). An election starts the waiting calls. A call that a
- * server refused because it no longer leads is tried again after a random pause that grows, so that many calls do not come back at once. No thread waits.
+ * Holds RPCs that need a leader until one is elected, for at most {@code rpc_hold_timeout} (semantics.md 1.2). An RPC
+ * rejected by a former leader is retried with jittered backoff, so that retries do not all arrive at once. No thread
+ * blocks.
  *
- * <p>This object's lock guards its state and is not held while others' code runs.
+ * <p>This object's lock guards the state and is not held while calling other code.
  */
 public final class LeaderHold {
 
-    /** What a call is told that nobody could answer in time. */
+    /** The error for an RPC that timed out waiting for a leader. */
     public static final String NO_LEADER = "No cluster leader";
 
     private final Duration timeout;
@@ -35,10 +36,11 @@ public final class LeaderHold {
     private volatile boolean closed;
 
     /**
-     * @param timeout how long a call is held, 7 s as a rule
-     * @param executor runs the calls that an election releases
-     * @param random of the pauses; safe for any thread
-     * @param forwards whether calls are carried to another server that leads, so that they need not wait for this one to do so
+     * @param timeout how long an RPC is held, usually 7 s
+     * @param executor runs the RPCs that an election releases
+     * @param random the source of jitter; must be thread-safe
+     * @param forwards whether RPCs can be forwarded to a remote leader instead of waiting for this server to become
+     *     leader
      */
     public LeaderHold(Duration timeout, Timers timers, Executor executor, RandomGenerator random, boolean forwards) {
         this.timeout = timeout;
@@ -48,7 +50,10 @@ public final class LeaderHold {
         this.forwards = forwards;
     }
 
-    /** That of a client agent: its servers know who leads, so that no call waits for an election here. Parameters as of the constructor. */
+    /**
+     * Creates the hold for a client agent. Its servers track the leader, so RPCs never wait for an election here. Takes
+     * the same parameters as the constructor.
+     */
     public static LeaderHold ofClient(Duration timeout, Timers timers, Executor executor, RandomGenerator random) {
         LeaderHold hold = new LeaderHold(timeout, timers, executor, random, true);
         hold.leaderKnown = true;
@@ -56,11 +61,11 @@ public final class LeaderHold {
     }
 
     /**
-     * Makes a call as soon as this server, or the leader, may answer it.
+     * Runs an RPC as soon as this server or the leader can handle it.
      *
-     * @param stale whether any server that ever heard of a leader may answer
-     * @param call makes the call; may run more than once, each time after an attempt that did nothing
-     * @return fails with {@code No cluster leader} when the time is over
+     * @param stale whether any server that has ever seen a leader may respond
+     * @param call runs the RPC; called again only after an attempt that had no effect
+     * @return fails with {@code No cluster leader} on timeout
      */
     public <T> Reply<T> call(boolean stale, Supplier<Reply<T>> call) {
         if (closed) {
@@ -69,7 +74,7 @@ public final class LeaderHold {
         return new HeldCall<>(this, stale, call).start();
     }
 
-    /** The server stops: calls that wait fail, and all that come. */
+    /** Fails all waiting and future RPCs. */
     public void close() {
         List<HeldCall<?>> waiting;
         synchronized (this) {
@@ -84,7 +89,7 @@ public final class LeaderHold {
         return closed;
     }
 
-    /** Learns who leads; see {@link dev.praetor.consensus.Consensus#onLeadership}. */
+    /** Called when leadership changes; see {@link dev.praetor.consensus.Consensus#onLeadership}. */
     public void leadership(Leadership leadership) {
         List<HeldCall<?>> released = new ArrayList<>();
         synchronized (this) {
@@ -103,22 +108,22 @@ public final class LeaderHold {
         }
     }
 
-    /** Calls that wait for an election now. */
+    /** Returns the number of RPCs waiting for an election. */
     public synchronized int parked() {
         return parked.size();
     }
 
-    /** Whether this server may answer a call itself. */
+    /** Returns whether this server may handle an RPC itself. */
     boolean mayAnswer(boolean stale) {
         return (leading || (stale && leaderSeen)) && !closed;
     }
 
-    /** Whether a call may be made: here, or at the leader. */
+    /** Returns whether an RPC can run now, either locally or on the leader. */
     boolean mayCall(boolean stale) {
         return mayAnswer(stale) || (forwards && leaderKnown && !closed);
     }
 
-    /** Parks a call unless it could be made now, as the answer tells. */
+    /** Parks an RPC unless it can run now. Returns whether it was parked. */
     synchronized boolean park(HeldCall<?> call) {
         if (mayCall(call.stale())) {
             return false;
@@ -136,8 +141,8 @@ public final class LeaderHold {
     }
 
     /**
-     * Calls again after a pause that grows with the attempts: a random part of up to 100 ms, 200 ms, ... a sixteenth
-     * of the hold at most.
+     * Schedules a retry with jittered backoff: up to 100 ms per attempt so far, capped at a sixteenth of the hold
+     * timeout.
      */
     Timers.Timeout afterPause(int attempts, Runnable task) {
         long most = Math.min(timeout.toNanos() / 16, Duration.ofMillis(100).toNanos() * Math.min(attempts, 16));

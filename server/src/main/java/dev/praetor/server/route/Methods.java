@@ -105,30 +105,32 @@ import dev.praetor.model.txn.TxnResponseCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** All methods of the server's RPC, one constant each (wire-rpc.md section 5). */
+/** The core RPC methods (wire-rpc.md section 5). */
 public final class Methods {
 
-    /** Whether a cas, delete-cas, lock or unlock took place; a plain set or delete answers false. */
+    /**
+     * Writes a key. Returns whether a cas, delete-cas, lock or unlock succeeded; a plain set or delete returns false.
+     */
     public static final Method<KVSRequest, Boolean> KVS_APPLY =
             new Method<>("KVS.Apply", RateClass.WRITE, Routing.write(), KVSRequestCodec.INSTANCE, Codecs.BOOL);
 
-    /** One key; no entries on a miss. */
+    /** Reads one key. Returns no entries if it does not exist. */
     public static final Method<KeyRequest, IndexedDirEntries> KVS_GET = new Method<>(
             "KVS.Get", RateClass.READ, Routing.read(), KeyRequestCodec.INSTANCE, IndexedDirEntriesCodec.INSTANCE);
 
-    /** All keys that begin with the key of the request. */
+    /** Lists all entries under a prefix. */
     public static final Method<KeyRequest, IndexedDirEntries> KVS_LIST = new Method<>(
             "KVS.List", RateClass.READ, Routing.read(), KeyRequestCodec.INSTANCE, IndexedDirEntriesCodec.INSTANCE);
 
-    /** Names of keys, grouped by a separator. */
+    /** Lists key names, grouped by a separator. */
     public static final Method<KeyListRequest, IndexedKeyList> KVS_LIST_KEYS = new Method<>(
             "KVS.ListKeys", RateClass.READ, Routing.read(), KeyListRequestCodec.INSTANCE, IndexedKeyListCodec.INSTANCE);
 
-    /** Creates a session and answers its ID, or destroys one. */
+    /** Creates a session and returns its ID, or destroys a session. */
     public static final Method<SessionRequest, String> SESSION_APPLY = new Method<>(
             "Session.Apply", RateClass.WRITE, Routing.write(), SessionRequestCodec.INSTANCE, Codecs.STRING);
 
-    /** One session, or none. */
+    /** Reads a session, if it exists. */
     public static final Method<SessionSpecificRequest, IndexedSessions> SESSION_GET = new Method<>(
             "Session.Get",
             RateClass.READ,
@@ -136,7 +138,7 @@ public final class Methods {
             SessionSpecificRequestCodec.INSTANCE,
             IndexedSessionsCodec.INSTANCE);
 
-    /** All sessions. */
+    /** Lists all sessions. */
     public static final Method<SessionSpecificRequest, IndexedSessions> SESSION_LIST = new Method<>(
             "Session.List",
             RateClass.READ,
@@ -144,7 +146,7 @@ public final class Methods {
             SessionSpecificRequestCodec.INSTANCE,
             IndexedSessionsCodec.INSTANCE);
 
-    /** The sessions of a node. */
+    /** Lists a node's sessions. */
     public static final Method<NodeSpecificRequest, IndexedSessions> SESSION_NODE_SESSIONS = new Method<>(
             "Session.NodeSessions",
             RateClass.READ,
@@ -152,7 +154,7 @@ public final class Methods {
             NodeSpecificRequestCodec.INSTANCE,
             IndexedSessionsCodec.INSTANCE);
 
-    /** Starts the time to live again; no session when it is unknown. */
+    /** Resets a session's TTL. Returns no session if the ID is unknown. */
     public static final Method<SessionSpecificRequest, IndexedSessions> SESSION_RENEW = new Method<>(
             "Session.Renew",
             RateClass.WRITE,
@@ -172,11 +174,11 @@ public final class Methods {
             DeregisterRequestCodec.INSTANCE,
             new NothingCodec());
 
-    /** Takes an instance or a node out for good. Our own, as the next one. */
+    /** Permanently removes a service instance or node. A Praetor extension. */
     public static final Method<RemoveRequest, RemoveReply> CATALOG_REMOVE = new Method<>(
             "Catalog.Remove", RateClass.WRITE, Routing.write(), RemoveRequestCodec.INSTANCE, RemoveReplyCodec.INSTANCE);
 
-    /** An agent has taken out what was removed. */
+    /** Confirms that an agent has processed a removal. A Praetor extension. */
     public static final Method<RemovalDoneRequest, Nothing> CATALOG_REMOVAL_DONE = new Method<>(
             "Catalog.RemovalDone",
             RateClass.WRITE,
@@ -184,7 +186,7 @@ public final class Methods {
             RemovalDoneRequestCodec.INSTANCE,
             new NothingCodec());
 
-    /** The known datacenters, the nearest first. */
+    /** Lists the known datacenters, nearest first. */
     public static final Method<DatacentersRequest, List<String>> CATALOG_LIST_DATACENTERS = new Method<>(
             "Catalog.ListDatacenters",
             RateClass.READ,
@@ -192,7 +194,7 @@ public final class Methods {
             DatacentersRequestCodec.INSTANCE,
             Codecs.list(Codecs.STRING));
 
-    /** All nodes. */
+    /** Lists all nodes. */
     public static final Method<DCSpecificRequest, IndexedNodes> CATALOG_LIST_NODES = new Method<>(
             "Catalog.ListNodes",
             RateClass.READ,
@@ -200,7 +202,7 @@ public final class Methods {
             DCSpecificRequestCodec.INSTANCE,
             IndexedNodesCodec.INSTANCE);
 
-    /** All services with their tags. */
+    /** Lists all services with their tags. */
     public static final Method<DCSpecificRequest, IndexedServices> CATALOG_LIST_SERVICES = new Method<>(
             "Catalog.ListServices",
             RateClass.READ,
@@ -208,7 +210,7 @@ public final class Methods {
             DCSpecificRequestCodec.INSTANCE,
             IndexedServicesCodec.INSTANCE);
 
-    /** The instances of a service with their nodes. */
+    /** Lists a service's instances with their nodes. */
     public static final Method<ServiceSpecificRequest, IndexedServiceNodes> CATALOG_SERVICE_NODES = new Method<>(
             "Catalog.ServiceNodes",
             RateClass.READ,
@@ -216,7 +218,7 @@ public final class Methods {
             ServiceSpecificRequestCodec.INSTANCE,
             IndexedServiceNodesCodec.INSTANCE);
 
-    /** A node with its services by ID. */
+    /** Reads a node with its services, keyed by ID. */
     public static final Method<NodeSpecificRequest, IndexedNodeServices> CATALOG_NODE_SERVICES = new Method<>(
             "Catalog.NodeServices",
             RateClass.READ,
@@ -224,7 +226,7 @@ public final class Methods {
             NodeSpecificRequestCodec.INSTANCE,
             IndexedNodeServicesCodec.INSTANCE);
 
-    /** A node with its services as a list. */
+    /** Reads a node with its services as a list. */
     public static final Method<NodeSpecificRequest, IndexedNodeServiceList> CATALOG_NODE_SERVICE_LIST = new Method<>(
             "Catalog.NodeServiceList",
             RateClass.READ,
@@ -232,7 +234,7 @@ public final class Methods {
             NodeSpecificRequestCodec.INSTANCE,
             IndexedNodeServiceListCodec.INSTANCE);
 
-    /** The instances of a service with nodes and checks. */
+    /** Lists a service's instances with their nodes and checks. */
     public static final Method<ServiceSpecificRequest, IndexedCheckServiceNodes> HEALTH_SERVICE_NODES = new Method<>(
             "Health.ServiceNodes",
             RateClass.READ,
@@ -240,7 +242,7 @@ public final class Methods {
             ServiceSpecificRequestCodec.INSTANCE,
             IndexedCheckServiceNodesCodec.INSTANCE);
 
-    /** The checks of a service. */
+    /** Lists a service's checks. */
     public static final Method<ServiceSpecificRequest, IndexedHealthChecks> HEALTH_SERVICE_CHECKS = new Method<>(
             "Health.ServiceChecks",
             RateClass.READ,
@@ -248,7 +250,7 @@ public final class Methods {
             ServiceSpecificRequestCodec.INSTANCE,
             IndexedHealthChecksCodec.INSTANCE);
 
-    /** The checks of a node and its services. */
+    /** Lists the checks of a node and its services. */
     public static final Method<NodeSpecificRequest, IndexedHealthChecks> HEALTH_NODE_CHECKS = new Method<>(
             "Health.NodeChecks",
             RateClass.READ,
@@ -256,7 +258,7 @@ public final class Methods {
             NodeSpecificRequestCodec.INSTANCE,
             IndexedHealthChecksCodec.INSTANCE);
 
-    /** The checks in a state. */
+    /** Lists the checks in a given state. */
     public static final Method<ChecksInStateRequest, IndexedHealthChecks> HEALTH_CHECKS_IN_STATE = new Method<>(
             "Health.ChecksInState",
             RateClass.READ,
@@ -264,19 +266,19 @@ public final class Methods {
             ChecksInStateRequestCodec.INSTANCE,
             IndexedHealthChecksCodec.INSTANCE);
 
-    /** A transaction that may write. */
+    /** Runs a transaction that may write. */
     public static final Method<TxnRequest, TxnResponse> TXN_APPLY = new Method<>(
             "Txn.Apply", RateClass.WRITE, Routing.write(), TxnRequestCodec.INSTANCE, TxnResponseCodec.INSTANCE);
 
-    /** A transaction of reads. */
+    /** Runs a read-only transaction. */
     public static final Method<TxnReadRequest, TxnReadResponse> TXN_READ = new Method<>(
             "Txn.Read", RateClass.READ, Routing.read(), TxnReadRequestCodec.INSTANCE, TxnReadResponseCodec.INSTANCE);
 
-    /** Whether a server answers at all. */
+    /** Checks that a server responds. */
     public static final Method<Nothing, Nothing> STATUS_PING = new Method<>(
             "Status.Ping", RateClass.EXEMPT, Routing.open(request -> ""), new NothingCodec(), new NothingCodec());
 
-    /** The leader's address, empty when there is none. */
+    /** Returns the leader's address, or an empty string if there is no leader. */
     public static final Method<DCSpecificRequest, String> STATUS_LEADER = new Method<>(
             "Status.Leader",
             RateClass.EXEMPT,
@@ -284,7 +286,7 @@ public final class Methods {
             DCSpecificRequestCodec.INSTANCE,
             Codecs.STRING);
 
-    /** The servers' addresses. */
+    /** Returns the addresses of the Raft peers. */
     public static final Method<DCSpecificRequest, List<String>> STATUS_PEERS = new Method<>(
             "Status.Peers",
             RateClass.EXEMPT,
@@ -292,7 +294,7 @@ public final class Methods {
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(Codecs.STRING));
 
-    /** How far the log of the asked server is. */
+    /** Returns the Raft stats of the receiving server. */
     public static final Method<Nothing, RaftStats> STATUS_RAFT_STATS = new Method<>(
             "Status.RaftStats",
             RateClass.EXEMPT,
@@ -300,7 +302,7 @@ public final class Methods {
             new NothingCodec(),
             RaftStatsCodec.INSTANCE);
 
-    /** The members of the Raft group. */
+    /** Returns the Raft configuration. */
     public static final Method<DCSpecificRequest, RaftConfigurationResponse> OPERATOR_RAFT_GET_CONFIGURATION =
             new Method<>(
                     "Operator.RaftGetConfiguration",
@@ -309,7 +311,7 @@ public final class Methods {
                     DCSpecificRequestCodec.INSTANCE,
                     RaftConfigurationResponseCodec.INSTANCE);
 
-    /** Removes the member of the Raft group that has an address. */
+    /** Removes a Raft peer by address. */
     public static final Method<RaftRemovePeerRequest, Nothing> OPERATOR_RAFT_REMOVE_PEER_BY_ADDRESS = new Method<>(
             "Operator.RaftRemovePeerByAddress",
             RateClass.EXEMPT,
@@ -317,7 +319,7 @@ public final class Methods {
             RaftRemovePeerRequestCodec.INSTANCE,
             new NothingCodec());
 
-    /** Removes the member of the Raft group that has an ID. */
+    /** Removes a Raft peer by ID. */
     public static final Method<RaftRemovePeerRequest, Nothing> OPERATOR_RAFT_REMOVE_PEER_BY_ID = new Method<>(
             "Operator.RaftRemovePeerByID",
             RateClass.EXEMPT,
@@ -325,7 +327,7 @@ public final class Methods {
             RaftRemovePeerRequestCodec.INSTANCE,
             new NothingCodec());
 
-    /** Has another server lead. Our own: Consul does it over gRPC. */
+    /** Transfers leadership to another server. A Praetor extension; Consul uses gRPC for this. */
     public static final Method<LeaderTransferRequest, Boolean> OPERATOR_TRANSFER_LEADER = new Method<>(
             "Operator.TransferLeader",
             RateClass.EXEMPT,
@@ -333,7 +335,7 @@ public final class Methods {
             LeaderTransferRequestCodec.INSTANCE,
             Codecs.BOOL);
 
-    /** The settings of autopilot. */
+    /** Returns the autopilot configuration. */
     public static final Method<DCSpecificRequest, AutopilotConfig> OPERATOR_AUTOPILOT_GET_CONFIGURATION = new Method<>(
             "Operator.AutopilotGetConfiguration",
             RateClass.EXEMPT,
@@ -341,7 +343,7 @@ public final class Methods {
             DCSpecificRequestCodec.INSTANCE,
             AutopilotConfigCodec.INSTANCE);
 
-    /** Replaces the settings of autopilot; false without check-and-set. */
+    /** Replaces the autopilot configuration. Returns false unless check-and-set is used. */
     public static final Method<AutopilotSetConfigRequest, Boolean> OPERATOR_AUTOPILOT_SET_CONFIGURATION = new Method<>(
             "Operator.AutopilotSetConfiguration",
             RateClass.EXEMPT,
@@ -349,7 +351,7 @@ public final class Methods {
             AutopilotSetConfigRequestCodec.INSTANCE,
             Codecs.BOOL);
 
-    /** How the servers are, as the leader knows it. */
+    /** Returns the leader's view of server health. */
     public static final Method<DCSpecificRequest, AutopilotHealthReply> OPERATOR_SERVER_HEALTH = new Method<>(
             "Operator.ServerHealth",
             RateClass.EXEMPT,
@@ -357,7 +359,7 @@ public final class Methods {
             DCSpecificRequestCodec.INSTANCE,
             AutopilotHealthReplyCodec.INSTANCE);
 
-    /** All that the leader's autopilot knows. */
+    /** Returns the leader's full autopilot state. */
     public static final Method<DCSpecificRequest, AutopilotState> OPERATOR_AUTOPILOT_STATE = new Method<>(
             "Operator.AutopilotState",
             RateClass.EXEMPT,
@@ -365,7 +367,7 @@ public final class Methods {
             DCSpecificRequestCodec.INSTANCE,
             AutopilotStateCodec.INSTANCE);
 
-    /** How much is in the catalog. */
+    /** Returns catalog usage counts. */
     public static final Method<OperatorUsageRequest, Usage> OPERATOR_USAGE = new Method<>(
             "Operator.Usage",
             RateClass.EXEMPT,
@@ -373,7 +375,7 @@ public final class Methods {
             OperatorUsageRequestCodec.INSTANCE,
             UsageCodec.INSTANCE);
 
-    /** An operation on the keyrings of all members. */
+    /** Runs a keyring operation on all members. */
     public static final Method<KeyringRequest, KeyringResponses> INTERNAL_KEYRING_OPERATION = new Method<>(
             "Internal.KeyringOperation",
             RateClass.READ,
@@ -381,7 +383,7 @@ public final class Methods {
             KeyringRequestCodec.INSTANCE,
             KeyringResponsesCodec.INSTANCE);
 
-    /** Takes over the coordinate of a node. */
+    /** Updates a node's network coordinate. */
     public static final Method<CoordinateUpdateRequest, Nothing> COORDINATE_UPDATE = new Method<>(
             "Coordinate.Update",
             RateClass.WRITE,
@@ -389,7 +391,7 @@ public final class Methods {
             CoordinateUpdateRequestCodec.INSTANCE,
             new NothingCodec());
 
-    /** The coordinates of the servers of all datacenters. */
+    /** Lists the coordinates of the servers in all datacenters. */
     public static final Method<Nothing, List<DatacenterMap>> COORDINATE_LIST_DATACENTERS = new Method<>(
             "Coordinate.ListDatacenters",
             RateClass.READ,
@@ -397,7 +399,7 @@ public final class Methods {
             new NothingCodec(),
             Codecs.list(DatacenterMapCodec.INSTANCE));
 
-    /** The coordinates of all nodes. */
+    /** Lists the coordinates of all nodes. */
     public static final Method<DCSpecificRequest, IndexedCoordinates> COORDINATE_LIST_NODES = new Method<>(
             "Coordinate.ListNodes",
             RateClass.READ,
@@ -405,7 +407,7 @@ public final class Methods {
             DCSpecificRequestCodec.INSTANCE,
             IndexedCoordinatesCodec.INSTANCE);
 
-    /** The coordinates of a node. */
+    /** Returns a node's coordinates. */
     public static final Method<NodeSpecificRequest, IndexedCoordinates> COORDINATE_NODE = new Method<>(
             "Coordinate.Node",
             RateClass.READ,
@@ -413,7 +415,7 @@ public final class Methods {
             NodeSpecificRequestCodec.INSTANCE,
             IndexedCoordinatesCodec.INSTANCE);
 
-    /** All nodes with their services and checks. */
+    /** Lists all nodes with their services and checks. */
     public static final Method<DCSpecificRequest, IndexedNodeDump> INTERNAL_NODE_DUMP = new Method<>(
             "Internal.NodeDump",
             RateClass.READ,
@@ -421,7 +423,7 @@ public final class Methods {
             DCSpecificRequestCodec.INSTANCE,
             IndexedNodeDumpCodec.INSTANCE);
 
-    /** A node with its services and checks; no node when there is none. */
+    /** Reads a node with its services and checks, if it exists. */
     public static final Method<NodeSpecificRequest, IndexedNodeDump> INTERNAL_NODE_INFO = new Method<>(
             "Internal.NodeInfo",
             RateClass.READ,
@@ -429,7 +431,7 @@ public final class Methods {
             NodeSpecificRequestCodec.INSTANCE,
             IndexedNodeDumpCodec.INSTANCE);
 
-    /** All service instances with their nodes and checks. */
+    /** Lists all service instances with their nodes and checks. */
     public static final Method<ServiceDumpRequest, IndexedNodesWithGateways> INTERNAL_SERVICE_DUMP = new Method<>(
             "Internal.ServiceDump",
             RateClass.READ,
@@ -437,7 +439,7 @@ public final class Methods {
             ServiceDumpRequestCodec.INSTANCE,
             IndexedNodesWithGatewaysCodec.INSTANCE);
 
-    /** The names of what is exported to a peer. */
+    /** Lists the services exported to a peer. */
     public static final Method<ServiceDumpRequest, IndexedServiceList> INTERNAL_EXPORTED_SERVICES_FOR_PEER =
             new Method<>(
                     "Internal.ExportedServicesForPeer",
@@ -446,7 +448,7 @@ public final class Methods {
                     ServiceDumpRequestCodec.INSTANCE,
                     IndexedServiceListCodec.INSTANCE);
 
-    /** The catalog in numbers. */
+    /** Returns summary counts for the catalog. */
     public static final Method<DCSpecificRequest, CatalogSummary> INTERNAL_CATALOG_OVERVIEW = new Method<>(
             "Internal.CatalogOverview",
             RateClass.READ,
@@ -454,7 +456,7 @@ public final class Methods {
             DCSpecificRequestCodec.INSTANCE,
             CatalogSummaryCodec.INSTANCE);
 
-    /** Tells a user event to all agents of a datacenter. */
+    /** Broadcasts a user event to all agents in a datacenter. */
     public static final Method<EventFireRequest, EventFireResponse> INTERNAL_EVENT_FIRE = new Method<>(
             "Internal.EventFire",
             RateClass.WRITE,

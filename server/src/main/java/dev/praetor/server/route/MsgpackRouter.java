@@ -5,14 +5,16 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 
 /**
- * A router for tests: it encodes every request and reply as msgpack and decodes it again, as a call to another server does. So a test with one server finds answers
- * that depend on something msgpack does not carry. Any thread.
+ * A router for tests that round-trips every request and response through msgpack, as a remote RPC does. This lets a
+ * single-server test detect responses that depend on data msgpack does not carry. Thread-safe.
  */
 public final class MsgpackRouter implements Router {
 
     private final Router target;
 
-    /** @param target answers the calls after their way through msgpack */
+    /**
+     * @param target handles the decoded requests
+     */
     public MsgpackRouter(Router target) {
         this.target = target;
     }

@@ -6,7 +6,7 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 
-/** An empty map; whatever is read in its place is skipped (wire-rpc.md section 3). */
+/** Writes an empty map and skips any value when reading (wire-rpc.md section 3). */
 final class NothingCodec implements Codec<Nothing> {
 
     @Override

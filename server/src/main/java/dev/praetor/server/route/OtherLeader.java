@@ -5,9 +5,9 @@ import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.ServerLinks;
 
 /**
- * Finds the server that leads when this one does not. Any thread.
+ * Finds the leader when it is another server. Thread-safe.
  *
- * @param self the node ID of this server
+ * @param self this server's node ID
  */
 public record OtherLeader(Consensus consensus, String self, ServerLinks.Directory servers)
         implements ServerClient.Destination {

@@ -5,7 +5,7 @@ import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.ServerAddress;
 import java.time.Duration;
 
-/** Calls a method of one particular server, whether it leads or not. Any thread. */
+/** Sends RPCs to a specific server, whether or not it is the leader. Thread-safe. */
 public final class PeerClient {
 
     private final CallClient client;
@@ -15,17 +15,17 @@ public final class PeerClient {
         this.client = client;
     }
 
-    /** Makes a call once; fails as {@link CallClient#call} does, or when the reply is none. */
+    /** Sends an RPC without retrying. Fails like {@link CallClient#call}, or if the response cannot be decoded. */
     public <Q, R> Reply<R> call(ServerAddress server, Method<Q, R> method, Q request, Duration timeout) {
         return ask(server, method, request, timeout).map(Answer::value);
     }
 
-    /** The same, with what the reply was encoded to for others who got the same. */
+    /** Like {@link #call}, but also returns the response's shared encodings. */
     public <Q, R> Reply<Answer<R>> ask(ServerAddress server, Method<Q, R> method, Q request, Duration timeout) {
         return send(server, method, CallBodies.encode(request, method.requestCodec()), timeout);
     }
 
-    /** As {@link #ask}, without the token that the request carries. */
+    /** Like {@link #ask}, but strips the request's token. */
     public <Q, R> Reply<Answer<R>> askWithoutToken(
             ServerAddress server, Method<Q, R> method, Q request, Duration timeout) {
         return send(server, method, CallBodies.encodeWithoutToken(request, method.requestCodec()), timeout);

@@ -5,21 +5,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Decides who answers a request that came to this server: this server, or the one that leads (semantics.md 1.1, 1.2). Calls and archives both ask here. Requests for
- * another datacenter go there. A request that needs a leader waits for one in the {@link LeaderHold}. Any thread.
+ * Decides where an RPC or snapshot request is handled: on this server, on the leader or in another datacenter
+ * (semantics.md 1.1, 1.2). A request that needs a leader waits for one in the {@link LeaderHold}. Thread-safe.
  *
- * @param datacenter of this server
+ * @param datacenter the local datacenter
  */
 public record Placement(String datacenter, LeaderHold hold) {
 
     /**
-     * Has a request answered.
+     * Dispatches a request. {@code here} and {@code atLeader} may run more than once, but only after an attempt that
+     * had no effect.
      *
-     * @param routing says what the request needs
-     * @param here answers it in this process; throws {@link TryAgainException} when it cannot yet and did nothing
-     * @param atLeader has the server that leads answer it; of a server that is always alone the same as {@code here}. Both may run more than once, each time
-     *     after an attempt that did nothing
-     * @param elsewhere has a server of another datacenter, whose name it gets, answer it
+     * @param routing the request's routing rules
+     * @param here handles it in this process; throws {@link TryAgainException} if it cannot yet and had no effect
+     * @param atLeader forwards it to the leader; the same as {@code here} on a standalone server
+     * @param elsewhere forwards it to the named datacenter
      */
     public <Q, T> Reply<T> answer(
             Routing<Q> routing,
@@ -39,7 +39,7 @@ public record Placement(String datacenter, LeaderHold hold) {
             try {
                 return here.get();
             } catch (TryAgainException tooEarly) {
-                // Waits below, as what finds no leader does.
+                // Fall through and wait, as when there is no leader.
             } catch (RuntimeException failure) {
                 return Reply.failed(failure);
             }
@@ -47,7 +47,7 @@ public record Placement(String datacenter, LeaderHold hold) {
         return hold.call(stale, () -> attempt(hold.mayAnswer(stale) ? here : atLeader));
     }
 
-    /** For what no leader is needed for, so that nothing waits for one. */
+    /** Runs a request that needs no leader, without waiting or retrying. */
     private static <T> Reply<T> once(Supplier<Reply<T>> answer) {
         try {
             return answer.get();

@@ -19,10 +19,12 @@ import dev.praetor.model.search.SearchRequestCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** The methods that Consul does not have, one constant each. Its servers answer that there is no service {@code Praetor}. */
+/**
+ * The RPC methods that Consul does not have. Consul servers reject them because they have no {@code Praetor} service.
+ */
 public final class PraetorMethods {
 
-    /** Looks for a text in keys, values and names. */
+    /** Searches keys, values and names for a string. */
     public static final Method<SearchRequest, IndexedSearchAnswer> SEARCH = new Method<>(
             "Praetor.Search",
             RateClass.READ,
@@ -30,7 +32,7 @@ public final class PraetorMethods {
             SearchRequestCodec.INSTANCE,
             IndexedSearchAnswerCodec.INSTANCE);
 
-    /** Why a service or node is not passing. */
+    /** Explains why a service or node is not passing. */
     public static final Method<ExplainHealthRequest, IndexedHealthExplanation> EXPLAIN_HEALTH = new Method<>(
             "Praetor.ExplainHealth",
             RateClass.READ,
@@ -38,7 +40,7 @@ public final class PraetorMethods {
             ExplainHealthRequestCodec.INSTANCE,
             IndexedHealthExplanationCodec.INSTANCE);
 
-    /** Why a token may do things or not. */
+    /** Explains why a token is allowed or denied access. */
     public static final Method<ExplainAccessRequest, List<ExplainedAccess>> EXPLAIN_ACCESS = new Method<>(
             "Praetor.ExplainAccess",
             RateClass.READ,
@@ -46,7 +48,7 @@ public final class PraetorMethods {
             ExplainAccessRequestCodec.INSTANCE,
             Codecs.list(ExplainedAccessCodec.INSTANCE));
 
-    /** Why a node or an instance is listed. */
+    /** Explains why a node or instance is listed. */
     public static final Method<ExplainListingRequest, IndexedListingExplanation> EXPLAIN_LISTING = new Method<>(
             "Praetor.ExplainListing",
             RateClass.READ,

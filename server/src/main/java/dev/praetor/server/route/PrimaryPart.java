@@ -3,23 +3,24 @@ package dev.praetor.server.route;
 import java.util.function.BiFunction;
 
 /**
- * The requests of a method that the primary datacenter answers, whatever datacenter they name (semantics.md 11.12).
+ * Describes which requests of a method are handled by the primary datacenter, regardless of the datacenter they name
+ * (semantics.md 11.12).
  *
- * @param condition which requests they are
- * @param moved the same request with another datacenter in it
- * @param keeps whether the primary datacenter answers them too when they came to it and name another one
+ * @param condition selects those requests
+ * @param moved copies a request with a different datacenter
+ * @param keeps whether the primary also handles requests that it receives directly but that name another datacenter
  */
 public record PrimaryPart<Q>(Condition<? super Q> condition, BiFunction<? super Q, String, Q> moved, boolean keeps) {
 
-    /** Tells whether a request is answered in the primary datacenter. */
+    /** Decides whether a request is handled in the primary datacenter. */
     @FunctionalInterface
     public interface Condition<Q> {
 
         /**
-         * Asked in other datacenters, and in the primary one about what it keeps.
+         * Evaluated in secondary datacenters, and in the primary if {@code keeps} is set.
          *
-         * @param accessControl whether it is on
-         * @param tokens whether this datacenter has tokens of its own, copies and local ones
+         * @param accessControl whether ACLs are enabled
+         * @param tokens whether this datacenter stores tokens, both replicated and local
          */
         boolean holds(Q request, boolean accessControl, boolean tokens);
     }

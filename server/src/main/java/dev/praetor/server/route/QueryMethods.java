@@ -19,14 +19,14 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** The methods about prepared queries, one constant each (wire-rpc.md section 5). */
+/** The prepared query RPC methods (wire-rpc.md section 5). */
 public final class QueryMethods {
 
-    /** Creates, replaces or deletes a query; answers its ID. */
+    /** Creates, updates or deletes a query and returns its ID. */
     public static final Method<PreparedQueryRequest, String> APPLY = new Method<>(
             "PreparedQuery.Apply", RateClass.WRITE, Routing.write(), PreparedQueryRequestCodec.INSTANCE, Codecs.STRING);
 
-    /** One query by its ID. */
+    /** Reads a query by ID. */
     public static final Method<PreparedQuerySpecificRequest, IndexedPreparedQueries> GET = new Method<>(
             "PreparedQuery.Get",
             RateClass.READ,
@@ -34,7 +34,7 @@ public final class QueryMethods {
             PreparedQuerySpecificRequestCodec.INSTANCE,
             IndexedPreparedQueriesCodec.INSTANCE);
 
-    /** All queries. */
+    /** Lists all queries. */
     public static final Method<DCSpecificRequest, IndexedPreparedQueries> LIST = new Method<>(
             "PreparedQuery.List",
             RateClass.READ,
@@ -42,7 +42,7 @@ public final class QueryMethods {
             DCSpecificRequestCodec.INSTANCE,
             IndexedPreparedQueriesCodec.INSTANCE);
 
-    /** The query that a name leads to, its template filled in. */
+    /** Returns the query that a name resolves to, with its template rendered. */
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExplainResponse> EXPLAIN = new Method<>(
             "PreparedQuery.Explain",
             RateClass.READ,
@@ -50,7 +50,7 @@ public final class QueryMethods {
             PreparedQueryExecuteRequestCodec.INSTANCE,
             PreparedQueryExplainResponseCodec.INSTANCE);
 
-    /** The instances that a query finds, here or elsewhere. */
+    /** Executes a query, failing over to other datacenters if needed. */
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> EXECUTE = new Method<>(
             "PreparedQuery.Execute",
             RateClass.READ,
@@ -58,7 +58,7 @@ public final class QueryMethods {
             PreparedQueryExecuteRequestCodec.INSTANCE,
             PreparedQueryExecuteResponseCodec.INSTANCE);
 
-    /** The instances that a query of another datacenter finds here. */
+    /** Executes another datacenter's query locally. */
     public static final Method<PreparedQueryExecuteRemoteRequest, PreparedQueryExecuteResponse> EXECUTE_REMOTE =
             new Method<>(
                     "PreparedQuery.ExecuteRemote",

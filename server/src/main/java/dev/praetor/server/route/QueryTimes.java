@@ -3,16 +3,16 @@ package dev.praetor.server.route;
 import java.time.Duration;
 
 /**
- * How long blocking reads wait.
+ * The wait times of blocking queries.
  *
- * @param standard when they name no time ({@code default_query_time}, 300 s)
- * @param longest the most ({@code max_query_time}, 600 s)
+ * @param standard the default ({@code default_query_time}, 300 s)
+ * @param longest the maximum ({@code max_query_time}, 600 s)
  */
 public record QueryTimes(Duration standard, Duration longest) {
 
     public static final QueryTimes DEFAULT = new QueryTimes(Duration.ofMinutes(5), Duration.ofMinutes(10));
 
-    /** The time that is meant by a time asked for; zero or less names none. */
+    /** Returns the effective wait for a requested one. Zero or less selects the default. */
     public Duration of(Duration asked) {
         Duration wait = asked.isPositive() ? asked : standard;
         return wait.compareTo(longest) > 0 ? longest : wait;

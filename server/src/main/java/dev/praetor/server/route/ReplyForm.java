@@ -1,13 +1,13 @@
 package dev.praetor.server.route;
 
 /**
- * The form of a reply in Consul's RPC, with its meta: equal replies have the same bytes.
+ * The cache key for the RPC encoding of a response, including its metadata. Equal responses encode to the same bytes.
  *
- * @param method names the kind of reply
+ * @param method identifies the response type
  */
 record ReplyForm(String method, Object reply) {
 
-    /** Replies may be long. Those of one result mostly differ in nothing, so little is gained by looking at all of them. */
+    /** Ignores the response, which may be large and is usually identical for all readers of a result. */
     @Override
     public int hashCode() {
         return method.hashCode();

@@ -3,10 +3,9 @@ package dev.praetor.server.route;
 import dev.praetor.base.reply.Reply;
 
 /**
- * Carries a call to whoever answers it: this process, the leader, any server, another datacenter. Handlers look the
- * same whatever stands behind it.
+ * Routes an RPC to this process, the leader, any server or another datacenter, transparently to the caller.
  *
- * <p>A failed call fails with {@link RpcException}, whose message is what Consul would answer. A pending one may be
+ * <p>A failed RPC fails with an {@link RpcException} that carries Consul's error message. A pending RPC can be
  * cancelled.
  */
 public interface Router {

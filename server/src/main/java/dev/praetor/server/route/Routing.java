@@ -8,13 +8,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which server may answer a request of a method (semantics.md 1.1, wire-rpc.md 4.1), and whose rights count for it.
+ * Describes which server may handle a method's requests (semantics.md 1.1, wire-rpc.md 4.1) and which token authorizes
+ * them.
  *
- * @param kind who may answer
- * @param datacenter the datacenter that a request names, empty for this one
- * @param options the consistency that a read asks for; {@code null} for methods that are no reads with modes
- * @param token the token that a request carries, its only home; {@code null} for methods that everybody may call
- * @param primary what the primary datacenter answers whatever a request names; {@code null} for nothing
+ * @param kind which server may handle a request
+ * @param datacenter extracts the target datacenter; empty means the local one
+ * @param options extracts a read's query options; {@code null} for methods without consistency modes
+ * @param token extracts the token, which is carried only in the request; {@code null} for methods that need none
+ * @param primary selects requests that always go to the primary datacenter; {@code null} if there are none
  */
 public record Routing<Q>(
         Kind kind,
@@ -31,15 +32,15 @@ public record Routing<Q>(
         this(kind, datacenter, options, token, null);
     }
 
-    /** Who may answer. */
+    /** Which server may handle a request. */
     public enum Kind {
-        /** The leader, or any server that ever heard of one when the request says that it accepts stale data. */
+        /** The leader or, if the request allows stale data, any server that has ever seen a leader. */
         LEADER,
-        /** The server that was asked, whether there is a leader or not. */
+        /** The server that received the request, whether or not there is a leader. */
         THIS_SERVER
     }
 
-    /** A request that changes the state: only the leader takes it. */
+    /** A write, which only the leader handles. */
     public static <Q extends AddressedWrite> Routing<Q> write() {
         return new Routing<>(
                 Kind.LEADER,
@@ -48,17 +49,17 @@ public record Routing<Q>(
                 request -> request.writeRequest().token());
     }
 
-    /** The same for a request that carries both in another way. */
+    /** A write with custom accessors for its datacenter and token. */
     public static <Q> Routing<Q> write(Function<? super Q, String> datacenter, Function<? super Q, String> token) {
         return new Routing<>(Kind.LEADER, datacenter, null, token);
     }
 
-    /** A request that changes something and has the form of a read: only the leader takes it. */
+    /** A request that is shaped like a read but has side effects, so only the leader handles it. */
     public static <Q extends AddressedRead> Routing<Q> change() {
         return new Routing<>(Kind.LEADER, AddressedRead::datacenter, null, Routing::tokenOf);
     }
 
-    /** A request that changes the state and needs no rights: it brings what entitles to it. */
+    /** A write that needs no permissions because it carries its own credentials. */
     public static <Q> Routing<Q> openWrite(Function<? super Q, String> datacenter) {
         return new Routing<>(Kind.LEADER, datacenter, null, null);
     }
@@ -68,7 +69,7 @@ public record Routing<Q>(
         return new Routing<>(Kind.LEADER, AddressedRead::datacenter, AddressedRead::options, Routing::tokenOf);
     }
 
-    /** The same for a request that carries both in another way. */
+    /** A read with custom accessors for its datacenter and options. */
     public static <Q> Routing<Q> read(
             Function<? super Q, String> datacenter, Function<? super Q, QueryOptions> options) {
         return new Routing<>(
@@ -78,17 +79,20 @@ public record Routing<Q>(
                 request -> options.apply(request).token());
     }
 
-    /** A read with a consistency mode that needs no rights, as it tells everyone the same or looks at the token itself. */
+    /**
+     * A read with a consistency mode that needs no permissions, because its result is public or the method checks the
+     * token itself.
+     */
     public static <Q extends AddressedRead> Routing<Q> openRead() {
         return new Routing<>(Kind.LEADER, AddressedRead::datacenter, AddressedRead::options, null);
     }
 
-    /** A request that the asked server answers at once, from what it knows. */
+    /** A request that the receiving server handles immediately from its local state. */
     public static <Q extends AddressedRead> Routing<Q> local() {
         return new Routing<>(Kind.THIS_SERVER, AddressedRead::datacenter, null, Routing::tokenOf);
     }
 
-    /** The same, for what everybody may know. */
+    /** Like {@link #local}, but needs no token. */
     public static <Q> Routing<Q> open(Function<? super Q, String> datacenter) {
         return new Routing<>(Kind.THIS_SERVER, datacenter, null, null);
     }
@@ -97,40 +101,40 @@ public record Routing<Q>(
         return request.options().token();
     }
 
-    /** The same with another token than the request carries. */
+    /** Returns a copy that extracts the token differently. */
     Routing<Q> with(Function<? super Q, String> otherToken) {
         return new Routing<>(kind, datacenter, options, otherToken, primary);
     }
 
     /**
-     * The same, of which the primary datacenter answers some requests or all.
+     * Returns a copy that sends matching requests to the primary datacenter.
      *
-     * @param moved the same request with another datacenter in it
+     * @param moved copies a request with a different datacenter
      */
     public Routing<Q> inPrimary(PrimaryPart.Condition<? super Q> condition, BiFunction<? super Q, String, Q> moved) {
         return new Routing<>(kind, datacenter, options, token, new PrimaryPart<>(condition, moved, false));
     }
 
-    /** The same where the primary datacenter keeps what came to it, even if the request names another one. */
+    /**
+     * Like {@link #inPrimary}, but the primary also handles requests that it receives directly and that name another
+     * datacenter.
+     */
     public Routing<Q> onlyInPrimary(
             PrimaryPart.Condition<? super Q> condition, BiFunction<? super Q, String, Q> moved) {
         return new Routing<>(kind, datacenter, options, token, new PrimaryPart<>(condition, moved, true));
     }
 
-    /** The options of a read; {@code null} for a request that is none. */
+    /** Returns the query options of a read, or {@code null} for other requests. */
     public @Nullable QueryOptions optionsOf(Q request) {
         return options == null ? null : options.apply(request);
     }
 
-    /** Whether any server's state will do for a request. */
+    /** Returns whether any server's state can satisfy the request. */
     boolean acceptsStale(Q request) {
         return options != null && options.apply(request).allowStale();
     }
 
-    /**
-     * Whether a request is answered from the state at hand, so that it cannot turn out half way that this server does
-     * not lead.
-     */
+    /** Returns whether the request is served from local state without a leadership check that could fail midway. */
     boolean readsStateAtHand(Q request) {
         return options != null && !options.apply(request).requireConsistent();
     }

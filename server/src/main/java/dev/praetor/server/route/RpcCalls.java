@@ -10,7 +10,9 @@ import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.RefusedCallException;
 
-/** Answers the calls that arrive at the server port: finds the method, decodes the request and gives it to this server's router. Any thread. */
+/**
+ * Handles RPCs on the server port: looks up the method, decodes the request and passes it to the router. Thread-safe.
+ */
 public final class RpcCalls implements CallHandler {
 
     private final Services services;
@@ -49,7 +51,10 @@ public final class RpcCalls implements CallHandler {
                 .map(answer -> encoded(method, answer));
     }
 
-    /** What many ask for is encoded once for all, except where the meta is another one each time, as it is at servers that follow. */
+    /**
+     * Shares one encoding among all readers of a result, unless the metadata differs for each response, as it does on
+     * followers.
+     */
     private static <R> byte[] encoded(Method<?, R> method, Answer<R> answer) {
         R reply = answer.value();
         boolean isShared = reply instanceof CatalogAnswer about

@@ -1,6 +1,6 @@
 package dev.praetor.server.route;
 
-/** A call was refused or failed. The message is Consul's text, ready for the client. */
+/** An RPC was rejected or failed. The message matches Consul's and can be returned to the client. */
 public final class RpcException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

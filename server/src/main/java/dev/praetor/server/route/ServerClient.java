@@ -11,22 +11,22 @@ import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
 import java.time.Duration;
 
-/** Carries calls to another server: from a server to the one that leads, from a client agent to any (wire-rpc.md 4.1). Any thread. */
+/** Forwards RPCs from a server to the leader, or from a client agent to any server (wire-rpc.md 4.1). Thread-safe. */
 public final class ServerClient {
 
-    /** Where calls go at this moment. Any thread. */
+    /** Selects the server to send RPCs to. Thread-safe. */
     @FunctionalInterface
     public interface Destination {
 
         /**
-         * The server to ask.
+         * Returns the server to use.
          *
-         * @throws TryAgainException when there is none now and may be one soon
-         * @throws RpcException when there is none
+         * @throws TryAgainException if none is available yet
+         * @throws RpcException if there is none
          */
         ServerAddress server();
 
-        /** A call of a method to a server did not succeed, for a reason. */
+        /** Called when an RPC to a server fails. */
         default void failed(ServerAddress server, String method, String reason) {}
     }
 
@@ -43,11 +43,11 @@ public final class ServerClient {
     }
 
     /**
-     * Makes a call once.
+     * Sends an RPC without retrying.
      *
-     * @param repeatable whether the call changes nothing, so that it may be made again though the server may have got it
-     * @param timeout from now to the reply
-     * @return fails with {@link TryAgainException} when it may be made again, with {@link RpcException} when not
+     * @param repeatable whether the RPC has no side effects, so that it can be retried even if the server received it
+     * @param timeout the time allowed for the response
+     * @return fails with {@link TryAgainException} if the RPC can be retried, otherwise with {@link RpcException}
      */
     <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, boolean repeatable, Duration timeout) {
         ServerAddress server;
@@ -61,11 +61,11 @@ public final class ServerClient {
         Reply<byte[]> sent = client.call(server, method.name(), body, timeout);
         PendingReply<Answer<R>> answer = new PendingReply<>(sent::cancel);
         sent.whenDone(outcome -> {
-            Outcome<Answer<R>> told = answer(method, outcome, repeatable);
-            if (told instanceof Outcome.Failure<Answer<R>>(Throwable cause)) {
+            Outcome<Answer<R>> result = answer(method, outcome, repeatable);
+            if (result instanceof Outcome.Failure<Answer<R>>(Throwable cause)) {
                 destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
             }
-            answer.complete(told);
+            answer.complete(result);
         });
         return answer;
     }
@@ -97,12 +97,12 @@ public final class ServerClient {
         };
     }
 
-    /** A server that has no leader either did nothing. */
+    /** A "no leader" error is retryable, because the server did nothing. */
     private static RuntimeException refusal(Method<?, ?> method, String text) {
         if (text.contains(LeaderHold.NO_LEADER)) {
             return new TryAgainException(LeaderHold.NO_LEADER);
         }
-        // Consul asks for this over gRPC, where nothing is put before the text.
+        // Consul sends this request over gRPC, which adds no error prefix.
         return new RpcException(method.equals(Methods.OPERATOR_TRANSFER_LEADER) ? text : CALLING + text);
     }
 }

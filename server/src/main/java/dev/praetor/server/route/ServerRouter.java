@@ -7,7 +7,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The router of a server: calls its services, those of the server that leads, or those of another datacenter, as {@link Placement} decides. Any thread. */
+/**
+ * A server's router. Sends each RPC to the local services, the leader or another datacenter, as {@link Placement}
+ * decides. Thread-safe.
+ */
 public final class ServerRouter implements Router {
 
     private final Services services;
@@ -18,13 +21,11 @@ public final class ServerRouter implements Router {
     private final GuardedCalls guard;
 
     /**
-     * Makes it.
-     *
-     * @param services of this server
-     * @param leader reaches another server that leads; {@code null} for a server that is always alone
-     * @param datacenters carries calls to others
-     * @param times how long a call to the leader may take
-     * @param guard calls the services with the rights of whoever asks
+     * @param services this server's services
+     * @param leader forwards to a remote leader; {@code null} for a standalone server
+     * @param datacenters forwards to other datacenters
+     * @param times the timeouts for RPCs to the leader
+     * @param guard invokes the services with the caller's permissions
      */
     public ServerRouter(
             Services services,

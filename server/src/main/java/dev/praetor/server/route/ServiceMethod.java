@@ -4,14 +4,14 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.server.auth.Rights;
 
 /**
- * What answers one method of the RPC on a server. The request has been routed: this server may answer it. Called on
- * any thread, an event loop as a rule: it must not block.
+ * Implements one RPC method on a server. The request has already been routed to a server that may handle it. Called on
+ * any thread, usually an event loop, and must not block.
  *
- * <p>Fails with {@link RpcException} when the call is refused, and with
- * {@link dev.praetor.consensus.NotLeaderException} when this server turned out not to lead and nothing happened: the
- * router then tries again.
+ * <p>Fails with {@link RpcException} if the request is rejected. Fails with
+ * {@link dev.praetor.consensus.NotLeaderException} if this server turns out not to be the leader and nothing was
+ * changed, in which case the router retries.
  *
- * <p>Enforces access control: it asks the rights before it changes anything, and gives them to its reads.
+ * <p>The implementation enforces ACLs: it checks permissions before changing anything and passes them to its reads.
  */
 @FunctionalInterface
 public interface ServiceMethod<Q, R> {

@@ -3,7 +3,7 @@ package dev.praetor.server.route;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The methods that a server answers, by name. Immutable once built. */
+/** The RPC methods that a server implements, by name. Immutable once built. */
 public final class Services {
 
     private final Map<String, Registered<?, ?>> methods;
@@ -12,20 +12,20 @@ public final class Services {
         this.methods = Map.copyOf(methods);
     }
 
-    /** A method with what answers it. */
+    /** A method and its implementation. */
     public record Registered<Q, R>(Method<Q, R> method, ServiceMethod<Q, R> service) {}
 
     /**
-     * What answers a method.
+     * Returns the implementation of a method.
      *
-     * @throws RpcException when nothing does, in the words of the RPC framework (wire-rpc.md section 3)
+     * @throws RpcException with the RPC framework's message if there is none (wire-rpc.md section 3)
      */
-    @SuppressWarnings("unchecked") // A name is registered with its own method only, so the types are that one's.
+    @SuppressWarnings("unchecked") // A name is registered only with its own method, so the types match.
     public <Q, R> Registered<Q, R> find(Method<Q, R> method) {
         return (Registered<Q, R>) find(method.name());
     }
 
-    /** As {@link #find(Method)}, for a name that came over the wire. */
+    /** Like {@link #find(Method)}, for a name received over the wire. */
     public Registered<?, ?> find(String name) {
         Registered<?, ?> registered = methods.get(name);
         if (registered != null) {

@@ -1,4 +1,4 @@
-/** How a call reaches the service that answers it. */
+/** Routes RPCs to the services that handle them. */
 @NullMarked
 package dev.praetor.server.route;
 

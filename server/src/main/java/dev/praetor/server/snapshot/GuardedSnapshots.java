@@ -11,7 +11,7 @@ import java.io.InputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets only those back up and restore who may write access control: an archive holds every token. */
+/** Requires {@code acl:write} to save or restore a snapshot, because a snapshot contains every token. */
 public record GuardedSnapshots(SnapshotService service, TokenRights tokens) implements SnapshotService {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.snapshot");
@@ -45,7 +45,7 @@ public record GuardedSnapshots(SnapshotService service, TokenRights tokens) impl
         try {
             archive.close();
         } catch (IOException cause) {
-            LOG.debug("cannot close an archive that nobody reads: {}", cause.getMessage());
+            LOG.debug("failed to close a rejected snapshot upload: {}", cause.getMessage());
         }
     }
 }

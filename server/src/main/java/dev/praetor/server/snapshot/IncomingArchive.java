@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An archive that came in: wholly on disk, its sums right, and every record of its state readable. Closing deletes it.
- * Owned by the thread that restores.
+ * An uploaded snapshot that is fully on disk, with verified checksums and readable records. Closing it deletes the
+ * file. Owned by the restoring thread.
  */
 final class IncomingArchive implements AutoCloseable {
 
@@ -31,10 +31,10 @@ final class IncomingArchive implements AutoCloseable {
     }
 
     /**
-     * Receives an archive to its end and checks all of it.
+     * Receives and validates a whole snapshot.
      *
-     * @throws ArchiveException in Consul's words when it cannot be restored
-     * @throws IOException when the source or the disk fails
+     * @throws ArchiveException with Consul's message if the snapshot cannot be restored
+     * @throws IOException if the source or the disk fails
      */
     static IncomingArchive receive(InputStream source, SnapshotSettings settings) throws IOException {
         Path file = newFile(settings.directory());
@@ -42,8 +42,9 @@ final class IncomingArchive implements AutoCloseable {
             StateProblem problem = new StateProblem();
             ArchiveReader.Contents contents;
             try (OutputStream copy = Files.newOutputStream(file);
-                    InputStream copied = new Copied(source, copy, Files.getFileStore(file), settings.leastRoom())) {
-                contents = ArchiveReader.read(copied, problem::look);
+                    InputStream copied =
+                            new TeeInputStream(source, copy, Files.getFileStore(file), settings.leastRoom())) {
+                contents = ArchiveReader.read(copied, problem::check);
             }
             require(contents, problem, settings);
             return new IncomingArchive(file);
@@ -54,7 +55,7 @@ final class IncomingArchive implements AutoCloseable {
     }
 
     private static Path newFile(@Nullable Path directory) throws IOException {
-        // The JDK makes such files for their owner alone.
+        // The JDK creates temporary files with owner-only permissions.
         if (directory == null) {
             return Files.createTempFile("praetor-restore", ".snap");
         }
@@ -62,7 +63,7 @@ final class IncomingArchive implements AutoCloseable {
         return Files.createTempFile(directory, "restore", ".snap");
     }
 
-    /** In the order in which Consul's Raft finds them out. */
+    /** Runs the checks in the same order as Consul's Raft. */
     private static void require(ArchiveReader.Contents contents, StateProblem problem, SnapshotSettings settings)
             throws ArchiveException {
         SnapshotMeta meta = contents.meta();
@@ -86,7 +87,7 @@ final class IncomingArchive implements AutoCloseable {
         }
     }
 
-    /** Reads the state once more. */
+    /** Reads the state again from the file. */
     void read(ArchiveReader.StateConsumer consumer) throws IOException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
             ArchiveReader.read(in, consumer);
@@ -98,12 +99,12 @@ final class IncomingArchive implements AutoCloseable {
         Files.deleteIfExists(file);
     }
 
-    /** What is wrong with the state: said only once the sums are known to be right, for those come first. */
+    /** Holds an error in the state until the checksums are verified, because checksum errors take precedence. */
     private static final class StateProblem {
 
         private String text = "";
 
-        void look(InputStream state) throws IOException {
+        void check(InputStream state) throws IOException {
             try {
                 StateCheck.check(state);
             } catch (StateException damaged) {
@@ -112,17 +113,17 @@ final class IncomingArchive implements AutoCloseable {
         }
     }
 
-    /** Writes to disk what is read, as long as there is room. */
-    private static final class Copied extends FilterInputStream {
+    /** Copies everything it reads to disk, and fails when free space runs low. */
+    private static final class TeeInputStream extends FilterInputStream {
 
-        private static final long LOOK = 16 << 20;
+        private static final long SPACE_CHECK_BYTES = 16 << 20;
 
         private final OutputStream copy;
         private final FileStore store;
         private final long leastRoom;
-        private long sinceLook = LOOK;
+        private long sinceSpaceCheck = SPACE_CHECK_BYTES;
 
-        Copied(InputStream source, OutputStream copy, FileStore store, long leastRoom) {
+        TeeInputStream(InputStream source, OutputStream copy, FileStore store, long leastRoom) {
             super(source);
             this.copy = copy;
             this.store = store;
@@ -139,24 +140,25 @@ final class IncomingArchive implements AutoCloseable {
         public int read(byte[] target, int offset, int length) throws IOException {
             int count = in.read(target, offset, length);
             if (count > 0) {
-                sinceLook += count;
-                if (sinceLook >= LOOK) {
-                    sinceLook = 0;
-                    requireRoom();
+                sinceSpaceCheck += count;
+                if (sinceSpaceCheck >= SPACE_CHECK_BYTES) {
+                    sinceSpaceCheck = 0;
+                    requireFreeSpace();
                 }
                 copy.write(target, offset, count);
             }
             return count;
         }
 
-        private void requireRoom() throws IOException {
+        private void requireFreeSpace() throws IOException {
             long room = store.getUsableSpace();
             if (room < leastRoom) {
-                throw new IOException("not enough room to receive the snapshot: " + room + " bytes left on " + store);
+                throw new IOException(
+                        "not enough disk space to receive the snapshot: " + room + " bytes left on " + store);
             }
         }
 
-        /** The source is its owner's to close. */
+        /** The caller closes the source. */
         @Override
         public void close() {}
     }

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves and restores the state of this server; whether it is the one to do so is decided by {@link PlacedSnapshots}. A save
- * holds the immutable state of one moment, so writes go on meanwhile. Any thread.
+ * Saves and restores this server's state. {@link PlacedSnapshots} decides whether this server should do so. A save uses
+ * an immutable point-in-time state, so writes continue meanwhile. Thread-safe.
  */
 public final class LocalSnapshots implements SnapshotService {
 
@@ -52,8 +52,8 @@ public final class LocalSnapshots implements SnapshotService {
     private final Semaphore saves;
 
     /**
-     * @param threads runs each task on a thread of its own, which may block and compute for long
-     * @param leaderExecutor the leader's, which runs one task at a time
+     * @param threads runs each task on its own thread, since tasks may block or run for a long time
+     * @param leaderExecutor the leader's executor, which runs one task at a time
      */
     public LocalSnapshots(
             Consensus consensus,
@@ -72,7 +72,7 @@ public final class LocalSnapshots implements SnapshotService {
         deleteLeftovers(settings);
     }
 
-    /** What an earlier process was about to restore when it was killed. */
+    /** Deletes files left by a process that was killed during a restore. */
     private static void deleteLeftovers(SnapshotSettings settings) {
         Path directory = settings.directory();
         if (directory == null || !Files.isDirectory(directory)) {
@@ -83,7 +83,7 @@ public final class LocalSnapshots implements SnapshotService {
                 Files.delete(file);
             }
         } catch (IOException cause) {
-            LOG.warn("cannot delete what is left of an earlier restore in {}: {}", directory, cause.getMessage());
+            LOG.warn("failed to delete leftover restore files in {}: {}", directory, cause.getMessage());
         }
     }
 
@@ -93,12 +93,12 @@ public final class LocalSnapshots implements SnapshotService {
         return upToDate.then(_ -> prepare(consensus.snapshot()));
     }
 
-    /** Writes the state once to learn its size, which the archive says before it. */
+    /** Serializes the state once to measure its size, which precedes it in the archive. */
     private Reply<SavedSnapshot> prepare(StateSnapshot state) {
         if (!saves.tryAcquire()) {
             return Reply.failed(new RpcException(
                     "rate limit exceeded, try again later or against a different server: too many snapshots"
-                            + " under way"));
+                            + " in progress"));
         }
         PendingReply<SavedSnapshot> reply = new PendingReply<>();
         threads.execute(() -> {
@@ -168,7 +168,7 @@ public final class LocalSnapshots implements SnapshotService {
             return;
         }
         LOG.info("restored snapshot");
-        // After the duties of the leader began anew, which the replaced state asks for.
+        // Respond only after the leader duties have restarted for the new state.
         leaderExecutor.execute(() -> reply.succeed(Restored.DONE));
     }
 

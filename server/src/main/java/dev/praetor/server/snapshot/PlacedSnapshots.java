@@ -10,12 +10,12 @@ import java.io.InputStream;
 import java.util.function.Function;
 
 /**
- * Backup and restore as this server's clients see them: {@link Placement} decides whether this server or the one that leads does the work. A backup is routed like a
- * consistent read, or a stale one when the request allows that; a restore is routed like a write. Any thread.
+ * Routes snapshot requests. {@link Placement} decides whether this server or the leader does the work. A save is routed
+ * like a consistent read, or a stale read if the request allows it; a restore is routed like a write. Thread-safe.
  *
- * @param here does the work on this server
- * @param atLeader has the server that leads do it; the same as {@code here} for a server that is always alone
- * @param elsewhere has a server of another datacenter, whose name it gets, do it
+ * @param here runs the operation on this server
+ * @param atLeader forwards it to the leader; the same as {@code here} on a standalone server
+ * @param elsewhere forwards it to the named datacenter
  */
 public record PlacedSnapshots(
         Placement placement,

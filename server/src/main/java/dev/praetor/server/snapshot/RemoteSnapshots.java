@@ -15,17 +15,18 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves and restores at another server, over a connection of its own (wire-rpc.md section 8). Any thread.
+ * Saves and restores snapshots on another server over a dedicated connection (wire-rpc.md section 8). Thread-safe.
  *
  * @param archives opens the connections
- * @param threads runs each task on a thread of its own, which may block for long
+ * @param threads runs each task on its own thread, since tasks may block for a long time
  */
 record RemoteSnapshots(ServerLinks.Archives archives, Executor threads) {
 
     /**
-     * Has a server save.
+     * Requests a snapshot from a server.
      *
-     * @return fails with {@link TryAgainException} when nothing happened, with {@link RpcException} when it was refused or broke off
+     * @return fails with {@link TryAgainException} if nothing was sent, or with {@link RpcException} if the request was
+     *     rejected or interrupted
      */
     Reply<SavedSnapshot> save(ServerAddress server, SnapshotRequest request) {
         PendingReply<SavedSnapshot> reply = new PendingReply<>();
@@ -50,7 +51,7 @@ record RemoteSnapshots(ServerLinks.Archives archives, Executor threads) {
         return reply;
     }
 
-    /** Has a server restore; fails as {@link #save} does. The archive is closed once it was read. */
+    /** Restores a snapshot on a server. Fails like {@link #save}. Closes the archive after reading it. */
     Reply<SnapshotService.Restored> restore(ServerAddress server, SnapshotRequest request, InputStream archive) {
         PendingReply<SnapshotService.Restored> reply = new PendingReply<>();
         threads.execute(() -> {
@@ -71,7 +72,7 @@ record RemoteSnapshots(ServerLinks.Archives archives, Executor threads) {
         return reply;
     }
 
-    /** Sends the archive; a server that has seen enough to refuse it does not read on, and says why. */
+    /** Sends the archive. A server that rejects it early stops reading and responds with the reason. */
     private static void send(InputStream archive, ArchiveExchange exchange) throws IOException {
         byte[] buffer = new byte[ArchiveExchange.BUFFER];
         int count = archive.read(buffer);

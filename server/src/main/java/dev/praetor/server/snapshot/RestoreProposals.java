@@ -15,26 +15,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Proposes the steps of one restore within one term, a few at a time, and gives the restore up when one fails. Owned by
- * the thread that restores, which waits.
+ * Proposes the steps of a restore within one term, a few at a time, and aborts the restore if a step fails. Owned by
+ * the restoring thread, which blocks.
  */
 public final class RestoreProposals {
 
-    /** Steps on their way through the log at a time: what they hold is in memory. */
-    private static final int UNDER_WAY = 8;
+    /** The maximum number of steps in flight, since their contents are held in memory. */
+    private static final int MAX_IN_FLIGHT = 8;
 
     /** The estimated memory of one step, in the log and as rows. */
     private static final long STEP_BYTES = 512 * 1024;
 
     private final Consensus consensus;
     private final long term;
-    private final ArrayDeque<CompletableFuture<String>> underWay = new ArrayDeque<>();
+    private final ArrayDeque<CompletableFuture<String>> inFlight = new ArrayDeque<>();
 
     /**
-     * Proposes nothing yet.
-     *
-     * @param consensus of the leader
-     * @param term in which it leads; nothing is proposed in a later one
+     * @param consensus the leader's Raft node
+     * @param term the leader's term; nothing is proposed in a later term
      */
     public RestoreProposals(Consensus consensus, long term) {
         this.consensus = consensus;
@@ -42,9 +40,9 @@ public final class RestoreProposals {
     }
 
     /**
-     * Takes a state through the log; when this returns it is in force.
+     * Replicates a state through the log. The state is in effect when this returns.
      *
-     * @throws IOException with what hindered it; nothing changed then, unless the message says that nobody knows
+     * @throws IOException on failure; nothing has changed unless the message says that the outcome is unknown
      */
     public void restore(String id, InputStream state) throws IOException {
         RestoreSteps steps = new RestoreSteps(id, state);
@@ -56,7 +54,7 @@ public final class RestoreProposals {
                 }
                 requireHeadroom(step);
                 propose(step);
-                await(UNDER_WAY - 1);
+                await(MAX_IN_FLIGHT - 1);
             }
             await(0);
             done = true;
@@ -68,15 +66,15 @@ public final class RestoreProposals {
     }
 
     /**
-     * The new state grows next to the old one, so a snapshot that is too large has to be given up before it fills the heap. A small snapshot is always
-     * restored: it may be the way out of a full heap.
+     * The new state is built alongside the old one, so an oversized snapshot must be aborted before it fills the heap.
+     * A small snapshot is always restored, because it may be the way to recover from a full heap.
      */
     private static void requireHeadroom(RestoreRequest step) throws IOException {
-        if (step.sequence() <= UNDER_WAY || step.op().equals(RestoreRequest.COMMIT)) {
+        if (step.sequence() <= MAX_IN_FLIGHT || step.op().equals(RestoreRequest.COMMIT)) {
             return;
         }
         try {
-            Headroom.PROCESS.require(UNDER_WAY * STEP_BYTES, "restoring the snapshot");
+            Headroom.PROCESS.require(MAX_IN_FLIGHT * STEP_BYTES, "restoring the snapshot");
         } catch (MemoryLimitException full) {
             throw new IOException(full.getMessage(), full);
         }
@@ -84,21 +82,21 @@ public final class RestoreProposals {
 
     private void propose(RestoreRequest step) {
         CompletableFuture<String> problem = new CompletableFuture<>();
-        underWay.add(problem);
+        inFlight.add(problem);
         consensus
                 .apply(new Command(MessageType.RESTORE, step), term)
                 .whenDone(outcome -> problem.complete(Submission.fault(outcome)));
     }
 
-    /** Waits until at most so many steps are under way. */
-    private void await(int most) throws IOException {
-        while (underWay.size() > most) {
+    /** Waits until no more than the given number of steps are in flight. */
+    private void await(int limit) throws IOException {
+        while (inFlight.size() > limit) {
             String problem;
             try {
-                problem = underWay.remove().get();
+                problem = inFlight.remove().get();
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
-                throw new IOException("the server stops", stopped);
+                throw new IOException("the server is shutting down", stopped);
             } catch (ExecutionException impossible) {
                 throw new IllegalStateException(impossible);
             }

@@ -5,22 +5,22 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * A state at one moment, ready to be sent.
+ * A point-in-time snapshot, ready to be sent.
  *
- * @param meta the index of the state, and what the server knows of its leader
- * @param archive gives its bytes
+ * @param meta the state's index and the server's leader information
+ * @param archive produces the bytes
  */
 public record SavedSnapshot(QueryMeta meta, Archive archive) {
 
-    /** The bytes of an archive, given once. */
+    /** The bytes of a snapshot archive. Can be written only once. */
     @FunctionalInterface
     public interface Archive {
 
         /**
-         * Writes all bytes; leaves the stream open. Blocks as long as the stream does, and takes seconds of a
-         * processor for a large state: never on an event loop.
+         * Writes all bytes and leaves the stream open. Blocks on the stream and takes seconds of CPU time for a large
+         * state, so never call it on an event loop.
          *
-         * @throws IOException when the stream breaks, or the archive cannot be completed
+         * @throws IOException if the stream fails or the archive cannot be completed
          */
         void writeTo(OutputStream out) throws IOException;
     }

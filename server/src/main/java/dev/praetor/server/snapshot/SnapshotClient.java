@@ -10,18 +10,16 @@ import java.io.InputStream;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Has another server back up and restore, which is tried once (wire-rpc.md section 8). Any thread. */
+/** Forwards snapshot requests to another server without retrying (wire-rpc.md section 8). Thread-safe. */
 public final class SnapshotClient implements SnapshotService {
 
     private final ServerClient.Destination destination;
     private final RemoteSnapshots remote;
 
     /**
-     * Makes it.
-     *
-     * @param destination the server that a client agent asks, or the one that leads
+     * @param destination selects the server: any server for a client agent, otherwise the leader
      * @param archives opens connections to servers
-     * @param threads runs each task on a thread of its own, which may block for long
+     * @param threads runs each task on its own thread, since tasks may block for a long time
      */
     public SnapshotClient(ServerClient.Destination destination, ServerLinks.Archives archives, Executor threads) {
         this.destination = destination;

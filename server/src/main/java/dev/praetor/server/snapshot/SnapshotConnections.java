@@ -10,7 +10,7 @@ import dev.praetor.rpc.ArchiveHandler;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
-/** Answers the snapshot connections of the server port (first byte 5), on the threads that they come on. */
+/** Serves snapshot connections on the server port (first byte 5), each on its connection's thread. */
 public final class SnapshotConnections implements ArchiveHandler {
 
     private final SnapshotService service;

@@ -12,17 +12,17 @@ import dev.praetor.rpc.ArchiveExchange;
 import dev.praetor.server.route.RpcException;
 import java.io.IOException;
 
-/** The messages before an archive (wire-rpc.md section 8). */
+/** The headers that precede a snapshot archive (wire-rpc.md section 8). */
 final class SnapshotMessages {
 
-    private static final int LONGEST = 64 * 1024;
+    private static final int MAX_BYTES = 64 * 1024;
 
     private SnapshotMessages() {}
 
     /**
-     * Sends a request; the output stays open.
+     * Sends a request and leaves the output open.
      *
-     * @param operation what is asked for, whatever the request says that came by a method of its own
+     * @param operation overrides the operation in the request
      */
     static void ask(ArchiveExchange exchange, SnapshotRequest request, int operation) throws IOException {
         MsgpackWriter out = new MsgpackWriter();
@@ -34,14 +34,14 @@ final class SnapshotMessages {
     }
 
     /**
-     * Reads the answer to a request.
+     * Reads the response to a request.
      *
-     * @throws RpcException with the server's text when it refused
+     * @throws RpcException with the server's message if it rejected the request
      */
     static QueryMeta answer(ArchiveExchange exchange) throws IOException {
         SnapshotResponse response;
         try {
-            response = new MsgpackReader(exchange.readValue(LONGEST))
+            response = new MsgpackReader(exchange.readValue(MAX_BYTES))
                     .value(SnapshotResponseCodec.INSTANCE, SnapshotResponseCodec.ZERO);
         } catch (MsgpackException damaged) {
             throw new IOException("failed to decode response: " + damaged.getMessage(), damaged);
@@ -55,14 +55,14 @@ final class SnapshotMessages {
     /** Reads a request. */
     static SnapshotRequest request(ArchiveExchange exchange) throws IOException {
         try {
-            return new MsgpackReader(exchange.readValue(LONGEST))
+            return new MsgpackReader(exchange.readValue(MAX_BYTES))
                     .value(SnapshotRequestCodec.INSTANCE, SnapshotRequestCodec.ZERO);
         } catch (MsgpackException damaged) {
             throw new IOException("failed to decode request: " + damaged.getMessage(), damaged);
         }
     }
 
-    /** Sends an answer; the output stays open. */
+    /** Sends a response and leaves the output open. */
     static void respond(ArchiveExchange exchange, SnapshotResponse response) throws IOException {
         MsgpackWriter out = new MsgpackWriter();
         out.value(response, SnapshotResponseCodec.INSTANCE);

@@ -5,20 +5,20 @@ import dev.praetor.model.snapshot.SnapshotRequest;
 import java.io.InputStream;
 
 /**
- * Saves the whole state as an archive and restores it from one (wire-rpc.md section 8). This process may answer, or
- * carry the question to another server: who asks cannot tell. Any thread; nothing blocks the caller. Failures are
- * {@link dev.praetor.server.route.RpcException} with Consul's text.
+ * Saves and restores snapshots of the whole state (wire-rpc.md section 8). A request may be handled locally or
+ * forwarded, transparently to the caller. Thread-safe and non-blocking. Failures are
+ * {@link dev.praetor.server.route.RpcException}s with Consul's messages.
  */
 public interface SnapshotService {
 
-    /** Takes the state at one moment; its archive is made while it is sent. */
+    /** Takes a point-in-time snapshot. Its archive is generated while it is sent. */
     Reply<SavedSnapshot> save(SnapshotRequest request);
 
     /**
-     * Replaces the whole state by that of an archive, or changes nothing.
+     * Atomically replaces the whole state with a snapshot.
      *
-     * @param archive read by a thread of the service, which may block on it, to its end or up to where it is refused;
-     *     closed by the service
+     * @param archive read to its end, or until it is rejected, by a service thread that may block on it; closed by the
+     *     service
      */
     Reply<Restored> restore(SnapshotRequest request, InputStream archive);
 

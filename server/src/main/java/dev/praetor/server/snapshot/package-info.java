@@ -1,4 +1,4 @@
-/** Backup and restore of the whole state. */
+/** Saves and restores snapshots of the whole state. */
 @NullMarked
 package dev.praetor.server.snapshot;
 

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Makes calls at servers of other datacenters. Each is tried once: who asks sees the first failure, as from Consul. Any thread. */
+/**
+ * Sends RPCs to servers in other datacenters. As in Consul, there are no retries: the caller sees the first failure.
+ * Thread-safe.
+ */
 public final class DatacenterClient implements DatacenterCalls {
 
     private final Datacenters datacenters;
@@ -24,10 +27,8 @@ public final class DatacenterClient implements DatacenterCalls {
     private final Predicate<String> isLocal;
 
     /**
-     * Makes it.
-     *
-     * @param times how long a call may take
-     * @param isLocal whether a token is one of this datacenter alone: it stays here, and the others see a call without one
+     * @param times the RPC timeouts
+     * @param isLocal whether a token is local to this datacenter; such tokens are stripped from forwarded requests
      */
     public DatacenterClient(Datacenters datacenters, PeerClient client, CallTimes times, Predicate<String> isLocal) {
         this.datacenters = datacenters;

@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/** How a server reaches the other datacenters: by servers that it has met in the wide pool. Any thread. Closed by whoever started it. */
+/** A server's routes to other datacenters, through the servers in the WAN pool. Thread-safe. Closed by its creator. */
 public final class DatacenterRoutes implements AutoCloseable {
 
     private final Datacenters datacenters;
@@ -31,7 +31,7 @@ public final class DatacenterRoutes implements AutoCloseable {
         this.stop = stop;
     }
 
-    /** Those of a server without a network: there are none. */
+    /** Returns the empty routes of a server without a network. */
     public static DatacenterRoutes none(String datacenter) {
         return new DatacenterRoutes(
                 new Datacenters(datacenter),
@@ -43,11 +43,11 @@ public final class DatacenterRoutes implements AutoCloseable {
     }
 
     /**
-     * Begins to follow who is in the wide pool.
+     * Starts tracking the members of the WAN pool.
      *
-     * @param datacenter of this server
-     * @param times how long a call may take
-     * @param isLocal whether a token is one of this datacenter alone, which the others never see
+     * @param datacenter the local datacenter
+     * @param times the RPC timeouts
+     * @param isLocal whether a token is local to this datacenter and so must not be forwarded
      */
     public static DatacenterRoutes start(
             String datacenter,
@@ -79,12 +79,12 @@ public final class DatacenterRoutes implements AutoCloseable {
                 rebalancing::close);
     }
 
-    /** Carries calls there. */
+    /** Returns the RPC client for other datacenters. */
     public DatacenterCalls calls() {
         return calls;
     }
 
-    /** The server to ask in a datacenter, at each call. */
+    /** Returns a destination that selects a server in the datacenter for each RPC. */
     public ServerClient.Destination servers(String datacenter) {
         return new ServerClient.Destination() {
             @Override
@@ -99,7 +99,7 @@ public final class DatacenterRoutes implements AutoCloseable {
         };
     }
 
-    /** Has a server of a datacenter back up and restore. */
+    /** Returns a service that forwards snapshot requests to the datacenter. */
     public SnapshotService snapshots(String datacenter, Executor threads) {
         return new DatacenterSnapshots(datacenters, datacenter, archives, threads);
     }

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** The servers of one of the other datacenters, which take turns. */
+/** The servers of one remote datacenter, as a group for rebalancing. */
 record DatacenterServers(Datacenters datacenters, String name, RandomGenerator random) implements Rebalancing.Servers {
 
     @Override

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * Has a server of another datacenter back up and restore, over a connection of its own. That is tried once, and refused in other words than a call
- * (several datacenters: {@code dial tcp …} without a prefix). Any thread.
+ * Forwards snapshot requests to another datacenter over a dedicated connection, without retrying. Unlike RPC errors,
+ * connection errors have no prefix ({@code dial tcp …}). Thread-safe.
  */
 final class DatacenterSnapshots implements SnapshotService {
 
@@ -26,7 +26,9 @@ final class DatacenterSnapshots implements SnapshotService {
     private final String datacenter;
     private final SnapshotClient client;
 
-    /** @param threads runs each task on a thread of its own, which may block for long */
+    /**
+     * @param threads runs each task on its own thread, since tasks may block for a long time
+     */
     DatacenterSnapshots(Datacenters datacenters, String datacenter, ServerLinks.Archives archives, Executor threads) {
         this.datacenters = datacenters;
         this.datacenter = datacenter;

@@ -13,20 +13,22 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The servers of the other datacenters, as the wide pool shows them. A datacenter is known until its last server has left. Any thread; this object's lock guards its
- * state.
+ * The servers of other datacenters according to the WAN pool. A datacenter is known until its last server leaves.
+ * Thread-safe; this object's lock guards the state.
  */
 public final class Datacenters implements PoolListener {
 
     private final String datacenter;
     private final TreeMap<String, ServerRing> others = new TreeMap<>();
 
-    /** @param datacenter this one, which is left out */
+    /**
+     * @param datacenter the local datacenter, which is excluded
+     */
     public Datacenters(String datacenter) {
         this.datacenter = datacenter;
     }
 
-    /** Learns of those who are in the pool already. */
+    /** Adds the pool's existing members. */
     void look(List<Member> members) {
         for (Member member : members) {
             if (member.status() != MemberStatus.LEFT) {
@@ -56,9 +58,9 @@ public final class Datacenters implements PoolListener {
     public void event(UserEvent event) {}
 
     /**
-     * The server to ask in a datacenter.
+     * Returns the server to use in a datacenter.
      *
-     * @throws RpcException when none is known, or when none answered lately
+     * @throws RpcException if none is known or none has responded recently
      */
     synchronized ServerAddress server(String name) {
         ServerRing ring = others.get(name);
@@ -71,13 +73,13 @@ public final class Datacenters implements PoolListener {
         return ring.first();
     }
 
-    /** Whether no server of a datacenter answered lately. */
+    /** Returns whether none of a datacenter's servers has responded recently. */
     synchronized boolean isSilent(String name) {
         ServerRing ring = others.get(name);
         return ring != null && ring.isSilent();
     }
 
-    /** A call to a server failed. */
+    /** Records a failed RPC to a server. */
     synchronized void failed(ServerAddress server) {
         ServerRing ring = others.get(server.datacenter());
         if (ring != null) {
@@ -85,7 +87,7 @@ public final class Datacenters implements PoolListener {
         }
     }
 
-    /** A server answers. */
+    /** Records that a server responded. */
     synchronized void answered(ServerAddress server) {
         ServerRing ring = others.get(server.datacenter());
         if (ring != null) {
@@ -93,7 +95,7 @@ public final class Datacenters implements PoolListener {
         }
     }
 
-    /** No server of a datacenter answers. */
+    /** Records that none of a datacenter's servers responded. */
     synchronized void fellSilent(String name) {
         ServerRing ring = others.get(name);
         if (ring != null) {
@@ -101,13 +103,13 @@ public final class Datacenters implements PoolListener {
         }
     }
 
-    /** The servers of a datacenter, the one to ask first. */
+    /** Returns a datacenter's servers in order of preference. */
     synchronized List<ServerAddress> servers(String name) {
         ServerRing ring = others.get(name);
         return ring == null ? List.of() : ring.all();
     }
 
-    /** The names of all other datacenters, in order. */
+    /** Returns the sorted names of all other datacenters. */
     public synchronized List<String> names() {
         return List.copyOf(others.keySet());
     }

@@ -5,13 +5,13 @@ import dev.praetor.server.members.ServerMember;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The servers of one datacenter in the order in which they are asked. Owned by {@link Datacenters}, under its lock. */
+/** One datacenter's servers in order of preference. Guarded by the lock of {@link Datacenters}. */
 final class ServerRing {
 
     private final List<ServerMember> order = new ArrayList<>();
     private boolean silent;
 
-    /** A server came or says something else of itself: its datacenter may answer again. A new one is asked after all others. */
+    /** Adds or updates a server and marks the datacenter as reachable again. A new server goes last. */
     void put(ServerMember server) {
         silent = false;
         for (int place = 0; place < order.size(); place++) {
@@ -27,7 +27,7 @@ final class ServerRing {
         order.removeIf(server -> server.name().equals(name));
     }
 
-    /** A server failed: the others are asked first. It stays, as gossip may be wrong. */
+    /** Moves a failed server to the end. It is kept because gossip may be wrong. */
     void failed(String name) {
         for (int place = 0; place < order.size(); place++) {
             if (order.get(place).name().equals(name)) {
@@ -37,14 +37,14 @@ final class ServerRing {
         }
     }
 
-    /** A call to a server failed: the others are asked first, unless that is so already. */
+    /** Moves a server to the end after a failed RPC, if it is still first. */
     void failed(ServerAddress server) {
         if (!order.isEmpty() && order.getFirst().rpcAddress().equals(server)) {
             order.addLast(order.removeFirst());
         }
     }
 
-    /** Asks a server before all others, as it answers. */
+    /** Moves a server that responded to the front. */
     void prefer(ServerAddress server) {
         silent = false;
         for (int place = 0; place < order.size(); place++) {
@@ -55,7 +55,7 @@ final class ServerRing {
         }
     }
 
-    /** No server answered. */
+    /** Records that no server responded. */
     void fellSilent() {
         silent = true;
     }

@@ -7,7 +7,7 @@ import dev.praetor.server.route.Method;
 import dev.praetor.server.route.RpcException;
 import java.util.List;
 
-/** Knows no other datacenter. */
+/** The RPC client of a server that knows no other datacenters. */
 record Unconnected() implements DatacenterCalls {
 
     @Override

@@ -1,4 +1,4 @@
-/** The other datacenters: which servers they have, and how requests get there. */
+/** WAN federation: tracks the servers of other datacenters and forwards requests to them. */
 @NullMarked
 package dev.praetor.server.wan;
 

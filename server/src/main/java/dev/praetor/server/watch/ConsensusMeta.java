@@ -6,7 +6,7 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 
-/** Meta from what a consensus member knows: the leader has contact with itself. */
+/** Builds query metadata from the Raft node's state. The leader's last contact is zero. */
 record ConsensusMeta(Consensus consensus) implements MetaSource {
 
     @Override

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bounds the bytes of all encoded results together. The oldest form goes first, but one that was used since it was
- * last looked at gets another round (second chance), so that reading needs no lock here. Guarded by its own lock.
+ * Bounds the total size of all encoded results. Eviction is second-chance FIFO, so that reads need no lock here.
+ * Guarded by its own lock.
  */
 final class EncodingCache {
 
@@ -30,8 +30,8 @@ final class EncodingCache {
     }
 
     /**
-     * A form of an outdated result: counts no longer. It leaves the queue when it is met there, or when half of the
-     * queue is such.
+     * Stops counting an encoding of an outdated result. It is removed from the queue lazily, when eviction reaches it
+     * or half of the queue is outdated.
      */
     synchronized void forget(SharedEncodings.Encoded form) {
         if (!form.queued) {
@@ -46,7 +46,7 @@ final class EncodingCache {
         }
     }
 
-    /** Drops forms until the rest fits. Called without any lock held. */
+    /** Evicts encodings until the rest fit. Must be called with no lock held. */
     void trim() {
         List<SharedEncodings.Encoded> dropped = new ArrayList<>(0);
         synchronized (this) {

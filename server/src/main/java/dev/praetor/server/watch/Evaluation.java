@@ -4,11 +4,11 @@ import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 
 /**
- * A result of a query.
+ * A query result.
  *
- * @param at the index of the snapshot for which it is known to hold
- * @param found the result; the same object for as long as its index does not change
- * @param encodings the encoded forms of the whole result
+ * @param at the index of the snapshot for which it is known to be valid
+ * @param found the result; the same object as long as its index is unchanged
+ * @param encodings the cached encodings of the whole result
  */
 record Evaluation<T>(@Unsigned long at, Indexed<T> found, SharedEncodings encodings) {
 

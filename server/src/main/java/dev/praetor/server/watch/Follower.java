@@ -3,15 +3,17 @@ package dev.praetor.server.watch;
 import dev.praetor.server.route.Answer;
 import dev.praetor.state.Indexed;
 
-/** Hears of a result, now and whenever it has changed. Called by one thread after another, those that evaluate watches: it must not block. */
+/**
+ * Receives a query's current result and every change to it. Called sequentially on the watch threads; must not block.
+ */
 public interface Follower<T> {
 
-    /** The result is this now. What came between this and the last one may have been left out; the index is higher than the last one's. */
+    /** Delivers a result with a higher index than the previous one. Intermediate results may be skipped. */
     void changed(Answer<Indexed<T>> result);
 
-    /** The whole state was replaced, as by a restore. Nothing more comes. */
+    /** Called when the whole state is replaced, for example by a restore. No further calls follow. */
     void replaced();
 
-    /** The result cannot be made. Nothing more comes. */
+    /** Called when the query fails. No further calls follow. */
     void failed(Throwable cause);
 }

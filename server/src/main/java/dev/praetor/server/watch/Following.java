@@ -9,8 +9,9 @@ import dev.praetor.state.Indexed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a follower of a result: a blocking read that begins anew after each change. Every read is a task of its own on the engine's executor, begun when the one
- * before has ended, so {@link #seen} belongs to one thread after the other. The rest is guarded by this object's lock.
+ * Feeds a follower by repeating a blocking query after each change. Each read is a separate task on the engine's
+ * executor and starts after the previous one ends, so {@link #seen} is never accessed concurrently. This object's lock
+ * guards the other state.
  */
 public final class Following<T> implements AutoCloseable {
 
@@ -64,7 +65,7 @@ public final class Following<T> implements AutoCloseable {
         switch (outcome) {
             case Outcome.Failure<Answer<Indexed<T>>>(Throwable cause) -> follower.failed(cause);
             case Outcome.Success<Answer<Indexed<T>>>(Answer<Indexed<T>> answer) -> {
-                // Not so when only the time of the read was over.
+                // The index is unchanged if the query merely timed out.
                 if (Long.compareUnsigned(answer.value().index(), seen) > 0) {
                     seen = answer.value().index();
                     follower.changed(answer);
@@ -78,7 +79,7 @@ public final class Following<T> implements AutoCloseable {
         return closed;
     }
 
-    /** Ends it. The follower may still hear of a change that is under way. */
+    /** Cancels the subscription. The follower may still receive a change that is in flight. */
     @Override
     public void close() {
         Reply<Answer<Indexed<T>>> last;

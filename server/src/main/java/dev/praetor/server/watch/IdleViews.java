@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The views that nobody waits on but that are kept for plain reads, a bounded number. The oldest goes first, but one
- * that was read since it was last looked at gets another round. Views of long questions are not kept: they take memory,
- * and few ask them twice. Guarded by its own lock; views are released without it.
+ * A bounded cache of views that have no waiters but are kept for non-blocking reads. Eviction is second-chance FIFO.
+ * Views of long queries are not cached, because they use memory and are rarely repeated. Guarded by its own lock, which
+ * is not held while releasing views.
  */
 final class IdleViews {
 
-    /** Characters of the question, names and filter together. */
-    private static final int LONGEST_QUESTION = 4096;
+    /** The combined length of the query, names and filter, in characters. */
+    private static final int MAX_QUERY_LENGTH = 4096;
 
     /** Each view holds a result and an authorizer, which differs for each version of a policy. */
     private static final long MAX_BYTES = HeapShare.of(8);
@@ -30,12 +30,12 @@ final class IdleViews {
         return queue.size();
     }
 
-    /** Keeps a view; without effect on one that is kept already. */
+    /** Caches a view unless it is already cached. */
     void keep(View<?, ?> view) {
         if (view.kept) {
             return;
         }
-        if (view.questionLength() > LONGEST_QUESTION) {
+        if (view.questionLength() > MAX_QUERY_LENGTH) {
             view.releaseWhenUnused();
             return;
         }

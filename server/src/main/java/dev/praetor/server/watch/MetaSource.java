@@ -3,7 +3,7 @@ package dev.praetor.server.watch;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.Unsigned;
 
-/** Makes the meta of a reply: what this server knows of its leader at this moment. Any thread. */
+/** Builds response metadata from this server's current knowledge of the leader. Thread-safe. */
 @FunctionalInterface
 public interface MetaSource {
 

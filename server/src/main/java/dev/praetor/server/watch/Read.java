@@ -10,14 +10,14 @@ import dev.praetor.state.interest.Query;
 import java.util.Map;
 
 /**
- * A read as an endpoint asks for it.
+ * Describes an endpoint's read.
  *
- * @param query what is evaluated, shared by all who ask the same
- * @param sight what the caller's rights let through, shared by all with the same rights
- * @param rule what the caller wants to see of that, shared by all with the same rule
- * @param assembly makes the reply of the data; every caller's own
- * @param listing whether the result may have any number of rows, so that it is not made on an event loop
- * @param atOnce whether it does not wait, whatever its options say
+ * @param query the query to evaluate, shared by all callers with the same query
+ * @param sight the ACL filter, shared by all callers with the same permissions
+ * @param rule the request's own filter, applied after the ACL filter and shared by all callers with the same rule
+ * @param assembly builds each caller's response from the data
+ * @param listing whether the result can have any number of rows and so must not be built on an event loop
+ * @param atOnce whether to respond without blocking, regardless of the query options
  */
 public record Read<T, V, R>(
         Query<T> query,
@@ -28,8 +28,8 @@ public record Read<T, V, R>(
         boolean atOnce) {
 
     /**
-     * Puts data and meta into a reply. A pure function: the same query, sight and rule always give the same reply data, as
-     * its bytes are shared.
+     * Builds a response from data and metadata. Must be pure: the same query, sight and rule must always produce the
+     * same response data, because its encoding is shared.
      */
     @FunctionalInterface
     public interface Assembly<V, R> {
@@ -37,34 +37,34 @@ public record Read<T, V, R>(
         R reply(V data, QueryMeta meta);
     }
 
-    /** A read of one row, or of what belongs to one, that hides nothing. */
+    /** Returns an unfiltered read of one row and its related data. */
     public static <T, R> Read<T, T, R> row(Query<T> query, Assembly<T, R> assembly) {
         return row(query, new ViewRule.Everything<>(), assembly);
     }
 
-    /** A read of one row, or of what belongs to one. */
+    /** Returns a read of one row and its related data. */
     public static <T, V, R> Read<T, V, R> row(Query<T> query, ViewRule<T, V> rule, Assembly<V, R> assembly) {
         return new Read<>(query, new ViewRule.Everything<>(), rule, assembly, false, false);
     }
 
-    /** A read of any number of rows that hides nothing. */
+    /** Returns an unfiltered read of any number of rows. */
     public static <T, R> Read<T, T, R> listing(Query<T> query, Assembly<T, R> assembly) {
         return listing(query, new ViewRule.Everything<>(), assembly);
     }
 
-    /** A read of any number of rows. */
+    /** Returns a read of any number of rows. */
     public static <T, V, R> Read<T, V, R> listing(Query<T> query, ViewRule<T, V> rule, Assembly<V, R> assembly) {
         return new Read<>(query, new ViewRule.Everything<>(), rule, assembly, true, false);
     }
 
     /**
-     * The same read for a caller who may not see everything. Rights come before the rule, so that no filter can probe what is hidden (semantics.md 4.15). The
-     * answer says that something is missing only to who named a token.
+     * Returns this read with ACL filtering. ACLs apply before the rule, so that a filter cannot probe hidden data
+     * (semantics.md 4.15). Only a caller that supplied a token is told that results were filtered.
      */
     public Read<T, V, R> seenBy(Rights rights, Hiding<T> hiding) {
-        Assembly<V, R> told =
+        Assembly<V, R> reporting =
                 rights.isNamed() ? assembly : (data, meta) -> assembly.reply(data, meta.filteredByAcls(false));
-        return new Read<>(query, hiding.sightOf(rights.authorizer()), rule, told, listing, rights.atOnce());
+        return new Read<>(query, hiding.sightOf(rights.authorizer()), rule, reporting, listing, rights.atOnce());
     }
 
     /** The same catalog read over the data imported from a peer; this read if the name is empty. */
@@ -84,7 +84,7 @@ public record Read<T, V, R>(
         return new Read<>(query, sight, rule, flagged, listing, atOnce);
     }
 
-    /** The same read for a caller who was found to be allowed to make it, and then sees everything. */
+    /** Returns this read for a caller that has already been authorized to see the whole result. */
     public Read<T, V, R> allowedBy(Rights rights) {
         return new Read<>(query, sight, rule, assembly, listing, rights.atOnce());
     }

@@ -3,9 +3,8 @@ package dev.praetor.server.watch;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * Remembers roughly which reads were made lately, so that a result is kept only from its second read on and a scan
- * over many keys costs no more than the reads. A fixed table of hash codes; any thread; a lost race costs one
- * evaluation.
+ * Approximately tracks recent reads, so that a result is cached only from its second read and a scan over many keys
+ * adds no caching cost. A fixed table of hash codes. Thread-safe; a lost race costs one evaluation.
  */
 final class RecentQueries {
 
@@ -13,7 +12,7 @@ final class RecentQueries {
 
     private final AtomicIntegerArray hashes = new AtomicIntegerArray(SLOTS);
 
-    /** Whether a read with this hash code was made lately; it has been from now on. */
+    /** Records a read and returns whether one with the same hash code was seen recently. */
     boolean seenBefore(int hash) {
         int mixed = hash * 0x9E3779B9;
         int remembered = mixed == 0 ? 1 : mixed;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The encoded forms of one result. A form that is asked for by several at once is encoded once: the others wait for
- * the first, which takes no longer than encoding themselves. Guarded by this object's lock, under which encoders run;
- * the cache's lock is taken inside it, never the other way round.
+ * The encodings of one result. An encoding requested concurrently is computed once; the other callers wait, which takes
+ * no longer than encoding it themselves. Guarded by this object's lock, under which encoders run. The cache's lock is
+ * acquired inside it, never the other way around.
  */
 final class SharedEncodings implements Encodings {
 
@@ -20,7 +20,7 @@ final class SharedEncodings implements Encodings {
         this.cache = cache;
     }
 
-    /** One encoded form. Its place in the cache's queue is owned by the cache. */
+    /** One encoding. The cache owns its queue state. */
     static final class Encoded {
 
         final SharedEncodings owner;
@@ -61,7 +61,10 @@ final class SharedEncodings implements Encodings {
         return forms.stream().anyMatch(each -> each.form.equals(form));
     }
 
-    /** The result is outdated: its bytes live on for those who hold it, but count no longer. */
+    /**
+     * Marks the result as outdated. Its bytes remain available to current holders but no longer count toward the cache
+     * size.
+     */
     void release() {
         synchronized (this) {
             if (!released) {
@@ -71,7 +74,7 @@ final class SharedEncodings implements Encodings {
         }
     }
 
-    /** Drops a form to save room. */
+    /** Evicts an encoding. */
     void drop(Encoded form) {
         synchronized (this) {
             forms.remove(form);

@@ -14,24 +14,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One query that somebody waits on or reads often: its newest result, and the views of it.
- *
+ * A query that has waiters or is read often, with its latest result and its views.
  * <h2>Why no wake-up is lost</h2>
+ * The apply thread publishes a snapshot, marks each affected subscription ({@link #mark}), and then records that all
+ * marks up to that index are set ({@link Watches#marked}). A result is stamped with the index of its snapshot. It
+ * remains valid for a newer snapshot if all marks up to that snapshot are set and none is newer than the stamp; while
+ * marks are still being set, it is re-evaluated. A read therefore never returns older data than an earlier read,
+ * whichever subscription served that one.
  *
- * The apply thread publishes a snapshot, then marks each touched subscription ({@link #mark}), then notes that all
- * marks up to that index are set ({@link Watches#marked}). A result is stamped with the index of the snapshot it was
- * made from. It still holds for a newer snapshot when the marks up to that snapshot are set and none of them is newer
- * than the stamp; while marks are being set it is made again. So a read never answers with less than another read has
- * shown before, whichever subscription served that.
- *
- * <p>A waiter is inserted and then the result is looked at again. The mark sets the stamp's rival first and then
- * looks for waiters. Either the waiter sees the mark or the mark sees the waiter (both fields are volatile), and the
- * delivery that it schedules resets its flag before it evaluates.
- *
+ * <p>A reader inserts its waiter and then rechecks the result. The apply thread sets the mark and then checks for
+ * waiters. Both fields are volatile, so either the waiter sees the mark or the apply thread sees the waiter. The
+ * scheduled delivery resets its flag before it evaluates.
  * <h2>Locks</h2>
- *
- * Evaluation has a lock of its own, so that equal reads evaluate once and the apply thread never waits for one. The
- * list of waiters is guarded by this object's lock. Neither is held while waiters are answered.
+ * Evaluation has its own lock, so that identical reads evaluate once and the apply thread never waits for an
+ * evaluation. This object's lock guards the waiter lists. Neither lock is held while responding to waiters.
  */
 final class Subscription<T> {
 
@@ -57,7 +53,7 @@ final class Subscription<T> {
         return query;
     }
 
-    /** Waiters on all views. */
+    /** Returns the number of waiters across all views. */
     int waiting() {
         return waiting;
     }
@@ -66,7 +62,7 @@ final class Subscription<T> {
         return views.size();
     }
 
-    /** The apply thread tells that what this query depends on has changed. */
+    /** Called by the apply thread when data that the query depends on has changed. */
     void mark(@Unsigned long index) {
         markedAt = index;
         if (waiting > 0) {
@@ -74,7 +70,7 @@ final class Subscription<T> {
         }
     }
 
-    /** The whole state was replaced: whatever is known is void. */
+    /** Invalidates the result after the whole state is replaced. */
     void replace(@Unsigned long index) {
         replacedAt = index;
         markedAt = index;
@@ -86,14 +82,14 @@ final class Subscription<T> {
         }
     }
 
-    /** The result for the newest snapshot if it is known, else {@code null}. */
+    /** Returns the result for the latest snapshot if it is cached, otherwise {@code null}. */
     @Nullable
     Evaluation<T> atHand() {
         Evaluation<T> known = evaluation;
         return known != null && holds(known, engine.snapshot().index()) ? known : null;
     }
 
-    /** The result for the newest snapshot, evaluated now unless the known one still holds. */
+    /** Returns the result for the latest snapshot, evaluating the query unless the cached result is still valid. */
     Evaluation<T> current() {
         StateSnapshot snapshot = engine.snapshot();
         Evaluation<T> known = evaluation;
@@ -149,7 +145,10 @@ final class Subscription<T> {
         return new Evaluation<>(snapshot.index(), found, engine.newEncodings());
     }
 
-    /** The view with a sight and a rule, made when there is none; {@code null} when this subscription is closed. */
+    /**
+     * Returns the view for a sight and a rule, creating it if needed. Returns {@code null} if this subscription is
+     * closed.
+     */
     synchronized <V> @Nullable View<T, V> acquire(ViewRule<T, T> sight, ViewRule<T, V> rule) {
         if (closed) {
             return null;
@@ -163,8 +162,8 @@ final class Subscription<T> {
         return made;
     }
 
-    /** The view with a sight and a rule, if there is one. */
-    @SuppressWarnings("unchecked") // Equal rules see the same type.
+    /** Returns the view for a sight and a rule, if it exists. */
+    @SuppressWarnings("unchecked") // Equal rules have the same result type.
     <V> @Nullable View<T, V> find(ViewRule<T, T> sight, ViewRule<T, V> rule) {
         for (View<T, ?> view : views) {
             if (view.is(sight, rule)) {
@@ -174,12 +173,12 @@ final class Subscription<T> {
         return null;
     }
 
-    /** What became of a waiter that was to be parked. */
+    /** The outcome of parking a waiter. */
     enum Parking {
         PARKED,
-        /** Its view was released meanwhile: it needs another one. */
+        /** The view was released in the meantime, so the waiter needs a new one. */
         VIEW_CLOSED,
-        /** Its time is over, or its caller gone, already. */
+        /** The waiter has already timed out or been cancelled. */
         EXPIRED
     }
 
@@ -196,7 +195,7 @@ final class Subscription<T> {
         return Parking.PARKED;
     }
 
-    /** Takes a waiter out; {@code false} when another one did, who answers it then. */
+    /** Removes a waiter. Returns {@code false} if another thread removed it first and will respond to it. */
     boolean unpark(Waiter<?, ?> waiter) {
         View<?, ?> view = waiter.view();
         synchronized (this) {
@@ -213,7 +212,7 @@ final class Subscription<T> {
         return true;
     }
 
-    /** Evaluates once and answers the waiters whose index is exceeded. Runs on the engine's executor. */
+    /** Evaluates the query once and responds to the waiters whose index is exceeded. Runs on the engine's executor. */
     private void deliver() {
         scheduled.set(false);
         Evaluation<T> now;
@@ -227,7 +226,7 @@ final class Subscription<T> {
         answer(take(waiter -> waiter.exceededBy(index)));
     }
 
-    /** Answers the waiters that a condition names, with whatever the result is now. Runs on the engine's executor. */
+    /** Responds to the matching waiters with the current result. Runs on the engine's executor. */
     void release(Predicate<Waiter<?, ?>> condition) {
         answer(take(condition));
     }
@@ -249,7 +248,7 @@ final class Subscription<T> {
         return taken;
     }
 
-    /** Those that ask for a consistent answer share one confirmation of leadership. */
+    /** Consistent reads share a single leadership check. */
     private void answer(List<Waiter<?, ?>> waiters) {
         List<Waiter<?, ?>> consistent = new ArrayList<>(0);
         for (Waiter<?, ?> waiter : waiters) {
@@ -265,8 +264,8 @@ final class Subscription<T> {
     }
 
     /**
-     * Drops a view that is neither kept nor waited on, and with the last one the subscription; false when the view is
-     * still used.
+     * Drops a view that is neither cached nor waited on, and closes the subscription with its last view. Returns false
+     * if the view is still in use.
      */
     boolean releaseWhenUnused(View<?, ?> view) {
         synchronized (this) {

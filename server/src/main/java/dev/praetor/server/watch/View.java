@@ -5,9 +5,9 @@ import dev.praetor.server.route.Answer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all callers with equal rights and filters see of a subscription, and those of them who wait. Its list of
- * waiters and {@link #closed} are guarded by the subscription's lock, {@link #kept} is written under the lock of the
- * {@link IdleViews}.
+ * A subscription's result as seen by all callers with the same permissions and filters, along with their waiters. The
+ * subscription's lock guards the waiters and {@link #closed}; {@link #kept} is written under the {@link IdleViews}
+ * lock.
  */
 final class View<T, V> {
 
@@ -15,9 +15,9 @@ final class View<T, V> {
     boolean closed;
     volatile boolean kept;
 
-    /** The size with which it was kept. Guarded by the lock of the {@link IdleViews}. */
+    /** The view's size when it was cached. Guarded by the {@link IdleViews} lock. */
     long keptBytes;
-    /** Read since the idle views were last looked through; a lost write costs an evaluation. */
+    /** Whether the view was read since the last sweep or eviction pass. A lost write costs one evaluation. */
     volatile boolean read;
 
     private final Watches engine;
@@ -33,7 +33,7 @@ final class View<T, V> {
         this.rule = rule;
     }
 
-    /** What is seen of one evaluation. */
+    /** The filtered result of one evaluation. */
     private record Seen<T, V>(Evaluation<T> source, V data, boolean hidden, SharedEncodings encodings) {
 
         // An unchanged result is the same object; comparing contents would cost more than it saves.
@@ -43,7 +43,7 @@ final class View<T, V> {
         }
     }
 
-    /** Whether it shows what is asked for with a sight and a rule. */
+    /** Returns whether this view has the given sight and rule. */
     boolean is(ViewRule<?, ?> wantedSight, ViewRule<?, ?> wantedRule) {
         return sight.equals(wantedSight) && rule.equals(wantedRule);
     }
@@ -52,7 +52,7 @@ final class View<T, V> {
         return subscription;
     }
 
-    /** How long the question is that this view answers, in characters. */
+    /** Returns the combined length of the query and filters, in characters. */
     int questionLength() {
         return subscription.query().toString().length()
                 + sight.toString().length()
@@ -64,7 +64,7 @@ final class View<T, V> {
         return subscription.resultBytes() + sight.retainedBytes() + FilterSize.of(rule.toString());
     }
 
-    /** Whether what is seen of the newest snapshot is known. */
+    /** Returns whether the filtered result for the latest snapshot is cached. */
     boolean isCurrent() {
         Seen<T, V> known = seen;
         Evaluation<T> newest = subscription.atHand();
@@ -83,7 +83,7 @@ final class View<T, V> {
                 now.encodings());
     }
 
-    @SuppressWarnings("ReferenceEquality") // A rule that hides nothing answers the very same object.
+    @SuppressWarnings("ReferenceEquality") // A rule that filters nothing returns the same instance.
     private Seen<T, V> see(Evaluation<T> evaluation) {
         Seen<T, V> known = seen;
         if (known != null && known.of(evaluation)) {
@@ -112,10 +112,7 @@ final class View<T, V> {
         return made;
     }
 
-    /**
-     * A view's own bytes count no longer once they are outdated; those of the whole result are the subscription's
-     * business.
-     */
+    /** Releases the view's own outdated encodings. The subscription manages those of the unfiltered result. */
     private void release(Seen<T, V> outdated) {
         if (outdated.encodings() != outdated.source().encodings()) {
             outdated.encodings().release();

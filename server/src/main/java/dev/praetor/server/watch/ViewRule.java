@@ -1,17 +1,17 @@
 package dev.praetor.server.watch;
 
 /**
- * What some callers see of a result: rights that hide rows, filters on tags, node meta or health. Implementations are
- * records of all that the outcome depends on, so that equal rules share one view and its bytes.
+ * A filter on a query result, such as ACLs, tags, node metadata or health. Implementations are records of everything
+ * that affects the outcome, so that equal rules share one view and its encodings.
  *
- * @param <T> the value of the query
- * @param <V> what is seen of it
+ * @param <T> the query result
+ * @param <V> the filtered result
  */
 public interface ViewRule<T, V> {
 
     /**
-     * A pure function; answers the very same object when it hides nothing, so that the view shares the bytes of the
-     * unfiltered result.
+     * Applies the filter. Must be pure, and must return the same instance if nothing is filtered, so that the view
+     * shares the encodings of the unfiltered result.
      */
     V see(T value);
 
@@ -20,7 +20,7 @@ public interface ViewRule<T, V> {
         return 0;
     }
 
-    /** Everything. */
+    /** Filters nothing. */
     record Everything<T>() implements ViewRule<T, T> {
 
         @Override

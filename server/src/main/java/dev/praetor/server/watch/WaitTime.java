@@ -4,7 +4,7 @@ import dev.praetor.server.route.QueryTimes;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** How long a blocking read waits (semantics.md 1.7). */
+/** Computes the wait time of a blocking query (semantics.md 1.7). */
 final class WaitTime {
 
     private static final double JITTER_FRACTION = 16;
@@ -12,8 +12,8 @@ final class WaitTime {
     private WaitTime() {}
 
     /**
-     * The time asked for, or the default when it is zero or negative, capped, and up to a sixteenth of it more, so
-     * that reads that were parked together do not come back together.
+     * Returns the requested time (or the default if it is not positive), capped at the maximum, plus up to a sixteenth
+     * as jitter so that queries parked together do not return together.
      */
     static Duration of(Duration asked, QueryTimes times, RandomGenerator random) {
         Duration wait = times.of(asked);

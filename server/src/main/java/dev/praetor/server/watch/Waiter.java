@@ -10,9 +10,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A blocking read that is parked. It holds no thread: this object, its reply and a place among the timers. It is
- * answered by whoever takes it out of the list, once. The links and {@link #expired} are guarded by the
- * subscription's lock.
+ * A parked blocking query. It holds no thread, only this object, its reply and a timer. The thread that removes it from
+ * the list responds to it, exactly once. The subscription's lock guards the links and {@link #expired}.
  */
 final class Waiter<V, R> {
 
@@ -23,7 +22,7 @@ final class Waiter<V, R> {
     Waiter<?, ?> previous;
 
     boolean parked;
-    /** Taken out, or never to be put in: its time was over, or its caller gone, before it was parked. */
+    /** Set on timeout or cancellation, so that a waiter that is not parked yet never will be. */
     boolean expired;
 
     private final Watches engine;
@@ -56,7 +55,7 @@ final class Waiter<V, R> {
         return consistent;
     }
 
-    /** Whether it may go on waiting on a server that does not lead. */
+    /** Returns whether the query may keep waiting on a follower. */
     boolean stale() {
         return stale;
     }
@@ -65,7 +64,7 @@ final class Waiter<V, R> {
         return Long.compareUnsigned(index, seenIndex) > 0;
     }
 
-    /** Starts its time. Called before it is parked. */
+    /** Starts the timeout. Called before the waiter is parked. */
     void start(Timers timers, Duration wait) {
         timeout = timers.schedule(wait, this::expire);
     }
@@ -88,7 +87,7 @@ final class Waiter<V, R> {
         }
     }
 
-    /** Answers with what the view shows now. Called without a lock. */
+    /** Responds with the view's current result. Called with no lock held. */
     void answer() {
         stop();
         Answer<R> answer;

@@ -5,8 +5,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parked waiters of a view: a list linked through its elements, so that one leaves without a search. Guarded by
- * the subscription's lock.
+ * A view's parked waiters, as an intrusive linked list with constant-time removal. Guarded by the subscription's lock.
  */
 final class Waiters {
 
@@ -26,7 +25,7 @@ final class Waiters {
         first = waiter;
     }
 
-    /** Takes one out; {@code false} when it is not in the list. */
+    /** Removes a waiter. Returns {@code false} if it is not in the list. */
     boolean remove(Waiter<?, ?> waiter) {
         if (!waiter.parked) {
             return false;
@@ -47,7 +46,7 @@ final class Waiters {
         return true;
     }
 
-    /** Moves those that meet a condition. */
+    /** Moves the matching waiters to another list. */
     void take(Predicate<Waiter<?, ?>> condition, List<Waiter<?, ?>> into) {
         Waiter<?, ?> each = first;
         while (each != null) {

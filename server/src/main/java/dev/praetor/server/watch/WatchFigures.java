@@ -1,14 +1,14 @@
 package dev.praetor.server.watch;
 
 /**
- * Figures of the watch engine at one moment.
+ * Point-in-time metrics of the watch engine.
  *
- * @param subscriptions queries kept up to date
- * @param views of them, for different rights and filters
- * @param waiters parked blocking reads
- * @param idleViews views kept for plain reads only
- * @param encodedBytes bytes of encoded results that are kept
- * @param evaluations queries evaluated since the start
+ * @param subscriptions queries being kept up to date
+ * @param views their views for different permissions and filters
+ * @param waiters parked blocking queries
+ * @param idleViews views cached only for non-blocking reads
+ * @param encodedBytes the size of the cached encodings
+ * @param evaluations queries evaluated since startup
  */
 public record WatchFigures(
         int subscriptions, int views, int waiters, int idleViews, long encodedBytes, long evaluations) {}

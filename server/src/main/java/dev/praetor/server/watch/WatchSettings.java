@@ -5,13 +5,13 @@ import dev.praetor.server.route.QueryTimes;
 import java.time.Duration;
 
 /**
- * Bounds of the watch engine.
+ * Limits of the watch engine.
  *
- * @param queryTimes how long blocking reads wait
- * @param encodedBytes the bytes of encoded results kept for further readers; more costs memory, less costs encoding
- *     again (64 MiB, at most an eighth of the heap)
- * @param idleViews how many results without waiters are kept up to date for plain reads (1024)
- * @param idleSweep an idle result that nobody read for one to two of these is dropped (30 s)
+ * @param queryTimes the wait times of blocking queries
+ * @param encodedBytes the size of the encoding cache, which trades memory for encoding time (64 MiB, at most an eighth
+ *     of the heap)
+ * @param idleViews how many results without waiters are cached for non-blocking reads (1024)
+ * @param idleSweep the sweep interval; an idle result is dropped after one to two intervals without a read (30 s)
  */
 public record WatchSettings(QueryTimes queryTimes, long encodedBytes, int idleViews, Duration idleSweep) {
 

@@ -32,24 +32,24 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers reads, and parks those that wait for a change (ARCHITECTURE.md section 4).
+ * Serves reads and parks blocking queries (ARCHITECTURE.md section 4).
  *
- * <p>A read is a {@link Query}, seen through a {@link ViewRule}. What several read at a time, or one reads again,
- * becomes a {@link Subscription} with a {@link View} for each rule: evaluated once for each change that touches it,
- * encoded once for all. A single read is evaluated and forgotten.
+ * <p>A read is a {@link Query} filtered by a {@link ViewRule}. A query that is read concurrently or repeatedly becomes
+ * a {@link Subscription} with one {@link View} per rule. It is evaluated once per relevant change and encoded once for
+ * all readers. A one-off read is evaluated and not cached.
  *
- * <p>A blocking read whose index is not exceeded becomes a {@link Waiter} on a view: woken by the change, by its
- * time, or by the loss of leadership. The apply thread only marks; the executor evaluates, so a storm of writes costs
- * as many evaluations as the executor finds time for. Reads are answered on the calling thread when their result is
- * at hand or short, long results on an executor that refuses when it is full.
+ * <p>A blocking query whose index is not yet exceeded becomes a {@link Waiter} on a view, woken by a change, its
+ * timeout or loss of leadership. The apply thread only marks subscriptions and the executor evaluates them, so a burst
+ * of writes causes only as many evaluations as the executor has time for. Cached and small results are served on the
+ * calling thread; large results are built on an executor that rejects work when full.
  *
- * <p>Any thread; the methods of {@link CommitListener} on the apply thread.
+ * <p>Thread-safe. The {@link CommitListener} methods must be called on the apply thread.
  */
 public final class Watches implements CommitListener {
 
-    private static final int SUBSCRIPTIONS_A_PACE = 64;
+    private static final int WAKE_BATCH_SIZE = 64;
     private static final String OVERLOADED = "RPC rate limit exceeded";
-    private static final Duration PACE = Duration.ofMillis(10);
+    private static final Duration WAKE_INTERVAL = Duration.ofMillis(10);
 
     private final Timers timers;
     private final Executor executor;
@@ -68,9 +68,9 @@ public final class Watches implements CommitListener {
     private volatile @Unsigned long replacedAt;
 
     /**
-     * @param executor evaluates what a change touched and answers waiters; few threads
-     * @param readExecutor makes long results; bounded: a read that it rejects is refused
-     * @param random of the waiting times; safe for any thread
+     * @param executor re-evaluates changed queries and responds to waiters; a few threads
+     * @param readExecutor builds large results; bounded, and a read fails if it is rejected
+     * @param random the source of jitter; must be thread-safe
      */
     public Watches(
             Timers timers, Executor executor, Executor readExecutor, WatchSettings settings, RandomGenerator random) {
@@ -83,21 +83,21 @@ public final class Watches implements CommitListener {
         this.encodings = new EncodingCache(settings.encodedBytes());
     }
 
-    /** Names the consensus that publishes to this engine, before the first read. */
+    /** Sets the Raft node that publishes to this engine. Must be called before the first read. */
     public void attach(Consensus source) {
         consensus = source;
         metaSource = new ConsensusMeta(source);
         sweepLater();
     }
 
-    /** How replies learn what this server knows of its leader. */
+    /** Returns the source of response metadata. */
     public MetaSource metaSource() {
-        return Objects.requireNonNull(metaSource, "attach comes first");
+        return Objects.requireNonNull(metaSource, "attach() has not been called");
     }
 
     /**
-     * Answers a read, at once or when its index is exceeded or its time over (semantics.md 1.3, 1.5 to 1.9).
-     * Cancelling frees its place at once.
+     * Serves a read immediately, or when its index is exceeded or it times out (semantics.md 1.3, 1.5 to 1.9).
+     * Cancelling the reply removes the waiter immediately.
      */
     public <T, V, R> Reply<Answer<R>> read(Read<T, V, R> read, QueryOptions options) {
         if (options.requireConsistent()) {
@@ -106,18 +106,18 @@ public final class Watches implements CommitListener {
         return readInTurn(read, options);
     }
 
-    /**
-     * A long result that is not at hand is made elsewhere, as the calling thread may be an event loop with others to
-     * serve.
-     */
+    /** Builds large uncached results on the read executor, because the calling thread may be an event loop. */
     private <T, V, R> Reply<Answer<R>> readInTurn(Read<T, V, R> read, QueryOptions options) {
-        if (!read.listing() || isAtHand(read)) {
+        if (!read.listing() || isCached(read)) {
             return readHere(read, options);
         }
         return turn().then(now -> readHere(read, options));
     }
 
-    /** Completes on the executor for long results, to make or to encode one there; fails when that is full. */
+    /**
+     * Completes on the read executor, so that a large result can be built or encoded there. Fails if the executor is
+     * full.
+     */
     public Reply<Boolean> turn() {
         PendingReply<Boolean> turn = new PendingReply<>();
         try {
@@ -129,18 +129,19 @@ public final class Watches implements CommitListener {
     }
 
     /**
-     * Answers from the newest state what hardly anyone asks twice, such as a search: nothing of it is kept. Made where long results are. Never waits for a change,
-     * whatever the options say.
+     * Runs a one-off query, such as a search, against the latest state on the read executor. Caches nothing and never
+     * blocks for a change, regardless of the options.
      */
-    public <R> Reply<R> once(Function<StateSnapshot, R> question, QueryOptions options) {
+    public <R> Reply<R> once(Function<StateSnapshot, R> query, QueryOptions options) {
         Reply<Void> confirmed = options.requireConsistent() ? consensus().readIndex() : Reply.done();
-        return confirmed.then(_ -> turn()).map(_ -> question.apply(snapshot()));
+        return confirmed.then(_ -> turn()).map(_ -> query.apply(snapshot()));
     }
 
     /**
-     * Tells of a result now and after each change, until the answer is closed. Equal results that are followed or read are made once.
+     * Delivers a query's current result and every change until the returned handle is closed. Evaluation is shared with
+     * identical reads and followers.
      *
-     * @param sight what the follower may see
+     * @param sight the follower's ACL filter
      */
     public <T> Following<T> follow(Query<T> query, ViewRule<T, T> sight, Follower<T> follower) {
         Read<T, T, Indexed<T>> read = new Read<>(
@@ -155,8 +156,8 @@ public final class Watches implements CommitListener {
         return following;
     }
 
-    /** Whether the result is known as the caller sees it. */
-    private <T, V> boolean isAtHand(Read<T, V, ?> read) {
+    /** Returns whether the caller's filtered result is cached. */
+    private <T, V> boolean isCached(Read<T, V, ?> read) {
         Subscription<T> known = find(read.query());
         View<T, V> view = known == null ? null : known.find(read.sight(), read.rule());
         return view != null && view.isCurrent();
@@ -192,7 +193,7 @@ public final class Watches implements CommitListener {
         return view.answer(read.assembly());
     }
 
-    @SuppressWarnings("ReferenceEquality") // A sight that hides nothing answers the very same object.
+    @SuppressWarnings("ReferenceEquality") // A sight that filters nothing returns the same instance.
     private <T, V, R> Answer<R> once(Read<T, V, R> read, Indexed<T> found) {
         T allowed = read.sight().see(found.value());
         QueryMeta meta = meta(found.index()).filteredByAcls(allowed != found.value());
@@ -204,7 +205,7 @@ public final class Watches implements CommitListener {
         return query.run(snapshot());
     }
 
-    /** Answers when the index is exceeded, or at once when that is 0, from a result that is kept and shared. */
+    /** Responds from a shared, cached result when the index is exceeded, or immediately if the index is 0. */
     <T, V, R> Reply<Answer<R>> park(Read<T, V, R> read, QueryOptions options) {
         while (true) {
             View<T, V> view = acquire(read);
@@ -234,7 +235,7 @@ public final class Watches implements CommitListener {
         }
     }
 
-    /** Looks again at what may have changed while a waiter was being parked: the result, or who leads. */
+    /** Rechecks the result and leadership, either of which may have changed while the waiter was being parked. */
     private boolean isDue(Waiter<?, ?> waiter, Subscription<?> subscription) {
         return waiter.exceededBy(subscription.current().found().index())
                 || !(waiter.stale() || consensus().leadership().leading());
@@ -264,7 +265,7 @@ public final class Watches implements CommitListener {
         return made;
     }
 
-    /** Forgets a closed subscription; nobody may find it any more before it is marked no more. */
+    /** Removes a closed subscription. It must become unreachable before it stops receiving marks. */
     void remove(Subscription<?> subscription) {
         subscriptions.remove(subscription.query(), subscription);
         interests.remove(subscription.query().interest(), subscription);
@@ -288,21 +289,21 @@ public final class Watches implements CommitListener {
     }
 
     /**
-     * Wakes all, a few at a time: whoever waits is to ask again, as the index it holds says nothing about the new
-     * state (semantics.md 1.8).
+     * Wakes all waiters in batches. They must query again, because their indexes are meaningless in the new state
+     * (semantics.md 1.8).
      */
     private void wakePaced(Iterator<Subscription<?>> rest) {
-        for (int count = 0; count < SUBSCRIPTIONS_A_PACE && rest.hasNext(); count++) {
+        for (int count = 0; count < WAKE_BATCH_SIZE && rest.hasNext(); count++) {
             rest.next().release(waiter -> true);
         }
         if (rest.hasNext()) {
-            timers.schedule(PACE, () -> execute(() -> wakePaced(rest)));
+            timers.schedule(WAKE_INTERVAL, () -> execute(() -> wakePaced(rest)));
         }
     }
 
     /**
-     * This server leads no more: answers the parked reads that ask for the leader's state, so that they come again
-     * and are sent to the new one. Those of a server that leads again by the time this is done stay parked.
+     * Called on loss of leadership. Responds to the parked non-stale queries so that their retries reach the new
+     * leader. They stay parked if this server has regained leadership by the time the task runs.
      */
     public void stepDown() {
         execute(() -> {
@@ -312,7 +313,7 @@ public final class Watches implements CommitListener {
         });
     }
 
-    /** Figures of this moment, for metrics and tests. */
+    /** Returns the current metrics. */
     public WatchFigures figures() {
         int waiters = 0;
         int views = 0;
@@ -334,7 +335,7 @@ public final class Watches implements CommitListener {
         });
     }
 
-    /** Answers those who ask for a consistent answer, after one confirmation of leadership for all of them. */
+    /** Responds to consistent reads after one shared leadership check. */
     void confirm(List<Waiter<?, ?>> waiters) {
         consensus().readIndex().whenDone(outcome -> {
             if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
@@ -345,7 +346,7 @@ public final class Watches implements CommitListener {
         });
     }
 
-    /** One among many: what its consumer throws must not keep the others from their answers. */
+    /** Responds to one waiter. An exception from its consumer must not affect the other waiters. */
     void answer(Waiter<?, ?> waiter) {
         try {
             waiter.answer();
@@ -379,13 +380,13 @@ public final class Watches implements CommitListener {
         executor.execute(task);
     }
 
-    /** The index up to which all marks are set. */
+    /** Returns the index up to which all marks are set. */
     @Unsigned
     long marked() {
         return marked;
     }
 
-    /** The index at which the whole state was replaced last; 0 when it never was. */
+    /** Returns the index at which the whole state was last replaced, or 0 if it never was. */
     @Unsigned
     long replacedAt() {
         return replacedAt;
@@ -400,6 +401,6 @@ public final class Watches implements CommitListener {
     }
 
     private Consensus consensus() {
-        return Objects.requireNonNull(consensus, "attach comes first");
+        return Objects.requireNonNull(consensus, "attach() has not been called");
     }
 }

@@ -1,7 +1,4 @@
-/**
- * Reads of the state, blocking and plain: shared evaluations, what callers see of them, and those who wait for a
- * change.
- */
+/** Blocking and non-blocking queries: shared evaluation, filtered views and waiters. */
 @NullMarked
 package dev.praetor.server.watch;
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** How servers are judged and what follows: semantics.md 14.5, http-api.md rows 121 and 122. */
+/** Server health, promotion and removal: semantics.md 14.5, http-api.md rows 121 and 122. */
 class DecisionsTest {
 
     private static final Instant START = Instant.ofEpochSecond(1_000_000);
@@ -67,7 +67,7 @@ class DecisionsTest {
     }
 
     @Test
-    void threeHealthyServersBearTheLossOfOne() {
+    void threeHealthyServersTolerateOneFailure() {
         voters(3);
         Overview overview = assess();
         assertThat(overview.healthy()).isTrue();
@@ -78,7 +78,7 @@ class DecisionsTest {
     }
 
     @Test
-    void aServerIsUnhealthyThatFailedThatIsLateOrThatIsFarBehind() {
+    void failedLateOrLaggingServerIsUnhealthy() {
         voters(5);
         status("2", MemberStatus.FAILED);
         stats.put("3", new ServerStats(Duration.ofMillis(201), 5, 1_000));
@@ -95,7 +95,7 @@ class DecisionsTest {
     }
 
     @Test
-    void aServerThatNobodyHeardOfYetOrThatNeverHeardOfALeaderIsUnhealthy() {
+    void serverWithoutStatsOrLeaderContactIsUnhealthy() {
         voters(2);
         stats.remove("2");
         assertThat(assess().healthy()).isFalse();
@@ -104,7 +104,7 @@ class DecisionsTest {
     }
 
     @Test
-    void aServerThatDoesNotAnswerIsUnhealthyWhateverItSaidBefore() {
+    void unresponsiveServerIsUnhealthyDespiteEarlierStats() {
         voters(3);
         silent.add("2");
         assertThat(assess().healthy()).isFalse();
@@ -113,7 +113,7 @@ class DecisionsTest {
     }
 
     @Test
-    void aVoterThatFailedKeepsItsVoteForTheTimeOfARestart() {
+    void failedVoterGetsTimeToRestart() {
         voters(3);
         status("3", MemberStatus.FAILED);
         Overview failed = assess();
@@ -124,7 +124,7 @@ class DecisionsTest {
     }
 
     @Test
-    void theTimeBetweenTwoHeartbeatsIsNoSilence() {
+    void lastContactExcludesHeartbeatInterval() {
         voters(2);
         silence = Duration.ofMillis(250);
         stats.put("2", new ServerStats(Duration.ofMillis(450), 5, 1_000));
@@ -146,7 +146,7 @@ class DecisionsTest {
     }
 
     @Test
-    void aMemberOfTheLogThatGossipDoesNotKnowIsAServerToo() {
+    void includesRaftPeerUnknownToGossip() {
         voters(3);
         known.removeIf(server -> server.id().equals("3"));
         Overview.Server unknown = assess().servers().get("3");
@@ -156,7 +156,7 @@ class DecisionsTest {
     }
 
     @Test
-    void serversThatLeftAndAreNoMembersAreNotShown() {
+    void omitsDepartedServersThatAreNotPeers() {
         voters(1);
         known("9", MemberStatus.LEFT);
         known("8", MemberStatus.ALIVE);
@@ -165,7 +165,7 @@ class DecisionsTest {
     }
 
     @Test
-    void aServerVotesOnceItIsSteady() {
+    void promotesServerOnceStable() {
         voters(3);
         Overview before = assess();
         Instant joined = START.plusSeconds(60);
@@ -177,7 +177,7 @@ class DecisionsTest {
     }
 
     @Test
-    void aServerThatIsNotHealthyNeverVotes() {
+    void neverPromotesUnhealthyServer() {
         voters(3);
         server("4", false, MemberStatus.ALIVE);
         stats.put("4", new ServerStats(Duration.ZERO, 5, 10));
@@ -186,7 +186,7 @@ class DecisionsTest {
     }
 
     @Test
-    void aLeaderThatHasJustBegunToLookTakesTheHealthyOnes() {
+    void newLeaderPromotesHealthyServersImmediately() {
         voters(1);
         server("2", false, MemberStatus.ALIVE);
         Overview overview = assess();
@@ -197,7 +197,7 @@ class DecisionsTest {
     }
 
     @Test
-    void failedServersAreRemovedAsLongAsTheRestIsAMajority() {
+    void removesFailedServersWhileMajorityRemains() {
         voters(5);
         status("2", MemberStatus.FAILED);
         assertThat(removals()).containsExactly("2");
@@ -208,7 +208,7 @@ class DecisionsTest {
     }
 
     @Test
-    void theLeastNumberOfVotersIsKept() {
+    void respectsMinQuorum() {
         voters(5);
         status("2", MemberStatus.FAILED);
         status("3", MemberStatus.FAILED);
@@ -219,7 +219,7 @@ class DecisionsTest {
     }
 
     @Test
-    void thoseThatDoNotVoteAreAlwaysRemoved() {
+    void alwaysRemovesFailedNonVoters() {
         voters(2);
         status("2", MemberStatus.FAILED);
         server("7", false, MemberStatus.FAILED);
@@ -228,7 +228,7 @@ class DecisionsTest {
     }
 
     @Test
-    void nobodyIsRemovedWhenThatIsSwitchedOff() {
+    void removesNothingWhenCleanupIsDisabled() {
         voters(5);
         status("2", MemberStatus.FAILED);
         config = settings(false, 0);

@@ -178,7 +178,7 @@ final class Mutator {
         return value;
     }
 
-    /** A record that has its zero value in most components. */
+    /** Creates a record with zero values in most components. */
     private Object createRecord(Class<?> type) throws ReflectiveOperationException {
         Codec<?> codec = (Codec<?>)
                 Class.forName(type.getName() + "Codec").getField("INSTANCE").get(null);

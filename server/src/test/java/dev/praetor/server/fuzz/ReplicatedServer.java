@@ -54,8 +54,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * A leader with ACLs, and a follower that receives each of its commands as an encoded log entry. The follower's state machine rethrows what the leader's
- * only reports. For one thread.
+ * A leader with ACLs, and a follower that receives each of its commands as an encoded log entry. The follower's state
+ * machine rethrows errors that the leader's only reports. Not thread-safe.
  */
 final class ReplicatedServer implements AutoCloseable {
 
@@ -68,7 +68,7 @@ final class ReplicatedServer implements AutoCloseable {
     private final StateMachine follower = new StateMachine();
     private final Queue<Entry> log = new ArrayDeque<>();
 
-    /** All of the server's work, which the test thread runs. Auth methods are validated on other threads. */
+    /** All of the server's tasks, run by the test thread. Auth methods are validated on other threads. */
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
     private record Entry(Command command, StateSnapshot after) {}

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CheckHistoryTest {
 
-    private static final Leadership SOMEONE = new Leadership(1, "other", false);
-    private static final Leadership NOBODY = new Leadership(1, "", false);
+    private static final Leadership WITH_LEADER = new Leadership(1, "other", false);
+    private static final Leadership NO_LEADER = new Leadership(1, "", false);
 
     @TempDir
     private Path directory;
@@ -38,7 +38,7 @@ class CheckHistoryTest {
         return new CheckHistory(clock, timers, Runnable::run, directory);
     }
 
-    /** Applies the registration of a check. */
+    /** Registers a critical check. */
     private void fails(CheckHistory history, String check, boolean proposedHere) {
         index++;
         Applied applied = machine.apply(
@@ -71,24 +71,24 @@ class CheckHistoryTest {
     }
 
     @Test
-    void aServerThatWasAwayKnowsOnlyThatItWasBefore() {
+    void reportsOnlyUpperBoundsAfterOutage() {
         try (CheckHistory history = history()) {
-            history.leadership(SOMEONE);
+            history.leadership(WITH_LEADER);
             fails(history, "caught up", false);
             assertThat(since(history, "caught up")).isEqualTo(beforeNow());
             timers.advance(Duration.ofMinutes(2));
             fails(history, "followed", false);
             assertThat(since(history, "followed")).isEqualTo(exactlyNow());
 
-            history.leadership(NOBODY);
+            history.leadership(NO_LEADER);
             timers.advance(Duration.ofSeconds(2));
-            history.leadership(SOMEONE);
+            history.leadership(WITH_LEADER);
             fails(history, "after an election", false);
             assertThat(since(history, "after an election")).isEqualTo(exactlyNow());
 
-            history.leadership(NOBODY);
+            history.leadership(NO_LEADER);
             timers.advance(Duration.ofHours(1));
-            history.leadership(SOMEONE);
+            history.leadership(WITH_LEADER);
             fails(history, "late", false);
             assertThat(since(history, "late")).isEqualTo(beforeNow());
             fails(history, "proposed here", true);
@@ -97,7 +97,7 @@ class CheckHistoryTest {
     }
 
     @Test
-    void remembersOverARestart() {
+    void survivesRestart() {
         CheckHistory.Since expected;
         try (CheckHistory history = history()) {
             fails(history, "old", true);
@@ -113,7 +113,7 @@ class CheckHistoryTest {
     }
 
     @Test
-    void aDamagedFileCostsOnlyWhatItSaid() throws IOException {
+    void corruptFileLosesOnlyTheHistory() throws IOException {
         try (CheckHistory history = history()) {
             fails(history, "old", true);
         }

@@ -15,7 +15,7 @@ class IndexTimesTest {
     private static final long DAY = Duration.ofDays(1).toMillis();
     private static final long START = 1_700_000_000_000L;
 
-    /** How far a time may be off after so long. Times are cleared now and then only, so some are better than that. */
+    /** The maximum error at a given age. Compaction is periodic, so some entries are more precise. */
     private static long step(long age) {
         if (age <= HOUR) {
             return Duration.ofSeconds(1).toMillis();
@@ -24,14 +24,14 @@ class IndexTimesTest {
     }
 
     @Test
-    void tellsTimesTheBetterTheNewerTheyAre() {
+    void newerTimesAreMorePrecise() {
         Random random = new Random(Long.getLong("praetor.seed", 1));
         IndexTimes times = new IndexTimes();
         TreeMap<Long, Long> truth = new TreeMap<>();
         long now = START;
         long index = 10;
         while (now < START + 40 * DAY) {
-            // Busy and quiet times: a moment without commits says nothing wrong.
+            // Mix busy and quiet periods; gaps without commits must not cause wrong times.
             now += random.nextInt(5) == 0 ? random.nextLong(HOUR) : random.nextLong(2_000);
             index += 1 + random.nextInt(3);
             times.reached(index, now, true);
@@ -55,7 +55,7 @@ class IndexTimesTest {
     }
 
     @Test
-    void tellsOnlyABoundOfWhatWasBefore() {
+    void reportsUpperBoundForEarlierIndexes() {
         IndexTimes times = new IndexTimes();
         times.reached(100, START, true);
         assertThat(times.of(99)).isEqualTo(new Moment(99, START, false));
@@ -68,7 +68,7 @@ class IndexTimesTest {
     }
 
     @Test
-    void staysSmallWhateverTheClockDoes() {
+    void staysBoundedWhenClockJumps() {
         Random random = new Random(Long.getLong("praetor.seed", 1));
         IndexTimes times = new IndexTimes();
         for (int index = 1; index < 200_000; index++) {

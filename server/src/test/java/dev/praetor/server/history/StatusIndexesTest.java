@@ -20,7 +20,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** A log of random registrations, of which members are started anew at any place. */
+/** Replays a log of random registrations and restarts members at arbitrary positions. */
 class StatusIndexesTest {
 
     private static final int ROUNDS = 500;
@@ -58,7 +58,7 @@ class StatusIndexesTest {
                         .build());
     }
 
-    /** A log with the state after each entry, and what was remembered then. */
+    /** A log with the state and the tracked statuses after each entry. */
     private static final class Log {
 
         final StateMachine machine = new StateMachine();
@@ -112,7 +112,7 @@ class StatusIndexesTest {
     }
 
     @Test
-    void knowsWhenAStatusBeganAndNotItsOutput() {
+    void tracksStatusChangesButNotOutputChanges() {
         for (int round = 0; round < ROUNDS; round++) {
             Log log = log(40);
             check(log.remembered.getLast(), log, true, "seed " + seed + " round " + round);
@@ -120,7 +120,7 @@ class StatusIndexesTest {
     }
 
     @Test
-    void saysNothingWrongAfterARestart() {
+    void reportsNoWrongIndexAfterRestart() {
         for (int round = 0; round < ROUNDS; round++) {
             Log log = log(60);
             int saved = random.nextInt(60);
@@ -139,7 +139,7 @@ class StatusIndexesTest {
     }
 
     @Test
-    void forgetsAllWhenAUserRestores() {
+    void userRestoreClearsAllStatuses() {
         Log log = log(40);
         StatusIndexes indexes = log.remembered.getLast();
         log.machine.replace(41, log.states.get(20));

@@ -71,7 +71,7 @@ class LeaderDutiesTest {
     }
 
     @Test
-    void returnsWithTheNextReconcileWhenDeregisteredByHand() { // row 4.8
+    void reconcileUndoesManualDeregistration() { // row 4.8
         deregister(TestServer.NODE, "consul");
         assertThat(consul()).isEmpty();
         server.pass(Duration.ofSeconds(60));
@@ -82,7 +82,7 @@ class LeaderDutiesTest {
     }
 
     @Test
-    void leavesTheNodesOwnMetaAlone() {
+    void preservesNodeMeta() {
         server.call(
                 Methods.CATALOG_REGISTER,
                 new RegisterRequestBuilder()
@@ -98,7 +98,7 @@ class LeaderDutiesTest {
 
     @Test
     void writesNothingWhenNothingDiffers() {
-        // By then the leader has told which mesh gateways its datacenter has.
+        // By then the leader has reported its datacenter's mesh gateways.
         server.pass(Duration.ofSeconds(5));
         long index = server.node.consensus().stats().lastLogIndex();
         server.pass(Duration.ofMinutes(10));
@@ -106,7 +106,7 @@ class LeaderDutiesTest {
     }
 
     @Test
-    void removesNodesWithSerfHealthThatAreNoMembers() { // row 4.9
+    void removesNonMemberNodesWithSerfHealth() { // row 4.9
         RegisterRequestBuilder stranger =
                 new RegisterRequestBuilder().node("stranger").address("10.0.0.1");
         server.call(Methods.CATALOG_REGISTER, stranger.build());
@@ -127,7 +127,7 @@ class LeaderDutiesTest {
     }
 
     @Test
-    void theFirstIndexesOfANewClusterHaveTwoDigits() { // as a Consul's have
+    void theFirstIndexesOfANewClusterHaveTwoDigits() { // as in Consul
         assertThat(consul().getFirst().node().raftIndex().createIndex()).isBetween(11L, 99L);
     }
 
@@ -147,7 +147,7 @@ class LeaderDutiesTest {
     }
 
     @Test
-    void reapingWakesNobody() { // ARCHITECTURE.md section 3
+    void reapingWakesNoBlockingQueries() { // ARCHITECTURE.md section 3
         server.put("dir/a", "1");
         server.key("delete", "dir/a", "", "");
         server.pass(Duration.ofMinutes(10));

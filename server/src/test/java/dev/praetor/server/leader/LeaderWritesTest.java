@@ -35,7 +35,7 @@ class LeaderWritesTest {
         server.close();
     }
 
-    /** A write that no state takes. */
+    /** Submits a write that the state machine rejects. */
     private void write() {
         KVSRequest unknown =
                 new KVSRequest("", "no-such-operation", new DirEntryBuilder().build(), TestServer.NO_TOKEN);
@@ -44,14 +44,14 @@ class LeaderWritesTest {
     }
 
     @Test
-    void logsWhatFailsWhileThisServerLeads() {
+    void logsFailuresWhileLeader() {
         write();
         assertThat(done).containsExactly(false);
         assertThat(log.toString(StandardCharsets.UTF_8)).contains("[ERROR] agent.server: failed to write: error=");
     }
 
     @Test
-    void isSilentOnceTheServerEnds() {
+    void logsNothingAfterShutdown() {
         consensus.close();
         write();
         assertThat(done).containsExactly(false);

@@ -58,7 +58,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void aClientThatJoinsHasItsNodeAndThePassingCheck() {
+    void registersJoiningClientWithPassingCheck() {
         TestServer server = leader();
         gossip.alive(FakeGossip.client("web-1", ID));
         assertThat(node(server, "web-1")).satisfies(node -> {
@@ -85,7 +85,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void aMemberThatFailsIsCriticalAndLosesItsSessionsUntilItIsBack() {
+    void failedMemberLosesSessionsAndIsCriticalUntilItReturns() {
         TestServer server = leader();
         gossip.alive(FakeGossip.client("web-1", ID));
         server.call(
@@ -110,7 +110,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void aMemberThatLeftOrWasForgottenIsDeregistered() {
+    void deregistersLeftAndReapedMembers() {
         TestServer server = leader();
         gossip.alive(FakeGossip.client("web-1", ID));
         gossip.alive(FakeGossip.client("web-2", OTHER_ID));
@@ -122,7 +122,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void aMemberThatFailedBeforeItWasEverSeenIsNotRegistered() {
+    void ignoresFailedMemberMissingFromCatalog() {
         TestServer server = leader();
         gossip.alive(FakeGossip.client("web-1", ID));
         server.call(
@@ -133,7 +133,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void membersThatAreNotConsulsAreLeftAlone() {
+    void ignoresMembersThatAreNotAgents() {
         TestServer server = leader();
         gossip.alive(new dev.praetor.gossip.Member(
                 "stranger",
@@ -146,7 +146,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void aChangedAddressIsTakenOverAndTheRestOfTheNodeStays() {
+    void updatesAddressAndPreservesRestOfNode() {
         TestServer server = leader();
         server.call(
                 Methods.CATALOG_REGISTER,
@@ -169,11 +169,11 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void writesOnlyWhatDiffers() {
+    void writesOnlyDifferences() {
         TestServer server = leader();
         gossip.alive(FakeGossip.client("web-1", ID));
         gossip.failed("web-1");
-        // By then the leader has told which mesh gateways its datacenter has.
+        // By then the leader has reported its datacenter's mesh gateways.
         server.pass(Duration.ofSeconds(5));
         long before = written(server);
         gossip.failed("web-1");
@@ -182,7 +182,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void aNodeIdThatAnotherLivingNodeHasIsRefusedAndHarmsNobody() { // row 4.3
+    void keepsLiveNodeWhenAnotherIdClaimsItsName() { // row 4.3
         TestServer server = leader();
         gossip.alive(FakeGossip.client("web-1", ID));
         gossip.alive(FakeGossip.client("WEB-1", OTHER_ID));
@@ -191,7 +191,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void aMemberThatLostItsIdTakesItsNameBackAtOnce() {
+    void memberWithNewIdReclaimsItsNameImmediately() {
         TestServer server = leader();
         gossip.alive(FakeGossip.client("web-1", ID));
         gossip.alive(FakeGossip.client("web-1", OTHER_ID));
@@ -201,7 +201,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void anotherServerBecomesAMemberThatDoesNotVoteAndRegistersItsService() {
+    void addsNewServerAsNonVoterAndRegistersItsService() {
         TestServer server = leader();
         gossip.alive(FakeGossip.server("server-9", ID, 8309, Map.of("grpc_port", "8502")));
         Consensus log = server.node.consensus();
@@ -225,8 +225,8 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void aServerThatTheRuleRefusesNeverBecomesAMember() { // ARCHITECTURE.md section 8
-        cluster.rule = server -> server.name().equals("alien") ? "it is not Praetor's" : "";
+    void neverAddsServerRejectedByRule() { // ARCHITECTURE.md section 8
+        cluster.rule = server -> server.name().equals("alien") ? "it is not a Praetor server" : "";
         TestServer server = leader();
         gossip.alive(FakeGossip.server("alien", ID, 8309, Map.of()));
         server.pass(Duration.ofMinutes(2));
@@ -235,7 +235,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void aServerAtTheAddressOfAnotherOneReplacesIt() {
+    void newServerReplacesPeerAtSameAddress() {
         TestServer server = leader();
         gossip.alive(FakeGossip.server("server-9", ID, 8309, Map.of()));
         gossip.failed("server-9");
@@ -246,7 +246,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void aServerOfAnotherDatacenterIsLeftAlone() {
+    void ignoresServerFromAnotherDatacenter() {
         TestServer server = leader();
         gossip.alive(FakeGossip.server("server-9", ID, 8309, Map.of("dc", "dc2")));
         assertThat(server.node.consensus().members()).hasSize(1);
@@ -254,7 +254,7 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void aServerThatWasJustStartedRemovesNobodyItHasNotMetYet() {
+    void newLeaderWaitsBeforeRemovingUnknownNodes() {
         TestServer server = leader();
         server.call(
                 Methods.CATALOG_REGISTER,
@@ -272,13 +272,13 @@ class MemberReconcilerTest {
     }
 
     @Test
-    void tellsEveryAgentWhoLeads() { // row 9.3
+    void broadcastsNewLeaderEvent() { // row 9.3
         leader();
         assertThat(gossip.events()).containsExactly("consul:new-leader server-0");
     }
 
     @Test
-    void theNewLeaderGoesOnWhereTheOldOneStopped() {
+    void newLeaderContinuesReconciliation() {
         try (TestCluster three = new TestCluster(3)) {
             TestServer first = three.start(0);
             TestServer second = three.start(1);

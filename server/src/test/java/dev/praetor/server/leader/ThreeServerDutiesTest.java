@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a leader owes goes on with the next one, and comes to the same on all servers: semantics.md 2.9, 2.10, 3.2, 4.9. */
+/** Leader duties continue after a leader change and converge on all servers: semantics.md 2.9, 2.10, 3.2, 4.9. */
 class ThreeServerDutiesTest {
 
     private static final String ID = "22222222-2222-3333-4444-555555555555";
@@ -40,8 +40,8 @@ class ThreeServerDutiesTest {
         cluster.close();
     }
 
-    /** The first server is cut off and the second one leads. */
-    private void change() {
+    /** Isolates the first server so that the second becomes leader. */
+    private void changeLeader() {
         cluster.consensus.isolate(List.of(TestCluster.id(0)));
         second.pass(TestCluster.ELECTION.multipliedBy(2));
         assertThat(second.node.consensus().leadership().leading()).isTrue();
@@ -75,7 +75,7 @@ class ThreeServerDutiesTest {
         String kept = session(third);
         String idle = session(third);
         first.pass(Duration.ofSeconds(15));
-        change();
+        changeLeader();
         assertThat(first.node.expiringSessions()).isZero();
         assertThat(second.node.expiringSessions()).isEqualTo(2);
         for (int round = 0; round < 4; round++) {
@@ -89,10 +89,10 @@ class ThreeServerDutiesTest {
     }
 
     @Test
-    void aLockThatEndsUnderTheNextLeaderIsDelayedThere() { // rows 2.9, 3.2
+    void newLeaderEnforcesLockDelay() { // rows 2.9, 3.2
         String holder = session(first);
         assertThat(first.key("lock", "leader", "1", holder)).isTrue();
-        change();
+        changeLeader();
         second.pass(Duration.ofSeconds(19));
         String other = session(third);
         assertThat(has(second, holder)).isFalse();
@@ -102,12 +102,12 @@ class ThreeServerDutiesTest {
     }
 
     @Test
-    void theNextLeaderReapsTombstonesThatItFoundAfterTheirFullTime() { // row 2.10
+    void newLeaderReapsInheritedTombstonesAfterFullTtl() { // row 2.10
         first.put("dir/a", "1");
         first.put("dir/b", "1");
         first.key("delete", "dir/b", "", "");
         first.pass(Duration.ofMinutes(10));
-        change();
+        changeLeader();
         long index = third.listIndex("dir/");
         second.pass(Duration.ofMinutes(14));
         for (TestServer server : List.of(first, second, third)) {
@@ -125,7 +125,7 @@ class ThreeServerDutiesTest {
     }
 
     @Test
-    void aFailedMemberThatIsForgottenIsRemovedOnAllServers() { // row 4.9
+    void reapedMemberIsRemovedOnAllServers() { // row 4.9
         cluster.gossip.alive(FakeGossip.client("web-1", ID));
         cluster.gossip.failed("web-1");
         cluster.gossip.reaped("web-1");
@@ -135,7 +135,7 @@ class ThreeServerDutiesTest {
     }
 
     @Test
-    void aMemberThatIsForgottenWhileNobodyLeadsIsRemovedByTheNextLeader() { // row 4.9
+    void newLeaderRemovesMemberReapedDuringElection() { // row 4.9
         cluster.gossip.alive(FakeGossip.client("web-1", ID));
         cluster.gossip.failed("web-1");
         cluster.consensus.isolate(List.of(TestCluster.id(0)));
@@ -149,12 +149,12 @@ class ThreeServerDutiesTest {
     }
 
     @Test
-    void aFailedServerThatIsForcedToLeaveIsRemovedFromCatalogAndLog() { // wire-gossip.md rows 9.5, 9.6
+    void forceLeaveRemovesServerFromCatalogAndRaft() { // wire-gossip.md rows 9.5, 9.6
         forcesToLeave(false);
     }
 
     @Test
-    void aFailedServerThatIsForcedToLeaveAndPrunedIsRemovedFromCatalogAndLog() { // wire-gossip.md rows 9.5, 9.6
+    void forceLeaveWithPruneRemovesServerFromCatalogAndRaft() { // wire-gossip.md rows 9.5, 9.6
         forcesToLeave(true);
     }
 

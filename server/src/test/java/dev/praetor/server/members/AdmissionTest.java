@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Who may be in the pools of Consul (wire-gossip.md section 10). */
+/** Admission rules of the gossip pools (wire-gossip.md section 10). */
 class AdmissionTest {
 
     private final LanRule lan = new LanRule("dc1", "me", "id-me");
     private final WanRule wan = new WanRule();
 
     @Test
-    void agentsOfTheDatacenterAreWelcome() {
+    void admitsAgentsFromSameDatacenter() {
         assertThat(lan.refuse(List.of(server("s1", "id-1"), client("c1", "id-2"), client("me", "id-me"))))
                 .isNull();
     }
 
     @Test
-    void agentsOfAnotherDatacenterAreNot() {
+    void rejectsAgentsFromOtherDatacenters() {
         assertThat(lan.refuse(List.of(client("c1", "id-2"), with(client("c2", "id-3"), "dc", "dc9"))))
                 .isEqualTo("Member 'c2' part of wrong datacenter 'dc9'");
         assertThat(lan.refuse(List.of(with(server("s2", "id-3"), "dc", "dc9"))))
@@ -33,14 +33,14 @@ class AdmissionTest {
     }
 
     @Test
-    void membersThatAreNoAgentsMayBeThere() {
+    void admitsMembersThatAreNotAgents() {
         assertThat(lan.refuse(List.of(TestMembers.member("serf", Map.of("role", "web", "dc", "dc9")))))
                 .isNull();
         assertThat(lan.refuse(List.of(TestMembers.member("bare", Map.of())))).isNull();
     }
 
     @Test
-    void anIdIsOneMembers() {
+    void rejectsDuplicateNodeIds() {
         assertThat(lan.refuse(List.of(client("c1", "id-me"))))
                 .isEqualTo("Member 'c1' has conflicting node ID 'id-me' with this agent's ID");
         assertThat(lan.refuse(List.of(client("ME", "id-me")))).isNull();
@@ -57,7 +57,7 @@ class AdmissionTest {
     }
 
     @Test
-    void whatOnlyEnterpriseKnowsIsRefused() {
+    void rejectsEnterpriseFeatures() {
         assertThat(lan.refuse(List.of(with(client("c1", "x"), "fips", "yes"))))
                 .isEqualTo("Member 'c1' is FIPS Consul; FIPS Consul is only available in Consul Enterprise");
         assertThat(lan.refuse(List.of(with(client("c1", "x"), "ap", "p"))))
@@ -66,9 +66,9 @@ class AdmissionTest {
                 .isEqualTo("Member 'c1' part of segment 's'; Network Segments are a Consul Enterprise feature");
     }
 
-    /** Measured with a real 1.21.4. */
+    /** Observed in Consul 1.21.4. */
     @Test
-    void complainsInARealServersOrder() {
+    void reportsErrorsInConsulsOrder() {
         Member wrong = with(with(client("c1", "id-me"), "dc", "dc9"), "segment", "s");
         assertThat(lan.refuse(List.of(wrong))).contains("node ID");
         assertThat(lan.refuse(List.of(with(wrong, "id", "x")))).contains("datacenter");
@@ -78,9 +78,9 @@ class AdmissionTest {
         assertThat(lan.refuse(List.of(with(client("c1", "x"), "dc", "DC1")))).contains("datacenter 'DC1'");
     }
 
-    /** Measured with a real 1.21.4: one that is no server may be of any datacenter. */
+    /** Observed in Consul 1.21.4: a member that is not a valid server may belong to any datacenter. */
     @Test
-    void whatCannotBeReadIsNoServer() {
+    void memberWithInvalidTagsIsNotAServer() {
         Member far = with(server("s9", "9"), "dc", "dc9");
         for (String tag : List.of("port", "expect", "raft_vsn", "wan_join_port", "ft_x", "build", "vsn", "sl_a")) {
             assertThat(lan.refuse(List.of(with(far, tag, "x")))).as(tag).isNull();
@@ -93,7 +93,7 @@ class AdmissionTest {
     }
 
     @Test
-    void theWidePoolTakesServersOnly() {
+    void wanPoolAdmitsOnlyServers() {
         assertThat(wan.refuse(List.of(server("s1.dc1", "x"), with(server("s1.dc2", "y"), "dc", "dc2"))))
                 .isNull();
         assertThat(wan.refuse(List.of(client("c1.dc1", "x")))).isEqualTo("Member 'c1.dc1' is not a server");
@@ -102,8 +102,8 @@ class AdmissionTest {
     }
 
     @Test
-    void serversThatAreNotInTheWidePoolAreJoined() {
-        Member wide = TestMembers.member("s1.dc1", server("s1", "1").tags());
+    void joinsServersMissingFromWanPool() {
+        Member wanMember = TestMembers.member("s1.dc1", server("s1", "1").tags());
         Member other = TestMembers.member(
                 "s2.dc2", with(server("s2", "9"), "dc", "dc2").tags());
         assertThat(WanIntroducer.missing(
@@ -115,7 +115,7 @@ class AdmissionTest {
                                 with(ours("s4", "4"), "wan_join_port", "0"),
                                 server("s6", "6"),
                                 client("c1", "5")),
-                        List.of(wide, other)))
+                        List.of(wanMember, other)))
                 .containsExactly("s2.dc1/127.0.0.9:8302");
     }
 }

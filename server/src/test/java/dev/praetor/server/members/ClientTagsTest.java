@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ClientTagsTest {
 
     @Test
-    void saysWhatARealClientSays() {
+    void matchesConsulClientTags() {
         assertThat(new ClientTags("dc1", "id", Duration.ZERO).lan())
                 .containsOnlyKeys("role", "dc", "segment", "id", "vsn", "vsn_min", "vsn_max", "build")
                 .containsEntry("role", "node")

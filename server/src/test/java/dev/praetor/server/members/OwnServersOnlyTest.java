@@ -18,33 +18,33 @@ class OwnServersOnlyTest {
         return ServerTags.member(name, new InetSocketAddress("127.0.0.1", 8301), own ? PraetorMark.on(tags) : tags);
     }
 
-    private static String refusal(Member asked, Member local) {
-        return refusal(asked, local, null);
+    private static String refusal(Member candidate, Member local) {
+        return refusal(candidate, local, null);
     }
 
-    private static String refusal(Member asked, Member local, @Nullable Member wide) {
-        return new OwnServersOnly(Pools.alone(local, wide), "dc1")
-                .refusal(Objects.requireNonNull(ServerMember.of(asked)));
+    private static String refusal(Member candidate, Member local, @Nullable Member wan) {
+        return new OwnServersOnly(Pools.alone(local, wan), "dc1")
+                .refusal(Objects.requireNonNull(ServerMember.of(candidate)));
     }
 
     @Test
-    void takesServersOfItsOwnKind() {
+    void acceptsPraetorServers() {
         assertThat(refusal(member("s2", true), member("s1", true))).isEmpty();
     }
 
     @Test
-    void refusesARealConsulServer() {
+    void rejectsConsulServer() {
         assertThat(refusal(member("s2", false), member("s1", true))).isEqualTo("it is not a Praetor server");
     }
 
     @Test
-    void takesNobodyBesideARealConsulServerOfTheWidePool() {
+    void rejectsAllWhileConsulServerIsInWanPool() {
         assertThat(refusal(member("s2", true), member("s1", true), member("consul-1.dc1", false)))
                 .isEqualTo("server consul-1 of this datacenter is not a Praetor server");
     }
 
     @Test
-    void takesNobodyBesideARealConsulServer() {
+    void rejectsAllWhileConsulServerIsInLanPool() {
         assertThat(refusal(member("s2", true), member("consul-1", false)))
                 .isEqualTo("server consul-1 of this datacenter is not a Praetor server");
     }

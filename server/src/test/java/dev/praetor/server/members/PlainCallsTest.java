@@ -15,15 +15,15 @@ class PlainCallsTest {
     }
 
     @Test
-    void anAgentWithoutCertificatesLearnsThatItNeedsThemOnceForEachServer() {
+    void suggestsCertificatesOncePerServer() {
         PlainCalls calls = new PlainCalls(server -> true);
-        assertThat(calls.remedy(server("s1", true), HUNG_UP)).contains("asks for TLS", "cert_file");
+        assertThat(calls.remedy(server("s1", true), HUNG_UP)).contains("requires TLS", "cert_file");
         assertThat(calls.remedy(server("s1", true), HUNG_UP)).isEmpty();
         assertThat(calls.remedy(server("s2", true), HUNG_UP)).isNotEmpty();
     }
 
     @Test
-    void otherFailuresHaveOtherCauses() {
+    void givesNoHintForOtherFailures() {
         PlainCalls calls = new PlainCalls(server -> true);
         assertThat(calls.remedy(server("s1", false), HUNG_UP)).isEmpty();
         assertThat(calls.remedy(server("s1", true), "No cluster leader")).isEmpty();

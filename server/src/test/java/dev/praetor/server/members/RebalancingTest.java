@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class RebalancingTest {
 
-    /** Longer than the longest time between two rounds. */
+    /** At least the maximum interval between rounds. */
     private static final Duration ROUND = Duration.ofMinutes(3);
 
     private static final ServerAddress ONE = server("one", 1);
@@ -29,23 +29,24 @@ class RebalancingTest {
 
     private final ManualTimers timers = new ManualTimers(new ManualClock());
     private final Set<ServerAddress> alive = new HashSet<>(Set.of(ONE, OTHER));
-    private final List<String> news = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
     private static ServerAddress server(String name, int port) {
         return new ServerAddress("dc1", name, new InetSocketAddress("127.0.0.1", port), false);
     }
 
-    /** Servers that always come in the same order. */
-    private record Known(String name, List<ServerAddress> shuffled, List<String> news) implements Rebalancing.Servers {
+    /** A group of servers with a fixed order. */
+    private record Known(String name, List<ServerAddress> shuffled, List<String> events)
+            implements Rebalancing.Servers {
 
         @Override
         public void prefer(ServerAddress server) {
-            news.add(name + ": " + server.nodeName());
+            events.add(name + ": " + server.nodeName());
         }
 
         @Override
         public void fellSilent() {
-            news.add(name + ": none");
+            events.add(name + ": none");
         }
     }
 
@@ -66,42 +67,42 @@ class RebalancingTest {
     }
 
     @Test
-    void theFirstServerOfEachGroupThatAnswersIsPreferred() {
+    void prefersFirstResponsiveServerInEachGroup() {
         List<Known> groups =
-                List.of(new Known("near", List.of(ONE, OTHER), news), new Known("far", List.of(ONE), news));
+                List.of(new Known("near", List.of(ONE, OTHER), events), new Known("far", List.of(ONE), events));
         try (Rebalancing rebalancing =
                 new Rebalancing(() -> groups, new PeerClient(new Network()), timers, new Random(1))) {
             rebalancing.begin();
-            assertThat(news).isEmpty();
+            assertThat(events).isEmpty();
             timers.advance(ROUND);
-            assertThat(news).containsExactly("near: one", "far: one");
+            assertThat(events).containsExactly("near: one", "far: one");
             alive.remove(ONE);
-            news.clear();
+            events.clear();
             timers.advance(ROUND);
-            assertThat(news).startsWith("near: other", "far: none").doesNotContain("far: one");
+            assertThat(events).startsWith("near: other", "far: none").doesNotContain("far: one");
         }
-        news.clear();
+        events.clear();
         timers.advance(ROUND);
-        assertThat(news).isEmpty();
+        assertThat(events).isEmpty();
     }
 
     @Test
-    void serversOfWhichNoneAnsweredAreAskedAgainSoon() {
+    void retriesSoonWhenNoServerResponds() {
         alive.clear();
-        List<Known> groups = List.of(new Known("far", List.of(ONE, OTHER), news));
+        List<Known> groups = List.of(new Known("far", List.of(ONE, OTHER), events));
         try (Rebalancing rebalancing =
                 new Rebalancing(() -> groups, new PeerClient(new Network()), timers, new Random(1))) {
             rebalancing.begin();
-            for (int second = 0; news.isEmpty() && second < ROUND.toSeconds(); second++) {
+            for (int second = 0; events.isEmpty() && second < ROUND.toSeconds(); second++) {
                 timers.advance(Duration.ofSeconds(1));
             }
-            assertThat(news).containsExactly("far: none");
+            assertThat(events).containsExactly("far: none");
             alive.add(OTHER);
             timers.advance(Duration.ofSeconds(10));
-            assertThat(news).containsExactly("far: none", "far: other");
-            // It answers: until the next round nobody is asked.
+            assertThat(events).containsExactly("far: none", "far: other");
+            // A server responded, so there are no more pings until the next round.
             timers.advance(Duration.ofSeconds(100));
-            assertThat(news).hasSize(2);
+            assertThat(events).hasSize(2);
         }
     }
 }

@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Members as gossip shows them. */
+/** Gossip members for tests. */
 final class TestMembers {
 
     private static final Member.Versions VERSIONS = new Member.Versions(1, 5, 2, 2, 5, 4);
@@ -17,7 +17,7 @@ final class TestMembers {
         return member(name, Map.of("role", "node", "dc", "dc1", "id", id, "vsn", "2", "build", "1.21.4:59b8b905"));
     }
 
-    /** One of a real Consul. */
+    /** Returns a real Consul server. */
     static Member server(String name, String id) {
         return member(
                 name,

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** How {@code bootstrap_expect} begins a cluster (config.md section 2). */
+/** Bootstrapping a cluster with {@code bootstrap_expect} (config.md section 2). */
 class BootstrapExpectTest {
 
     private final ManualTimers timers = new ManualTimers(new ManualClock());
@@ -69,7 +69,7 @@ class BootstrapExpectTest {
     }
 
     @Test
-    void beginsWhenAllAreThereAndNobodyBelongsToACluster() {
+    void bootstrapsWhenAllArePresentAndNoneHasPeers() {
         servers.addAll(List.of(server("b"), server("c")));
         expect.look();
         assertThat(asked).containsExactly("node-b", "node-c");
@@ -79,7 +79,7 @@ class BootstrapExpectTest {
     }
 
     @Test
-    void joinsAClusterThatIsThere() {
+    void doesNotBootstrapWhenClusterExists() {
         servers.addAll(List.of(server("b"), server("c")));
         peers.put("node-c", Reply.of(List.of("127.0.0.1:8300")));
         expect.look();
@@ -89,7 +89,7 @@ class BootstrapExpectTest {
     }
 
     @Test
-    void asksAgainWhoDoesNotAnswer() {
+    void retriesUnresponsiveServer() {
         servers.addAll(List.of(server("b"), server("c")));
         peers.put("node-b", Reply.failed(new IllegalStateException("connection refused")));
         expect.look();
@@ -100,7 +100,7 @@ class BootstrapExpectTest {
     }
 
     @Test
-    void looksAnewAfterManyVainQuestions() {
+    void startsOverAfterRetriesAreExhausted() {
         servers.addAll(List.of(server("b"), server("c")));
         peers.put("node-b", Reply.failed(new IllegalStateException("connection refused")));
         expect.look();
@@ -112,7 +112,7 @@ class BootstrapExpectTest {
     }
 
     @Test
-    void aLogThatHoldsSomethingIsNeverBegun() {
+    void neverBootstrapsNonEmptyLog() {
         log.empty = false;
         servers.addAll(List.of(server("b"), server("c")));
         expect.look();
@@ -132,7 +132,7 @@ class BootstrapExpectTest {
     }
 
     @Test
-    void givesUpBesideAServerThatBeginsAlone() {
+    void givesUpWhenAServerIsInBootstrapMode() {
         servers.addAll(List.of(server("b", "dc1", true, 0, true), server("c")));
         expect.look();
         servers.set(1, server("b"));
@@ -141,7 +141,7 @@ class BootstrapExpectTest {
     }
 
     @Test
-    void beginsNothingBesideAServerThatIsNotPraetors() { // issue 5: a Praetor server that meets another one
+    void doesNotBootstrapAlongsideForeignServer() {
         servers.addAll(List.of(server("b", "dc1", false, 3, false), server("c"), server("d")));
         expect.look();
         assertThat(log.members).isEmpty();

@@ -23,7 +23,7 @@ class MissingClusterTest {
     }
 
     @Test
-    void aFirstServerLearnsWhatItNeeds() {
+    void suggestsBootstrapFlagToFirstServer() {
         begin(0);
         assertThat(log).isEmpty();
         timers.advance(Duration.ofSeconds(5));
@@ -33,7 +33,7 @@ class MissingClusterTest {
     }
 
     @Test
-    void oneOfThreeTellsHowManyAreThere() {
+    void reportsHowManyServersWereFound() {
         begin(3);
         timers.advance(Duration.ofSeconds(5));
         found.set(2);
@@ -42,7 +42,7 @@ class MissingClusterTest {
     }
 
     @Test
-    void aServerWithAClusterIsQuiet() {
+    void logsNothingOnceInCluster() {
         begin(3);
         over.set(true);
         timers.advance(Duration.ofHours(1));

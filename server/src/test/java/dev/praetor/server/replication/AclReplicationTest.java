@@ -42,7 +42,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Policies, roles and tokens of a primary datacenter arrive in another one: semantics.md 11.12. */
+/** Replication of policies, roles and tokens to a secondary datacenter: semantics.md 11.12. */
 class AclReplicationTest {
 
     private static final String ROOT = "aaaaaaaa-0000-4000-8000-000000000001";
@@ -50,13 +50,13 @@ class AclReplicationTest {
 
     private final TestServer primary = new TestServer(
             new AclSettings(true, false, "extend-cache", false, ROOT, UnaryOperator.identity(), Duration.ofMinutes(1)));
-    private final TestServer copy = new TestServer();
+    private final TestServer secondary = new TestServer();
     private boolean reachable = true;
     private boolean known = true;
     private String secret = ROOT;
     private final PrimarySettings settings =
             new PrimarySettings("dc2", TestServer.DATACENTER, true, () -> secret, AnswerTimes.DEFAULT);
-    private final AclStatus status = new AclStatus(settings, copy.clock);
+    private final AclStatus status = new AclStatus(settings, secondary.clock);
     private final List<LeaderDuty> duties = AclReplication.duties(
             new ReplicationTools(
                     settings,
@@ -76,9 +76,9 @@ class AclReplicationTest {
                             return known;
                         }
                     },
-                    copy.node.consensus(),
-                    copy.clock,
-                    copy.timers,
+                    secondary.node.consensus(),
+                    secondary.clock,
+                    secondary.timers,
                     new RunToCompletion(),
                     new LeaderObserver() {
                         @Override
@@ -86,43 +86,44 @@ class AclReplicationTest {
 
                         @Override
                         public void copied(String kind, long index) {
-                            figures.put(kind, index);
+                            metrics.put(kind, index);
                         }
 
                         @Override
                         public void notCopied(String kind) {
-                            figures.put(kind, -1L);
+                            metrics.put(kind, -1L);
                         }
                     }),
             status);
 
-    /** The index up to which each kind of object was copied by the last round; -1 when it failed. */
-    private final Map<String, Long> figures = new TreeMap<>();
+    /** The index replicated by the last round for each kind, or -1 if the round failed. */
+    private final Map<String, Long> metrics = new TreeMap<>();
 
     @AfterEach
     void close() {
         duties.reversed().forEach(LeaderDuty::stop);
-        copy.close();
+        secondary.close();
         primary.close();
     }
 
     private void lead() {
-        duties.forEach(duty -> duty.start(copy.node.consensus().leadership().term()));
-        copy.pass(Duration.ofMillis(50));
+        duties.forEach(
+                duty -> duty.start(secondary.node.consensus().leadership().term()));
+        secondary.pass(Duration.ofMillis(50));
     }
 
     @Test
-    void allThatThePrimaryHasArrivesAndSoDoesWhatChanges() {
+    void replicatesExistingObjectsAndChanges() {
         ACLPolicy policy = set("p1", "");
         lead();
-        assertCopied();
+        assertReplicated();
         ACLToken token = token(policy, false);
-        copy.pass(Duration.ofMillis(50));
-        assertCopied();
+        secondary.pass(Duration.ofMillis(50));
+        assertReplicated();
         primary.call(AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(token.accessorId(), "", AS_ROOT));
         primary.call(AclMethods.POLICY_DELETE, new ACLPolicyDeleteRequest(policy.id(), "", AS_ROOT));
-        copy.pass(Duration.ofSeconds(2));
-        assertCopied();
+        secondary.pass(Duration.ofSeconds(2));
+        assertReplicated();
         ACLReplicationStatus now = status.now();
         assertThat(now.enabled() && now.running()).isTrue();
         assertThat(now.sourceDatacenter()).isEqualTo(TestServer.DATACENTER);
@@ -133,10 +134,11 @@ class AclReplicationTest {
     }
 
     @Test
-    void localTokensStayWhereTheyAre() {
+    void doesNotReplicateLocalTokens() {
         ACLToken local = token(set("p1", ""), true);
         lead();
-        assertThat(copy.node
+        assertThat(secondary
+                        .node
                         .consensus()
                         .snapshot()
                         .table(AclTables.TOKENS)
@@ -146,19 +148,19 @@ class AclReplicationTest {
     }
 
     @Test
-    void policiesThatSwapTheirNamesArrive() {
+    void replicatesPoliciesThatSwapNames() {
         ACLPolicy first = set("first", "");
         ACLPolicy second = set("second", "");
         lead();
         rename(first, "third");
         rename(second, "first");
         rename(first, "second");
-        copy.pass(Duration.ofSeconds(2));
-        assertCopied();
+        secondary.pass(Duration.ofSeconds(2));
+        assertReplicated();
     }
 
     @Test
-    void aTokenMadeAgainUnderItsAccessorHasItsNewSecret() {
+    void replicatesNewSecretOfRecreatedToken() {
         ACLPolicy policy = set("p1", "");
         ACLToken token = token(policy, false);
         lead();
@@ -175,86 +177,86 @@ class AclReplicationTest {
                         "",
                         AS_ROOT));
         reachable = true;
-        copy.pass(Duration.ofMinutes(2));
-        assertCopied();
+        secondary.pass(Duration.ofMinutes(2));
+        assertReplicated();
     }
 
     @Test
-    void aPrimaryThatIsAwayIsAskedAgainLaterAndTheCauseIsKept() {
+    void retriesUnreachablePrimaryAndKeepsLastError() {
         reachable = false;
         lead();
         assertThat(status.now().lastErrorMessage()).isEqualTo("No path to datacenter");
         assertThat(status.now().lastError().toEpochMilli() % 1000).isZero();
-        assertThat(figures).isEqualTo(Map.of("acl-policies", -1L, "acl-roles", -1L, "acl-tokens", -1L));
+        assertThat(metrics).isEqualTo(Map.of("acl-policies", -1L, "acl-roles", -1L, "acl-tokens", -1L));
         reachable = true;
         set("p1", "");
-        copy.pass(Duration.ofSeconds(3));
-        assertCopied();
+        secondary.pass(Duration.ofSeconds(3));
+        assertReplicated();
         assertThat(status.now().lastErrorMessage()).isEqualTo("No path to datacenter");
         assertThat(status.now().lastSuccess()).isAfter(status.now().lastError());
-        assertThat(figures)
+        assertThat(metrics)
                 .containsEntry("acl-policies", status.now().replicatedIndex())
                 .containsEntry("acl-roles", status.now().replicatedRoleIndex())
                 .containsEntry("acl-tokens", status.now().replicatedTokenIndex());
     }
 
-    /** A new server may lead long before it has joined the wide pool, and would then wait for up to a minute. */
+    /** A new server may become leader long before it joins the WAN pool, and should not wait out the backoff. */
     @Test
-    void copyingBeginsWhenThePrimaryIsMet() {
+    void startsWhenPrimaryIsDiscovered() {
         reachable = false;
         known = false;
         lead();
-        copy.pass(Duration.ofSeconds(10));
+        secondary.pass(Duration.ofSeconds(10));
         set("p1", "");
         reachable = true;
         known = true;
-        copy.pass(Duration.ofMillis(200));
-        assertCopied();
+        secondary.pass(Duration.ofMillis(200));
+        assertReplicated();
     }
 
     @Test
-    void nothingIsCopiedBeforeThereIsATokenForIt() {
+    void waitsForReplicationToken() {
         secret = "";
         lead();
-        assertThat(rows(copy, AclTables.POLICIES, ACLPolicy::id)).isEmpty();
+        assertThat(rows(secondary, AclTables.POLICIES, ACLPolicy::id)).isEmpty();
         assertThat(status.now().running()).isTrue();
         assertThat(status.now().lastErrorMessage()).isEmpty();
         secret = ROOT;
-        copy.pass(Duration.ofSeconds(2));
-        assertCopied();
+        secondary.pass(Duration.ofSeconds(2));
+        assertReplicated();
     }
 
     @Test
-    void aTokenThatMayNotReadSecretsCopiesNoTokensAndRemovesNone() {
+    void readOnlyReplicationTokenLeavesTokensUnchanged() {
         ACLToken reader = token(set("reader", "acl = \"read\""), false);
         var laterPolicy = set("later", "");
         lead();
         secret = reader.secretId();
         ACLToken later = token(laterPolicy, false);
-        copy.pass(Duration.ofMinutes(10));
+        secondary.pass(Duration.ofMinutes(10));
         token(set("latest", ""), false);
-        copy.pass(Duration.ofMinutes(10));
+        secondary.pass(Duration.ofMinutes(10));
         assertThat(status.now().lastErrorMessage())
                 .isEqualTo("failed to retrieve unredacted tokens - replication token in use does not grant acl:write");
-        assertThat(rows(copy, AclTables.TOKENS, ACLToken::accessorId))
+        assertThat(rows(secondary, AclTables.TOKENS, ACLToken::accessorId))
                 .containsKeys(reader.accessorId(), later.accessorId());
-        assertThat(rows(copy, AclTables.POLICIES, ACLPolicy::id))
+        assertThat(rows(secondary, AclTables.POLICIES, ACLPolicy::id))
                 .isEqualTo(rows(primary, AclTables.POLICIES, ACLPolicy::id));
     }
 
     @Test
-    void nothingIsCopiedAfterTheTerm() {
+    void stopsWhenTermEnds() {
         lead();
         duties.reversed().forEach(LeaderDuty::stop);
         ACLPolicy late = set("late", "");
-        copy.pass(Duration.ofMinutes(10));
-        assertThat(rows(copy, AclTables.POLICIES, ACLPolicy::id)).doesNotContainKey(late.id());
+        secondary.pass(Duration.ofMinutes(10));
+        assertThat(rows(secondary, AclTables.POLICIES, ACLPolicy::id)).doesNotContainKey(late.id());
         assertThat(status.now().running()).isFalse();
     }
 
-    /** Whatever is done in the primary, in any order, and whenever it is away. */
+    /** Applies random changes in the primary, with random outages. */
     @Test
-    void afterAnyChangesBothSidesAreEqual() {
+    void convergesAfterRandomChanges() {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
         lead();
@@ -278,11 +280,11 @@ class AclReplicationTest {
             } else {
                 role("r" + step, policies.get(random.nextInt(policies.size())));
             }
-            copy.pass(Duration.ofMillis(random.nextInt(700)));
+            secondary.pass(Duration.ofMillis(random.nextInt(700)));
             if (step % 40 == 39) {
                 reachable = true;
-                copy.pass(Duration.ofMinutes(3));
-                assertCopied();
+                secondary.pass(Duration.ofMinutes(3));
+                assertReplicated();
             }
         }
     }
@@ -342,18 +344,19 @@ class AclReplicationTest {
                         AS_ROOT));
     }
 
-    private void assertCopied() {
-        assertThat(rows(copy, AclTables.POLICIES, ACLPolicy::id))
+    private void assertReplicated() {
+        assertThat(rows(secondary, AclTables.POLICIES, ACLPolicy::id))
                 .isEqualTo(rows(primary, AclTables.POLICIES, ACLPolicy::id));
-        assertThat(rows(copy, AclTables.ROLES, ACLRole::id)).isEqualTo(rows(primary, AclTables.ROLES, ACLRole::id));
+        assertThat(rows(secondary, AclTables.ROLES, ACLRole::id))
+                .isEqualTo(rows(primary, AclTables.ROLES, ACLRole::id));
         Map<String, Object> tokens = rows(primary, AclTables.TOKENS, ACLToken::accessorId);
         primary.node.consensus().snapshot().table(AclTables.TOKENS).rows().prefix(new byte[0]).toList().stream()
                 .filter(ACLToken::local)
                 .forEach(token -> tokens.remove(token.accessorId()));
-        assertThat(rows(copy, AclTables.TOKENS, ACLToken::accessorId)).isEqualTo(tokens);
+        assertThat(rows(secondary, AclTables.TOKENS, ACLToken::accessorId)).isEqualTo(tokens);
     }
 
-    /** What tells whether rows are equal but for their indexes. */
+    /** Returns the rows in a form that can be compared regardless of their indexes. */
     private static <R> Map<String, Object> rows(TestServer server, Table<R> table, Function<R, String> id) {
         Map<String, Object> rows = new TreeMap<>();
         for (R row : server.node

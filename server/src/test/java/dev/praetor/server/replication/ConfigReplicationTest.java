@@ -24,13 +24,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Configuration entries of the primary datacenter arrive in another one: semantics.md 11.12, 12.9. */
+/** Replication of config entries to a secondary datacenter: semantics.md 11.12, 12.9. */
 class ConfigReplicationTest {
 
     private final TestServer primary = new TestServer();
-    private final TestServer copy = new TestServer();
+    private final TestServer secondary = new TestServer();
     private final Replicator<ConfigEntry, ConfigEntry> replicator = new Replicator<>(
-            new CopiedConfigEntries(TestServer.DATACENTER, copy.node.consensus()::snapshot),
+            new CopiedConfigEntries(TestServer.DATACENTER, secondary.node.consensus()::snapshot),
             new ReplicationTools(
                     new PrimarySettings("dc2", TestServer.DATACENTER, false, () -> "", AnswerTimes.DEFAULT),
                     new Primary() {
@@ -42,9 +42,9 @@ class ConfigReplicationTest {
                                     .map(Answer::value);
                         }
                     },
-                    copy.node.consensus(),
-                    copy.clock,
-                    copy.timers,
+                    secondary.node.consensus(),
+                    secondary.clock,
+                    secondary.timers,
                     new RunToCompletion(),
                     LeaderObserver.NONE),
             false,
@@ -54,7 +54,7 @@ class ConfigReplicationTest {
     @AfterEach
     void close() {
         replicator.stop();
-        copy.close();
+        secondary.close();
         primary.close();
     }
 
@@ -81,45 +81,45 @@ class ConfigReplicationTest {
     }
 
     @Test
-    void entriesArriveAsTheyComeChangeAndGo() {
+    void replicatesCreatesUpdatesAndDeletes() {
         write(primary, service("web", "http"));
-        replicator.start(copy.node.consensus().leadership().term());
-        copy.pass(Duration.ofSeconds(1));
-        assertThat(entries(copy)).containsExactly("web http");
+        replicator.start(secondary.node.consensus().leadership().term());
+        secondary.pass(Duration.ofSeconds(1));
+        assertThat(entries(secondary)).containsExactly("web http");
         write(primary, service("web", "grpc"));
         write(primary, service("api", "http"));
-        copy.pass(Duration.ofSeconds(2));
-        assertThat(entries(copy)).containsExactly("api http", "web grpc");
+        secondary.pass(Duration.ofSeconds(2));
+        assertThat(entries(secondary)).containsExactly("api http", "web grpc");
         primary.call(
                 ConfigMethods.DELETE,
                 new ConfigEntryRequest("", ConfigEntryRequest.DELETE, service("web", ""), TestServer.NO_TOKEN));
-        copy.pass(Duration.ofSeconds(2));
-        assertThat(entries(copy)).containsExactly("api http");
+        secondary.pass(Duration.ofSeconds(2));
+        assertThat(entries(secondary)).containsExactly("api http");
     }
 
-    /** Where each entry waited for the one before it, ten seconds would go by. */
+    /** Applying the entries one at a time would take ten seconds. */
     @Test
-    void aThousandEntriesArriveWithinASecond() {
+    void replicatesThousandEntriesWithinASecond() {
         List<String> expected = new ArrayList<>();
         for (int number = 1000; number < 2000; number++) {
             write(primary, service("web-" + number, "http"));
             expected.add("web-" + number + " http");
         }
-        replicator.start(copy.node.consensus().leadership().term());
-        copy.pass(Duration.ofSeconds(1));
-        assertThat(entries(copy)).isEqualTo(expected);
+        replicator.start(secondary.node.consensus().leadership().term());
+        secondary.pass(Duration.ofSeconds(1));
+        assertThat(entries(secondary)).isEqualTo(expected);
     }
 
     @Test
-    void exportedServicesAreNobodyElses() {
+    void doesNotReplicateExportedServices() {
         ConfigEntry exported = new ExportedServicesConfigEntryBuilder()
                 .kind(ExportedServicesConfigEntry.KIND)
                 .name("default")
                 .build();
         write(primary, exported);
         write(primary, service("web", "http"));
-        replicator.start(copy.node.consensus().leadership().term());
-        copy.pass(Duration.ofSeconds(1));
-        assertThat(entries(copy)).containsExactly("web http");
+        replicator.start(secondary.node.consensus().leadership().term());
+        secondary.pass(Duration.ofSeconds(1));
+        assertThat(entries(secondary)).containsExactly("web http");
     }
 }

@@ -11,29 +11,29 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The comparison that decides what is copied: semantics.md 11.12. */
+/** The comparison that decides which objects to replicate: semantics.md 11.12. */
 class DifferenceTest {
 
     @Test
-    void anObjectIsWrittenWhenItIsMissingOrNewerAndOtherwise() {
+    void writesObjectsThatAreMissingOrNewerAndDifferent() {
         List<Entry> original = List.of(entry("new", "a", 3), entry("same", "a", 9), entry("changed", "b", 9));
         List<Entry> copy = List.of(entry("same", "a", 50), entry("changed", "a", 51), entry("gone", "a", 52));
         assertThat(Difference.of(original, copy, 8))
                 .isEqualTo(new Difference(List.of("gone"), List.of("changed", "new")));
         assertThat(Difference.of(original, copy, 9))
-                .as("what is not newer is taken for copied")
+                .as("objects that are not newer count as replicated")
                 .isEqualTo(new Difference(List.of("gone"), List.of("new")));
     }
 
     @Test
-    void anObjectWithoutContentToCompareIsWrittenWhenItIsNewer() {
+    void writesNewerObjectWithUnknownContent() {
         List<Entry> original = List.of(new Entry("dc1", null, 5));
         List<Entry> copy = List.of(new Entry("dc1", null, 70));
         assertThat(Difference.of(original, copy, 4).written()).containsExactly("dc1");
         assertThat(Difference.of(original, copy, 5).written()).isEmpty();
     }
 
-    /** Whatever happens in the primary between rounds, in whatever order both sides come, and whether a round is lost. */
+    /** Covers random changes between rounds, arbitrary list order and lost progress. */
     @Test
     void afterEachRoundBothSidesAreEqual() {
         long seed = Long.getLong("praetor.seed", 1);
@@ -53,7 +53,7 @@ class DifferenceTest {
                 }
             }
             if (random.nextInt(20) == 0) {
-                // A new leader knows nothing of earlier rounds, and somebody may have changed the copy by a restore.
+                // A new leader has no record of earlier rounds, and a restore may have changed the replica.
                 since = 0;
                 copy.remove("k" + random.nextInt(12));
                 copy.put("k1", entry("k1", "other", round));

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When rounds of copying begin: semantics.md 11.12. */
+/** Scheduling of replication rounds: semantics.md 11.12. */
 class PaceTest {
 
     private static final long START = -5_000_000_000L;
 
     @Test
-    void fiveRoundsBeginAtOnceAndThenOneASecond() {
+    void allowsBurstOfFiveThenOnePerSecond() {
         Pace pace = Pace.ofAccessControl(START);
         long now = START;
         List<Long> seconds = new ArrayList<>();
@@ -26,7 +26,7 @@ class PaceTest {
     }
 
     @Test
-    void whoWasIdleMayBeginFiveRoundsAgain() {
+    void burstRefillsAfterIdlePeriod() {
         Pace pace = Pace.ofAccessControl(START);
         for (int round = 0; round < 5; round++) {
             pace = pace.begun(START);
@@ -40,7 +40,7 @@ class PaceTest {
     }
 
     @Test
-    void failuresWaitLongerAndLongerUntilOneRoundSucceeds() {
+    void backsOffUntilRoundSucceeds() {
         assertThat(pauses(Pace.ofAccessControl(START))).containsExactly(2L, 4L, 8L, 16L, 16L, 16L, 16L, 16L);
         assertThat(pauses(Pace.ofOthers(START))).containsExactly(1L, 2L, 4L, 8L, 16L, 16L, 16L, 16L);
         Pace recovered = Pace.ofOthers(START).failed().failed().succeeded();

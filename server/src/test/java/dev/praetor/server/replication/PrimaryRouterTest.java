@@ -31,17 +31,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which requests of another datacenter the primary one answers: semantics.md 11.12. */
+/** Forwarding of requests from a secondary datacenter to the primary: semantics.md 11.12. */
 class PrimaryRouterTest {
 
-    /** Where requests went, and whether local tokens were asked for. */
-    private final List<String> went = new ArrayList<>();
+    /** Each request's target datacenter, and whether it included local tokens. */
+    private final List<String> routed = new ArrayList<>();
 
     private final Router next = new Router() {
         @Override
         public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
             boolean local = request instanceof ACLTokenListRequest list && list.includeLocal();
-            went.add(method.name() + " " + method.routing().datacenter().apply(request) + (local ? " local" : ""));
+            routed.add(method.name() + " " + method.routing().datacenter().apply(request) + (local ? " local" : ""));
             return Reply.failed(new RpcException("not this time"));
         }
     };
@@ -52,7 +52,7 @@ class PrimaryRouterTest {
     }
 
     private List<String> sent(Router router) {
-        went.clear();
+        routed.clear();
         call(
                 router,
                 AclMethods.POLICY_SET,
@@ -74,7 +74,7 @@ class PrimaryRouterTest {
                 AclMethods.TOKEN_LIST,
                 new ACLTokenListRequest(true, true, "", "", "", "", "dc2", TestServer.DEFAULT));
         call(router, AclMethods.POLICY_RESOLVE, new ACLPolicyBatchGetRequest(null, "dc2", TestServer.DEFAULT));
-        return went;
+        return routed;
     }
 
     private static <Q, R> void call(Router router, Method<Q, R> method, Q request) {
@@ -86,15 +86,15 @@ class PrimaryRouterTest {
     }
 
     @Test
-    void thePrimaryKeepsEntriesThatNameAnotherDatacenter() {
-        went.clear();
+    void primaryHandlesEntriesAddressedToAnotherDatacenter() {
+        routed.clear();
         ConfigEntryRequest request = new ConfigEntryRequest(
                 "dc2",
                 ConfigEntryRequest.UPSERT,
                 new ServiceConfigEntryBuilder().name("web").build(),
                 TestServer.NO_TOKEN);
         call(new PrimaryRouter(next, PrimarySettings.here("dc1"), false), ConfigMethods.APPLY, request);
-        assertThat(went).containsExactly("ConfigEntry.Apply dc1");
+        assertThat(routed).containsExactly("ConfigEntry.Apply dc1");
     }
 
     @Test
@@ -116,8 +116,8 @@ class PrimaryRouterTest {
     }
 
     @Test
-    void withoutCopiesAllThatIsAboutTokensGoesToThePrimary() {
-        List<String> withoutCopies = List.of(
+    void forwardsTokenRequestsWithoutTokenReplication() {
+        List<String> withoutReplication = List.of(
                 "ACL.PolicySet dc1",
                 "ACL.PolicyDelete dc1",
                 "ACL.PolicyRead dc2",
@@ -130,17 +130,17 @@ class PrimaryRouterTest {
                 "ACL.TokenRead dc1",
                 "ACL.TokenList dc1",
                 "ACL.PolicyResolve dc1");
-        assertThat(sent(false, "secret", true)).isEqualTo(withoutCopies);
-        assertThat(sent(true, "", true)).as("no token to copy with").isEqualTo(withoutCopies);
+        assertThat(sent(false, "secret", true)).isEqualTo(withoutReplication);
+        assertThat(sent(true, "", true)).as("no replication token").isEqualTo(withoutReplication);
     }
 
     @Test
-    void withoutAccessControlNothingGoesThere() {
+    void forwardsNothingWhenAclsAreDisabled() {
         assertThat(sent(false, "", false)).noneMatch(call -> call.contains("dc1"));
     }
 
     @Test
-    void thePrimarySendsNothingElsewhere() {
+    void primaryForwardsNothing() {
         assertThat(sent(new PrimaryRouter(next, PrimarySettings.here("dc2"), true)))
                 .noneMatch(call -> call.contains("dc1"));
     }

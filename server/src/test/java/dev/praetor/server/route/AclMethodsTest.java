@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class AclMethodsTest {
 
     @Test
-    void allHoldsEachConstant() throws IllegalAccessException {
+    void allListsEveryMethod() throws IllegalAccessException {
         List<Object> constants = new ArrayList<>();
         for (Field field : AclMethods.class.getFields()) {
             if (field.getType() == Method.class) {

@@ -20,7 +20,7 @@ class CallTimesTest {
     }
 
     @Test
-    void aBlockingReadMayTakeTheConfiguredWaitAndSomeMore() {
+    void blockingQueryTimeoutAddsJitterAndHold() {
         assertThat(times.of(options(5, Duration.ZERO)))
                 .isEqualTo(Duration.ofMinutes(17).plusSeconds(7));
         assertThat(times.of(options(5, Duration.ofMinutes(32))))
@@ -28,14 +28,14 @@ class CallTimesTest {
     }
 
     @Test
-    void aTimeThatAnotherServerMayAllowIsNotCutOff() {
+    void doesNotCapWaitAtLocalMaximum() {
         assertThat(times.of(options(5, Duration.ofMinutes(48)))).isGreaterThan(Duration.ofMinutes(51));
         assertThat(times.of(options(5, Duration.ofNanos(Long.MAX_VALUE))).toNanos())
                 .isPositive();
     }
 
     @Test
-    void allElseHasTheTimeOfACall() {
+    void otherRequestsUseClientTimeout() {
         assertThat(times.of(null)).isEqualTo(Duration.ofSeconds(60));
         assertThat(times.of(options(0, Duration.ofHours(1)))).isEqualTo(Duration.ofSeconds(60));
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A reply that comes again is read and encoded once. */
+/** A repeated response is decoded and encoded only once. */
 class KnownRepliesTest {
 
     private final KnownReplies replies = new KnownReplies();
@@ -25,7 +25,7 @@ class KnownRepliesTest {
     }
 
     @Test
-    void theSameBytesAreTheSameAnswerWithItsForms() {
+    void identicalBytesShareResponseAndEncodings() {
         Answer<IndexedServices> first = read("web", 7);
         byte[] json = first.encodings().get("json", () -> new byte[] {1});
         Answer<IndexedServices> second = read("web", 7);
@@ -34,14 +34,14 @@ class KnownRepliesTest {
     }
 
     @Test
-    void whateverDiffersIsAnAnswerOfItsOwn() {
+    void differentBytesAreDecodedSeparately() {
         read("web", 7);
         assertThat(read("web", 8).value().meta().index()).isEqualTo(8);
         assertThat(read("api", 7).value().services()).isEqualTo(Map.of("api", List.of("v1")));
     }
 
     @Test
-    void longAgoIsForgotten() {
+    void evictsOldResponses() {
         Answer<IndexedServices> first = read("web", 7);
         for (int number = 0; number < 100; number++) {
             read("x".repeat(100_000) + number, 7);
@@ -52,7 +52,7 @@ class KnownRepliesTest {
     }
 
     @Test
-    void whatIsNotAboutTheCatalogIsNotKept() {
+    void cachesOnlyCatalogResponses() {
         byte[] body = CallBodies.encode(Nothing.INSTANCE, Methods.STATUS_PING.replyCodec());
         assertThat(replies.read(Methods.STATUS_PING, body).encodings()).isEqualTo(Encodings.NONE);
     }

@@ -45,7 +45,7 @@ class LeaderHoldTest {
     }
 
     @Test
-    void callsAtOnceWhenThisServerLeads() {
+    void callsImmediatelyOnLeader() {
         hold.leadership(LEADING);
         call(false);
         assertThat(outcomes).containsExactly(new Outcome.Success<>("done"));
@@ -65,7 +65,7 @@ class LeaderHoldTest {
     }
 
     @Test
-    void givesUpAfterTheHoldTimeoutInConsulsWords() {
+    void failsWithConsulsErrorAfterHoldTimeout() {
         call(false);
         timers.advance(Duration.ofSeconds(7).minusMillis(1));
         assertThat(outcomes).isEmpty();
@@ -77,7 +77,7 @@ class LeaderHoldTest {
     }
 
     @Test
-    void aStaleReadNeedsOnlyToHaveHeardOfALeader() {
+    void staleReadOnlyRequiresHavingSeenALeader() {
         call(true);
         assertThat(outcomes).isEmpty();
         hold.leadership(FOLLOWING);
@@ -88,7 +88,7 @@ class LeaderHoldTest {
     }
 
     @Test
-    void triesAgainAfterAPauseWhenTheLeaderRefused() {
+    void retriesWithBackoffAfterNotLeaderError() {
         hold.leadership(LEADING);
         call(false, "deposed", "deposed");
         assertThat(outcomes).isEmpty();

@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Wire-rpc.md section 3: header, body, errors as texts. */
+/** Headers, bodies and errors as strings: wire-rpc.md section 3. */
 class MsgpackRouterTest {
 
     private static final Caller CALLER = Caller.SELF;
     private static final Bytes KEY = Bytes.wrap(HexFormat.of().parseHex("61ff00"));
 
     @Test
-    void carriesRequestAndReplyWhole() {
+    void roundTripsRequestAndResponse() {
         KeyRequest request = new KeyRequest(
                 "dc1",
                 KEY,
@@ -49,11 +49,11 @@ class MsgpackRouterTest {
         Answer<IndexedDirEntries> answer = success(router.call(Methods.KVS_GET, request, CALLER));
         assertThat(seen).singleElement().isEqualTo(request).isNotSameAs(request);
         assertThat(answer.value()).isEqualTo(entries).isNotSameAs(entries);
-        assertThat(answer.encodings()).as("shared bytes stay behind").isSameAs(Encodings.NONE);
+        assertThat(answer.encodings()).as("shared encodings are not forwarded").isSameAs(Encodings.NONE);
     }
 
     @Test
-    void carriesAFailureAsItsText() {
+    void passesFailureAsMessage() {
         Router router = new MsgpackRouter(answering(Reply.failed(new RpcException("No cluster leader"))));
         assertThat(failure(router.call(Methods.KVS_APPLY, KVSRequestCodec.ZERO, CALLER)))
                 .isInstanceOf(RpcException.class)
@@ -61,7 +61,7 @@ class MsgpackRouterTest {
     }
 
     @Test
-    void answersNothingWithAnEmptyMap() {
+    void roundTripsEmptyResponse() {
         Router router = new MsgpackRouter(answering(Reply.of(new Answer<>(Nothing.INSTANCE, Encodings.NONE))));
         Reply<Answer<Nothing>> reply = router.call(
                 Methods.CATALOG_DEREGISTER,
@@ -71,18 +71,18 @@ class MsgpackRouterTest {
     }
 
     @Test
-    void passesACancellationOn() {
+    void propagatesCancellation() {
         AtomicBoolean cancelled = new AtomicBoolean();
         Router router = new MsgpackRouter(answering(new PendingReply<>(() -> cancelled.set(true))));
         router.call(Methods.KVS_APPLY, KVSRequestCodec.ZERO, CALLER).cancel();
         assertThat(cancelled).isTrue();
     }
 
-    /** A router that answers every call alike. */
+    /** Returns a router that gives the same reply to every call. */
     private static Router answering(Reply<?> reply) {
         return new Router() {
             @Override
-            @SuppressWarnings("unchecked") // the test gives the reply of the method that it calls
+            @SuppressWarnings("unchecked") // each test supplies a reply that matches its method
             public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
                 return (Reply<Answer<R>>) reply;
             }

@@ -34,7 +34,7 @@ class PlacementTest {
     }
 
     @Test
-    void aRequestForAnotherDatacenterGoesThere() {
+    void forwardsRequestForAnotherDatacenter() {
         Routing<String> write = Routing.write(datacenter -> datacenter, _ -> "");
         placement
                 .answer(write, "dc2", this::tooEarlyAtFirst, this::tooEarlyAtFirst, name -> Reply.of("at " + name))
@@ -44,7 +44,7 @@ class PlacementTest {
     }
 
     @Test
-    void aReadThatCannotBeAnsweredYetIsMadeAgain() {
+    void retriesReadThatCannotBeServedYet() {
         hold.leadership(new Leadership(1, "me", true));
         for (boolean stale : new boolean[] {true, false}) {
             attempts = 0;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** What the catalog answers to other agents is encoded once for all who get the same. */
+/** Identical catalog responses to other agents share one encoding. */
 class RpcCallsTest {
 
     private static final CallOrigin ORIGIN = new CallOrigin(new InetSocketAddress("127.0.0.1", 1), false);
@@ -34,7 +34,7 @@ class RpcCallsTest {
                         .build(),
                 new Router() {
                     @Override
-                    @SuppressWarnings("unchecked") // the test asks for one method
+                    @SuppressWarnings("unchecked") // the test calls only one method
                     public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
                         return (Reply<Answer<R>>) (Reply<?>) answer();
                     }
@@ -66,14 +66,14 @@ class RpcCallsTest {
     }
 
     @Test
-    void anotherIndexIsTold() {
+    void newIndexIsEncodedAgain() {
         ask();
         meta = meta(8, Duration.ZERO);
         assertThat(metaOf(ask()).index()).isEqualTo(8);
     }
 
     @Test
-    void whatAFollowerAnswersIsNotKept() {
+    void doesNotCacheFollowerResponses() {
         meta = meta(7, Duration.ofMillis(3));
         assertThat(ask()).isNotSameAs(ask());
     }

@@ -19,7 +19,7 @@ class ServicesTest {
     }
 
     @Test
-    void refusesUnknownNamesInTheWordsOfTheFramework() {
+    void rejectsUnknownNamesWithFrameworkErrors() {
         assertThatThrownBy(() -> services.find("Nope.Get")).hasMessage("rpc: can't find service Nope.Get");
         assertThatThrownBy(() -> services.find("Status.Nope")).hasMessage("rpc: can't find method Status.Nope");
         assertThatThrownBy(() -> services.find("StatusLeader"))

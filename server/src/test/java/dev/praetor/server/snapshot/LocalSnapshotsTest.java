@@ -48,7 +48,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backup and restore of a server's own state (wire-rpc.md section 8, ARCHITECTURE.md section 3). */
+/** Saving and restoring a server's own state (wire-rpc.md section 8, ARCHITECTURE.md section 3). */
 class LocalSnapshotsTest {
 
     private static final SnapshotRequest SAVE = new SnapshotRequest("", "", false, SnapshotRequest.SAVE);
@@ -102,7 +102,7 @@ class LocalSnapshotsTest {
     }
 
     @Test
-    void whatWasSavedComesBack() throws Exception {
+    void restoresSavedState() throws Exception {
         put("a", "1");
         put("b", "2");
         SavedSnapshot saved = await(snapshots.save(SAVE));
@@ -122,13 +122,14 @@ class LocalSnapshotsTest {
     }
 
     @Test
-    void refusalsChangeNothing() throws Exception {
+    void rejectedRestoreChangesNothing() throws Exception {
         put("kept", "1");
         byte[] good = bytes(await(snapshots.save(SAVE)));
         put("kept", "2");
-        refused(Arrays.copyOf(good, good.length - 20), "unexpected EOF");
-        refused(new byte[0], "failed to decompress snapshot: EOF");
-        refused("no archive".getBytes(StandardCharsets.UTF_8), "failed to decompress snapshot: gzip: invalid header");
+        assertRejected(Arrays.copyOf(good, good.length - 20), "unexpected EOF");
+        assertRejected(new byte[0], "failed to decompress snapshot: EOF");
+        assertRejected(
+                "no archive".getBytes(StandardCharsets.UTF_8), "failed to decompress snapshot: gzip: invalid header");
         InputStream broken = new InputStream() {
             private final InputStream sent = new ByteArrayInputStream(good, 0, good.length / 2);
 
@@ -157,7 +158,7 @@ class LocalSnapshotsTest {
         assertThat(temporaryFiles()).isZero();
     }
 
-    private void refused(byte[] archive, String text) {
+    private void assertRejected(byte[] archive, String text) {
         assertThatThrownBy(() -> restore(archive))
                 .isInstanceOf(RpcException.class)
                 .message()
@@ -165,20 +166,22 @@ class LocalSnapshotsTest {
     }
 
     @Test
-    void refusesWhatDoesNotFit() throws Exception {
+    void rejectsSnapshotThatExceedsMemoryOrDisk() throws Exception {
         put("kept", "1");
         byte[] archive = bytes(await(snapshots.save(SAVE)));
         put("kept", "2");
         snapshots = service(10, 0);
-        refused(archive, "does not fit into the memory of this server (10 bytes)");
+        assertRejected(archive, "does not fit into the memory of this server (10 bytes)");
         snapshots = service(Long.MAX_VALUE, Long.MAX_VALUE);
-        assertThatThrownBy(() -> restore(archive)).message().startsWith("not enough room to receive the snapshot: ");
+        assertThatThrownBy(() -> restore(archive))
+                .message()
+                .startsWith("not enough disk space to receive the snapshot: ");
         assertThat(keys()).isEqualTo("kept=2 ");
         assertThat(temporaryFiles()).isZero();
     }
 
     @Test
-    void refusesOtherDatacentersAndStaleRestores() {
+    void rejectsUnknownDatacenterAndStaleRestore() {
         SnapshotRequest elsewhere = new SnapshotRequest("mars", "", false, SnapshotRequest.SAVE);
         InputStream nothing = InputStream.nullInputStream();
         assertThatThrownBy(() -> await(snapshots.save(elsewhere))).hasMessage("No path to datacenter");
@@ -188,7 +191,7 @@ class LocalSnapshotsTest {
     }
 
     @Test
-    void largeStatesTravelInManySteps() throws Exception {
+    void restoresLargeStateInManySteps() throws Exception {
         Random random = new Random(1);
         for (int number = 0; number < 60; number++) {
             byte[] value = new byte[40_000];

@@ -29,7 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What goes on in a server while a restore replaces its state (ARCHITECTURE.md section 3). */
+/** Server behavior while a restore replaces the state (ARCHITECTURE.md section 3). */
 class RestoreUnderWatchTest {
 
     @Test
@@ -64,7 +64,7 @@ class RestoreUnderWatchTest {
     }
 
     @Test
-    void sessionsOfTheRestoredStateExpireAndOthersAreForgotten() throws IOException {
+    void restoredSessionsExpireAndOthersAreDropped() throws IOException {
         try (TestServer server = new TestServer()) {
             String restored = session(server);
             byte[] state = state(server);
@@ -84,7 +84,7 @@ class RestoreUnderWatchTest {
     }
 
     @Test
-    void aNewLeaderGivesUpARestoreThatTheLastOneDidNotEnd() {
+    void newLeaderAbortsUnfinishedRestore() {
         try (TestCluster cluster = new TestCluster(3)) {
             TestServer first = cluster.start(0);
             TestServer second = cluster.start(1);
@@ -108,7 +108,7 @@ class RestoreUnderWatchTest {
     }
 
     @Test
-    void namesThatTheRestoredCatalogGivesToNodesOfThePastGoBackToTheirMembersAtOnce() throws IOException {
+    void membersReclaimNamesFromRestoredNodesImmediately() throws IOException {
         String past = "22222222-2222-3333-4444-555555555555";
         String present = "33333333-2222-3333-4444-555555555555";
         try (TestCluster cluster = new TestCluster(1)) {
@@ -152,15 +152,15 @@ class RestoreUnderWatchTest {
         return out.toByteArray();
     }
 
-    private interface Look {
+    private interface StepListener {
         void before(RestoreRequest step);
     }
 
-    private static void restore(TestServer server, byte[] state, Look look) throws IOException {
+    private static void restore(TestServer server, byte[] state, StepListener listener) throws IOException {
         RestoreSteps steps = new RestoreSteps("r", new ByteArrayInputStream(state));
         List<Object> results = new ArrayList<>();
         for (RestoreRequest step = steps.next(); step != null; step = steps.next()) {
-            look.before(step);
+            listener.before(step);
             server.node
                     .consensus()
                     .apply(new Command(MessageType.RESTORE, step), Consensus.ANY_TERM)

@@ -21,49 +21,49 @@ class DatacentersTest {
         return ServerTags.member(name + "." + datacenter, new InetSocketAddress("127.0.0.1", 8302), tags);
     }
 
-    private void happens(MemberEvent.Kind kind, Member member) {
+    private void publish(MemberEvent.Kind kind, Member member) {
         datacenters.member(new MemberEvent(kind, member));
     }
 
-    private int asked() {
+    private int selectedPort() {
         return datacenters.server("dc2").address().getPort();
     }
 
     @Test
-    void anotherServerIsAskedAfterOneFailed() {
-        happens(MemberEvent.Kind.JOINED, server("a", "dc2", 1));
-        happens(MemberEvent.Kind.JOINED, server("b", "dc2", 2));
-        assertThat(asked()).isEqualTo(1);
+    void switchesServerAfterFailure() {
+        publish(MemberEvent.Kind.JOINED, server("a", "dc2", 1));
+        publish(MemberEvent.Kind.JOINED, server("b", "dc2", 2));
+        assertThat(selectedPort()).isEqualTo(1);
         datacenters.failed(datacenters.server("dc2"));
-        assertThat(asked()).isEqualTo(2);
-        happens(MemberEvent.Kind.FAILED, server("b", "dc2", 2));
-        assertThat(asked()).isEqualTo(1);
+        assertThat(selectedPort()).isEqualTo(2);
+        publish(MemberEvent.Kind.FAILED, server("b", "dc2", 2));
+        assertThat(selectedPort()).isEqualTo(1);
     }
 
     @Test
     void aServerThatFailedStaysUntilItLeaves() {
         Member only = server("a", "dc2", 1);
-        happens(MemberEvent.Kind.JOINED, only);
-        happens(MemberEvent.Kind.FAILED, only);
-        assertThat(asked()).isEqualTo(1);
-        happens(MemberEvent.Kind.LEFT, only);
+        publish(MemberEvent.Kind.JOINED, only);
+        publish(MemberEvent.Kind.FAILED, only);
+        assertThat(selectedPort()).isEqualTo(1);
+        publish(MemberEvent.Kind.LEFT, only);
         assertThat(datacenters.names()).isEmpty();
-        assertThatThrownBy(this::asked).hasMessage("No path to datacenter");
+        assertThatThrownBy(this::selectedPort).hasMessage("No path to datacenter");
     }
 
     @Test
-    void aSilentDatacenterIsAskedAgainOnceAServerComes() {
-        happens(MemberEvent.Kind.JOINED, server("a", "dc2", 1));
+    void unreachableDatacenterRecoversOnMemberUpdate() {
+        publish(MemberEvent.Kind.JOINED, server("a", "dc2", 1));
         datacenters.fellSilent("dc2");
-        assertThatThrownBy(this::asked).hasMessage("Remote DC has no server currently reachable");
+        assertThatThrownBy(this::selectedPort).hasMessage("Remote DC has no server currently reachable");
         assertThat(datacenters.names()).containsExactly("dc2");
-        happens(MemberEvent.Kind.UPDATED, server("a", "dc2", 3));
-        assertThat(asked()).isEqualTo(3);
+        publish(MemberEvent.Kind.UPDATED, server("a", "dc2", 3));
+        assertThat(selectedPort()).isEqualTo(3);
     }
 
     @Test
-    void serversOfThisDatacenterAreNoneOfThem() {
-        happens(MemberEvent.Kind.JOINED, server("a", "dc1", 1));
+    void ignoresLocalServers() {
+        publish(MemberEvent.Kind.JOINED, server("a", "dc1", 1));
         assertThat(datacenters.names()).isEmpty();
     }
 }

@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The rows of semantics.md section 1 on blocking reads, through the router. */
+/** Blocking queries through the router: semantics.md section 1. */
 class BlockingReadTest {
 
     private final TestServer server = new TestServer();
@@ -40,7 +40,7 @@ class BlockingReadTest {
     }
 
     @Test
-    void anExceededIndexIsAnsweredAtOnce() { // row 1.5
+    void exceededIndexReturnsImmediately() { // row 1.5
         server.put("a", "1");
         long index = index(server.get("a"));
         assertThat(server.watch("a", index - 1).isDone()).isTrue();
@@ -62,7 +62,7 @@ class BlockingReadTest {
     }
 
     @Test
-    void aWriteOfTheSameValueWakesNobody() { // row 2.2
+    void writingSameValueDoesNotWake() { // row 2.2
         server.put("a", "1");
         TestServer.Call<IndexedDirEntries> call = server.watch("a", index(server.get("a")));
         server.put("a", "1");
@@ -70,7 +70,7 @@ class BlockingReadTest {
     }
 
     @Test
-    void aMissingKeySleepsThroughWritesToOthers() { // row 1.9
+    void missingKeyIgnoresWritesToOtherKeys() { // row 1.9
         server.put("other", "1");
         TestServer.Call<IndexedDirEntries> call = server.watch("missing", index(server.get("missing")));
         server.put("other", "2");
@@ -89,7 +89,7 @@ class BlockingReadTest {
     }
 
     @Test
-    void waitsTheDefaultTimeAndASixteenthAtMost() { // row 1.7
+    void waitsDefaultTimePlusJitter() { // row 1.7
         server.put("a", "1");
         TestServer.Call<IndexedDirEntries> call = server.watch("a", index(server.get("a")));
         server.pass(Duration.ofMinutes(5).minusMillis(1));
@@ -100,7 +100,7 @@ class BlockingReadTest {
     }
 
     @Test
-    void waitsTenMinutesAndASixteenthAtMost() { // row 1.7
+    void capsWaitAtTenMinutesPlusJitter() { // row 1.7
         server.put("a", "1");
         QueryOptions options = new QueryOptionsBuilder()
                 .minQueryIndex(index(server.get("a")))

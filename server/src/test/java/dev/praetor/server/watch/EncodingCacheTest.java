@@ -23,7 +23,7 @@ class EncodingCacheTest {
     }
 
     @Test
-    void encodesAFormOnceForAll() {
+    void computesEachEncodingOnce() {
         SharedEncodings encodings = new SharedEncodings(cache);
         byte[] first = encode(encodings, "json", 10);
         assertThat(encode(encodings, "json", 10)).isSameAs(first);
@@ -33,7 +33,7 @@ class EncodingCacheTest {
     }
 
     @Test
-    void dropsTheOldestUnusedFormWhenFull() {
+    void evictsOldestUnusedEncodingWhenFull() {
         SharedEncodings used = new SharedEncodings(cache);
         SharedEncodings unused = new SharedEncodings(cache);
         encode(used, "json", 40);
@@ -48,14 +48,14 @@ class EncodingCacheTest {
     }
 
     @Test
-    void aFormLargerThanTheCacheIsMadeAndNotKept() {
+    void doesNotCacheOversizedEncoding() {
         SharedEncodings encodings = new SharedEncodings(cache);
         assertThat(encode(encodings, "json", 1000)).hasSize(1000);
         assertThat(cache.bytes()).isZero();
     }
 
     @Test
-    void anOutdatedResultCountsNoLongerButStillSharesItsBytes() {
+    void releasedResultIsUncountedButStillShared() {
         SharedEncodings encodings = new SharedEncodings(cache);
         byte[] early = encode(encodings, "json", 10);
         encodings.release();
@@ -69,7 +69,7 @@ class EncodingCacheTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void countsRightUnderAnyOrderOfUseAndRelease(long seed) {
+    void tracksSizeUnderRandomUseAndRelease(long seed) {
         Random random = new Random(seed);
         List<SharedEncodings> living = new ArrayList<>();
         for (int step = 0; step < 10_000; step++) {

@@ -19,7 +19,7 @@ class FollowingTest {
     private static final Bytes ALL = Bytes.of("a/");
 
     private final TestServer server = new TestServer();
-    private final List<Answer<Indexed<List<DirEntry>>>> heard = new ArrayList<>();
+    private final List<Answer<Indexed<List<DirEntry>>>> received = new ArrayList<>();
     private final List<String> ends = new ArrayList<>();
 
     @AfterEach
@@ -33,7 +33,7 @@ class FollowingTest {
                 .follow(new ListEntries(ALL, ALL), new ViewRule.Everything<>(), new Follower<List<DirEntry>>() {
                     @Override
                     public void changed(Answer<Indexed<List<DirEntry>>> result) {
-                        heard.add(result);
+                        received.add(result);
                     }
 
                     @Override
@@ -49,36 +49,36 @@ class FollowingTest {
     }
 
     private List<Integer> sizes() {
-        return heard.stream().map(result -> result.value().value().size()).toList();
+        return received.stream().map(result -> result.value().value().size()).toList();
     }
 
     @Test
-    void tellsOfWhatIsThereAndOfEachChange() {
+    void deliversInitialResultAndEachChange() {
         follow();
         assertThat(sizes()).containsExactly(0);
-        assertThat(heard.getFirst().value().index()).isEqualTo(1);
+        assertThat(received.getFirst().value().index()).isEqualTo(1);
         server.put("a/1", "x");
         server.put("b/1", "x");
         server.put("a/2", "x");
         assertThat(sizes()).containsExactly(0, 1, 2);
-        assertThat(heard.getLast().value().index()).isEqualTo(server.listIndex("a/"));
+        assertThat(received.getLast().value().index()).isEqualTo(server.listIndex("a/"));
     }
 
     @Test
-    void saysNothingWhenOnlyTimePasses() {
+    void deliversNothingOnTimeout() {
         follow();
         server.pass(Duration.ofHours(1));
-        assertThat(heard).hasSize(1);
+        assertThat(received).hasSize(1);
         server.put("a/1", "x");
         assertThat(sizes()).containsExactly(0, 1);
     }
 
     @Test
-    void isSilentOnceItIsClosed() {
+    void deliversNothingAfterClose() {
         Following<List<DirEntry>> following = follow();
         following.close();
         server.put("a/1", "x");
-        assertThat(heard).hasSize(1);
+        assertThat(received).hasSize(1);
         assertThat(server.node.watches().figures().waiters()).isZero();
     }
 
@@ -89,15 +89,15 @@ class FollowingTest {
         server.node.watches().replaced(server.node.consensus().snapshot());
         assertThat(ends).containsExactly("replaced");
         server.put("a/2", "x");
-        assertThat(heard).hasSize(1);
+        assertThat(received).hasSize(1);
     }
 
-    /** The bytes of a result are made once, also when its second follower is the first to need them. */
+    /** A result is encoded once and shared by all of its followers. */
     @Test
     void equalResultsShareTheirBytes() {
         follow();
         follow();
-        byte[] bytes = heard.get(0).encodings().get("form", () -> new byte[1]);
-        assertThat(heard.get(1).encodings().get("form", () -> new byte[1])).isSameAs(bytes);
+        byte[] bytes = received.get(0).encodings().get("form", () -> new byte[1]);
+        assertThat(received.get(1).encodings().get("form", () -> new byte[1])).isSameAs(bytes);
     }
 }

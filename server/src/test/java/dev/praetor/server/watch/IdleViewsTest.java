@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Results that nobody waits on are kept for plain reads, in bounds. */
+/** The bounded cache of results without waiters. */
 class IdleViewsTest {
 
     private final TestServer server = new TestServer();
@@ -29,7 +29,7 @@ class IdleViewsTest {
     }
 
     @Test
-    void aResultIsKeptFromItsSecondReadOn() {
+    void cachesResultFromSecondRead() {
         list("a");
         assertThat(figures().subscriptions()).isZero();
         list("a");
@@ -41,7 +41,7 @@ class IdleViewsTest {
     }
 
     @Test
-    void keepsNoMoreThanTheBound() {
+    void staysWithinLimit() {
         int bound = WatchSettings.DEFAULT.idleViews();
         for (int number = 0; number < 3 * bound; number++) {
             list("p" + number);
@@ -52,7 +52,7 @@ class IdleViewsTest {
     }
 
     @Test
-    void dropsWhatNobodyReadsAnyMoreAndKeepsWhatIsRead() {
+    void sweepsOnlyUnreadViews() {
         list("a");
         list("a");
         list("b");
@@ -65,7 +65,7 @@ class IdleViewsTest {
     }
 
     @Test
-    void whatIsWaitedOnStays() {
+    void keepsViewsWithWaiters() {
         server.put("k", "v");
         TestServer.Call<?> call = server.watch("k", server.get("k").meta().index());
         server.pass(Duration.ofSeconds(200));

@@ -13,7 +13,7 @@ class WaitTimeTest {
 
     @ParameterizedTest
     @CsvSource({"PT0S, PT5M", "PT-3S, PT5M", "PT0.02S, PT0.02S", "PT10S, PT10S", "PT10M, PT10M", "PT700S, PT10M"})
-    void isWhatIsAskedForWithinBoundsAndASixteenthMoreAtMost(Duration asked, Duration least) {
+    void boundsRequestedWaitAndAddsJitter(Duration asked, Duration least) {
         Random random = new Random(7);
         Duration longest = Duration.ZERO;
         for (int count = 0; count < 1000; count++) {

@@ -82,7 +82,7 @@ class WatchConcurrencyTest {
         };
     }
 
-    /** A client that long-polls a key and asks again at once. */
+    /** A client that long-polls a key in a loop. */
     private final class Poller {
 
         private final String key;
@@ -244,7 +244,7 @@ class WatchConcurrencyTest {
     }
 
     @Test
-    void tellsTheMemoryOfAParkedWaiter(TestReporter reporter) throws InterruptedException {
+    void reportsMemoryPerParkedWaiter(TestReporter reporter) throws InterruptedException {
         int count = 50_000;
         put("parked", "1");
         long index = index("parked");
