@@ -15,13 +15,13 @@ import dev.praetor.server.auth.Rights;
 import dev.praetor.server.auth.TokenRights;
 
 /**
- * The tokens of an agent, and what those of others allow here.
+ * The agent's own ACL tokens, and token resolution for the requests it serves.
  *
- * @param observer learns what comes of them
+ * @param observer notified of token resolutions
  */
 record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken recovery, AclObserver observer) {
 
-    /** Takes the tokens of the configuration. */
+    /** Loads the configured tokens. */
     static AccessControl of(RuntimeConfig config, Metrics metrics) {
         AgentTokens tokens = new AgentTokens(config.node().dataDirectory());
         tokens.load(config.acl());
@@ -29,7 +29,10 @@ record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken rec
                 config, tokens, new RecoveryToken(tokens, config.node().name()), new AclTelemetry(metrics));
     }
 
-    /** The guard of this agent's own endpoints. What it does not know itself it asks of the core, as soon as that is there. */
+    /**
+     * Returns the guard for the agent's own endpoints. Tokens that cannot be resolved locally wait for the core to
+     * start.
+     */
     Guard guard(CommonParameters parameters, StartingPart<Core> core) {
         return new Guard(rights(core), parameters::token, config.node().name());
     }
@@ -40,12 +43,12 @@ record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken rec
             Rights own = recovery.rightsOf(token);
             return own != null
                     ? Reply.of(own)
-                    : core.get().then(made -> made.rights().of(token));
+                    : core.get().then(started -> started.rights().of(token));
         };
         return config.acl().enabled() ? rights : LocalRights.OFF;
     }
 
-    /** The rights of tokens on the server of this agent. */
+    /** Wraps the token resolver of this agent's server. */
     TokenRights around(TokenRights server) {
         return new OwnServerRights(recovery, server, observer);
     }

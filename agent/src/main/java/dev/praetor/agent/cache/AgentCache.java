@@ -19,18 +19,19 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers reads with {@code ?cached} from the agent's own copies (semantics.md, end of section 1).
+ * Serves {@code ?cached} reads from the agent's local cache (semantics.md, end of section 1).
  *
- * <p>There is one entry for each question, and for each token where rights matter. An entry is forgotten 72 hours after its last reader. When the cache is
- * full, a new entry takes the place of the one that was unused for longest, among those that no reader waits for. If readers wait for all of them, the new
- * question is asked without the cache. The cache is bounded in entries and in bytes; a request or response that is too large for it is not cached. An entry
- * is discarded when the permissions of its token change ({@link PermissionCheck}).
+ * <p>There is one entry per request, and per token if the response depends on permissions. An entry expires 72 hours
+ * after its last read. When the cache is full, it evicts the least recently used entry that has no waiting readers. If
+ * every entry has waiting readers, the new request bypasses the cache. The cache is bounded in entries and in bytes; an
+ * oversized request or response is not cached. An entry is discarded when the permissions of its token change
+ * ({@link PermissionCheck}).
  *
- * <p>Any thread. The entries are guarded by this object's lock, which is never held while others' code runs.
+ * <p>Thread-safe. The entries are guarded by this object's lock, which is not held during callbacks.
  */
 public final class AgentCache implements AutoCloseable {
 
-    /** How many entries an agent keeps; each costs one blocking read. */
+    /** The default maximum number of entries. Each entry can hold one blocking query open. */
     public static final int DEFAULT_ENTRIES = 8192;
 
     /**
@@ -44,13 +45,13 @@ public final class AgentCache implements AutoCloseable {
         public static final Limits DEFAULT = new Limits(DEFAULT_ENTRIES, HeapShare.of(8));
     }
 
-    /** A request whose msgpack is longer, with its token and filter, is not cached. */
+    /** Requests whose msgpack encoding, including token and filter, exceeds this size are not cached. */
     private static final int MAX_REQUEST_BYTES = 8192;
 
     /** The estimated size of an empty entry with its background read. */
     private static final int ENTRY_BYTES = 2048;
 
-    /** A message takes about this many times the size of its msgpack: as objects, and in the encodings that are kept with it. */
+    /** The approximate ratio of a message's memory use (objects and cached encodings) to its msgpack size. */
     private static final int COPIES = 3;
 
     private static final Duration SHORTEST_SWEEP = Duration.ofSeconds(1);
@@ -63,7 +64,7 @@ public final class AgentCache implements AutoCloseable {
     private final int maximumEntries;
     private final long maximumBytes;
     private final CacheObserver observer;
-    /** In the order of their last use. */
+    /** Ordered from least to most recently used. */
     private final LinkedHashMap<Key, Slot<?>> entries = new LinkedHashMap<>(16, 0.75f, true);
 
     private Timers.@Nullable Timeout sweep;
@@ -77,7 +78,7 @@ public final class AgentCache implements AutoCloseable {
         }
     }
 
-    /** An entry with its size and the time of its last use, which the lock of the cache guards. */
+    /** An entry with its size and last access time. Guarded by the cache's lock. */
     private final class Slot<R> implements Entry.Owner {
 
         private final Key key;
@@ -168,8 +169,8 @@ public final class AgentCache implements AutoCloseable {
     }
 
     /**
-     * Reads through the cache. Of the options count the filter, those of blocking reads for refreshed questions and those of {@code Cache-Control} for simple
-     * ones. Fails as the call does when there is nothing kept.
+     * Reads through the cache. The filter always applies; blocking query options apply to refreshed entries, and
+     * {@code Cache-Control} options to simple entries. If nothing is cached, an RPC failure is passed to the caller.
      */
     public <Q, R> Reply<Cached<R>> read(Question<Q, R> question, QueryOptions options) {
         // A public entry outlives its first reader, and must not keep that reader's token.
@@ -201,7 +202,7 @@ public final class AgentCache implements AutoCloseable {
     }
 
     /** The slot for a request; {@code null} if the request is not cached. */
-    @SuppressWarnings("unchecked") // a key names the method, and a method has one type of reply
+    @SuppressWarnings("unchecked") // the key includes the method, which determines the response type
     private synchronized <R> @Nullable Slot<R> find(Key key, Source<?, R> source, List<Entry<?>> evicted) {
         if (closed) {
             return null;
@@ -277,12 +278,12 @@ public final class AgentCache implements AutoCloseable {
         expired.forEach(Entry::close);
     }
 
-    /** How many entries there are. */
+    /** Returns the number of entries. */
     public synchronized int size() {
         return entries.size();
     }
 
-    /** Forgets all entries and cancels their background reads; later reads go past the cache. Idempotent. */
+    /** Discards all entries and cancels their background queries. Later reads bypass the cache. Idempotent. */
     @Override
     public void close() {
         List<Entry<?>> all = new ArrayList<>();

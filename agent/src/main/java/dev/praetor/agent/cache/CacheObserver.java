@@ -1,16 +1,16 @@
 package dev.praetor.agent.cache;
 
-/** Learns of reads through the cache, for figures; on the thread that answers. Must be quick and must not throw. */
+/** Observes cache reads for metrics. Called on the responding thread; must be fast and must not throw. */
 public interface CacheObserver {
 
-    /** Nobody who wants to know. */
+    /** An observer that does nothing. */
     CacheObserver NONE = (method, hit) -> {};
 
     /**
-     * A read was answered.
+     * Called when a read completes.
      *
-     * @param method the name of the call whose answers are kept
-     * @param hit whether the answer was there
+     * @param method the name of the cached RPC method
+     * @param hit whether the response was already cached
      */
     void read(String method, boolean hit);
 }

@@ -3,10 +3,11 @@ package dev.praetor.agent.cache;
 import dev.praetor.server.route.Answer;
 
 /**
- * An answer that went through the cache.
+ * A response returned by the cache.
  *
- * @param hit whether it was there when it was asked for; an answer that had to be waited for is no hit
- * @param ageSeconds whole seconds since it was known to be true; 0 while a background read keeps it fresh
+ * @param hit whether the response was already cached; false if the reader had to wait for it
+ * @param ageSeconds whole seconds since the response was last known to be current; 0 while a background query keeps it
+ *     fresh
  */
 public record Cached<R>(Answer<R> answer, boolean hit, long ageSeconds) {
 

@@ -6,22 +6,22 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * A read that the cache can make by itself, again and again.
+ * A cacheable request that the cache can repeat on its own.
  *
- * @param request makes the call from the options of one read
- * @param index the index of a reply; not looked at unless the kind is {@link Kind#REFRESHED}
- * @param variety tells apart answers to equal calls that must not share an entry; any value with equality
+ * @param request builds the RPC request from the query options
+ * @param index extracts the index from a response; used only for {@link Kind#REFRESHED}
+ * @param variety an extra cache key component that separates otherwise equal requests; must implement {@code equals}
  */
 public record Question<Q, R>(
         Method<Q, R> method, Function<QueryOptions, Q> request, ToLongFunction<R> index, Kind kind, Object variety) {
 
-    /** How an entry stays young (semantics.md, end of section 1). */
+    /** How an entry is kept fresh (semantics.md, end of section 1). */
     public enum Kind {
         /** Fetched again when it is too old for a reader. */
         SIMPLE,
         /** Like {@link #SIMPLE}, for a response that needs no permissions and is shared by all tokens. */
         PUBLIC,
-        /** Kept fresh by a blocking read in the background; {@code Cache-Control} does not matter. */
+        /** Kept fresh by a background blocking query; {@code Cache-Control} is ignored. */
         REFRESHED
     }
 

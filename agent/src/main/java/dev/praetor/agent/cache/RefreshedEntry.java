@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer that blocking reads in the background keep fresh, from the first reader on until it is closed. State is guarded by this object's lock, which is
- * never held while others' code runs.
+ * A response kept fresh by background blocking queries, from the first read until the entry is closed. State is guarded
+ * by this object's lock, which is not held during callbacks.
  */
 final class RefreshedEntry<Q, R> implements Entry<R> {
 
@@ -28,8 +28,8 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     private final List<Waiter<R>> waiters = new ArrayList<>();
     private @Nullable Answer<R> latest;
     private long index;
-    /** When the first failure since the latest answer was noticed; {@code null} while the answer is kept fresh. */
-    private @Nullable Long lostNanos;
+    /** The time of the first failure since the latest response; {@code null} while refreshes succeed. */
+    private @Nullable Long firstFailureNanos;
 
     /** {@code null} before the first reader and after the entry is closed. */
     private @Nullable Refresh refresh;
@@ -80,7 +80,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
                     refresh = first;
                 }
                 if (waiter.minimum != 0) {
-                    waiter.deadline = timers.schedule(Freshness.patience(options), () -> giveUp(waiter));
+                    waiter.deadline = timers.schedule(Freshness.patience(options), () -> timeOut(waiter));
                 }
             }
         }
@@ -94,13 +94,15 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     }
 
     private long ageSeconds() {
-        return lostNanos == null
+        return firstFailureNanos == null
                 ? 0
-                : Duration.ofNanos(clock.nanoTime() - lostNanos).toSeconds();
+                : Duration.ofNanos(clock.nanoTime() - firstFailureNanos).toSeconds();
     }
 
-    /** The time of a blocking reader is over: it gets what there is, or the first answer. */
-    private void giveUp(Waiter<R> waiter) {
+    /**
+     * Handles a blocking reader's timeout: the reader gets the cached response, or else the first response to arrive.
+     */
+    private void timeOut(Waiter<R> waiter) {
         Answer<R> known;
         synchronized (this) {
             known = latest;
@@ -133,7 +135,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             }
             latest = answer;
             index = source.indexOf(answer);
-            lostNanos = null;
+            firstFailureNanos = null;
             for (Waiter<R> waiter : waiters) {
                 if (Freshness.isAfter(index, waiter.minimum)) {
                     waiter.stopDeadline();
@@ -147,28 +149,28 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     }
 
     private void failed(Refresh from, Throwable cause) {
-        List<Waiter<R>> told;
-        boolean worthless;
+        List<Waiter<R>> waiting;
+        boolean discard;
         synchronized (this) {
             if (!from.equals(refresh)) {
                 return;
             }
-            worthless = latest == null || Freshness.endsRights(cause);
-            told = takeWaiters();
-            if (lostNanos == null) {
-                lostNanos = clock.nanoTime();
+            discard = latest == null || Freshness.endsRights(cause);
+            waiting = takeWaiters();
+            if (firstFailureNanos == null) {
+                firstFailureNanos = clock.nanoTime();
             }
-            if (worthless) {
+            if (discard) {
                 closed = true;
                 latest = null;
                 refresh = null;
             }
         }
-        if (worthless) {
+        if (discard) {
             from.follower.close();
             owner.drop();
         }
-        told.forEach(waiter -> waiter.reply.fail(cause));
+        waiting.forEach(waiter -> waiter.reply.fail(cause));
     }
 
     private List<Waiter<R>> takeWaiters() {

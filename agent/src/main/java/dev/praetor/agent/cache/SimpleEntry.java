@@ -17,12 +17,12 @@ final class SimpleEntry<Q, R> implements Entry<R> {
     private final Clock clock;
     private final Owner owner;
 
-    private volatile @Nullable Kept<R> kept;
+    private volatile @Nullable Stored<R> stored;
 
     /** Counts invalidations, so that a response fetched under older permissions is not stored. */
     private volatile int generation;
 
-    private record Kept<R>(Answer<R> answer, long nanos) {
+    private record Stored<R>(Answer<R> answer, long nanos) {
 
         Duration age(long now) {
             return Duration.ofNanos(now - nanos);
@@ -42,21 +42,21 @@ final class SimpleEntry<Q, R> implements Entry<R> {
     @Override
     public Reply<Cached<R>> read(QueryOptions options) {
         int started = generation;
-        Kept<R> before = kept;
+        Stored<R> before = stored;
         long now = clock.nanoTime();
         if (before != null && Freshness.isYoung(options, before.age(now))) {
             return Reply.of(before.hit(now));
         }
         boolean allowsStale = before != null && Freshness.isBetterThanNothing(options, before.age(now));
-        return source.now().map(answer -> keep(answer, started)).otherwise(cause -> failed(cause, allowsStale));
+        return source.now().map(answer -> store(answer, started)).otherwise(cause -> failed(cause, allowsStale));
     }
 
-    private Cached<R> keep(Answer<R> answer, int started) {
+    private Cached<R> store(Answer<R> answer, int started) {
         synchronized (this) {
             if (started != generation) {
                 return Cached.missed(answer);
             }
-            kept = new Kept<>(answer, clock.nanoTime());
+            stored = new Stored<>(answer, clock.nanoTime());
         }
         owner.resized(source.sizeOf(answer));
         return Cached.missed(answer);
@@ -66,7 +66,7 @@ final class SimpleEntry<Q, R> implements Entry<R> {
         if (Freshness.endsRights(cause)) {
             invalidate();
         }
-        Kept<R> stale = kept;
+        Stored<R> stale = stored;
         if (stale == null) {
             owner.drop();
         }
@@ -81,7 +81,7 @@ final class SimpleEntry<Q, R> implements Entry<R> {
     @Override
     public synchronized void invalidate() {
         generation++;
-        kept = null;
+        stored = null;
     }
 
     @Override

@@ -10,30 +10,30 @@ import dev.praetor.server.route.Router;
 import java.time.Duration;
 
 /**
- * Where one entry's answers come from: a question and the token that it is asked with. Immutable.
+ * Fetches the responses for one cache entry, using a fixed request and token. Immutable.
  *
- * @param filter the filter expression of the question
+ * @param filter the request's filter expression
  */
 record Source<Q, R>(Router router, Question<Q, R> question, String token, String filter) {
 
-    /** Asks for the present state; any server may answer, as a kept answer has some age anyway. */
+    /** Fetches the current state. Stale reads are allowed, because cached responses can be stale anyway. */
     Reply<Answer<R>> now() {
         return after(0, Duration.ZERO);
     }
 
-    /** Asks for a state later than an index, and waits for it; for the present state when that is 0. */
+    /** Blocks until the index exceeds {@code index}. Fetches the current state if {@code index} is 0. */
     Reply<Answer<R>> since(long index) {
         return index == 0 ? now() : after(index, Freshness.BACKGROUND_WAIT);
     }
 
     private Reply<Answer<R>> after(long index, Duration wait) {
-        return ask(new QueryOptions(
+        return send(new QueryOptions(
                 token,
                 index,
                 wait,
                 true,
                 false,
-                // Tells the way to servers that somebody keeps the answer and goes on asking.
+                // Tells the RPC layer that the caller caches the response and will repeat the query.
                 true,
                 Duration.ZERO,
                 Duration.ZERO,
@@ -43,12 +43,12 @@ record Source<Q, R>(Router router, Question<Q, R> question, String token, String
                 false));
     }
 
-    /** Asks past the cache, with the options of one reader. */
+    /** Bypasses the cache, using the reader's own options. */
     Reply<Cached<R>> unshared(QueryOptions options) {
-        return ask(options).map(Cached::missed);
+        return send(options).map(Cached::missed);
     }
 
-    private Reply<Answer<R>> ask(QueryOptions options) {
+    private Reply<Answer<R>> send(QueryOptions options) {
         return router.call(question.method(), question.request().apply(options), Caller.SELF);
     }
 
@@ -70,7 +70,7 @@ record Source<Q, R>(Router router, Question<Q, R> question, String token, String
         return index == 0 ? 1 : index;
     }
 
-    /** Names neither token nor answers. */
+    /** Omits the token and responses. */
     @Override
     public String toString() {
         return "Source[" + question.method().name() + "]";

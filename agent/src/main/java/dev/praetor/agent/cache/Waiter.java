@@ -7,11 +7,11 @@ import dev.praetor.model.request.QueryOptions;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A reader that waits for an entry. Its fields are guarded by the lock of the entry. */
+/** A reader blocked on an entry. Its fields are guarded by the entry's lock. */
 final class Waiter<R> {
 
     final PendingReply<Cached<R>> reply;
-    /** The answer's index must be above it; 0 for any answer. */
+    /** The response index must exceed this value; 0 accepts any response. */
     long minimum;
 
     Timers.@Nullable Timeout deadline;

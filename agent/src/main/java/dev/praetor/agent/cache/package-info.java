@@ -1,4 +1,4 @@
-/** The agent's own copies of what servers answered, for reads with {@code ?cached}. */
+/** The agent's cache of server responses, used for {@code ?cached} reads. */
 @NullMarked
 package dev.praetor.agent.cache;
 

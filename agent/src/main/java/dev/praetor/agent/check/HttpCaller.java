@@ -17,9 +17,10 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends an HTTP request and follows redirects; failures are told in Go's words. It is a small client on plain sockets, because checks and handlers of watches
- * need little of HTTP and must cost little memory and start-up time. A caller remembers its last request in encoded form, so a check that repeats one keeps its own
- * caller. Thread-safe; a call blocks, so it belongs on a virtual thread.
+ * Sends an HTTP request and follows redirects. Error messages match Go's. This is a small client on plain sockets,
+ * because checks and watch handlers need few HTTP features and must keep memory use and startup time low. Each instance
+ * caches its last encoded request, so a check that repeats a request should keep its own instance. Thread-safe. Calls
+ * block, so run them on a virtual thread.
  */
 public final class HttpCaller {
 
@@ -28,19 +29,17 @@ public final class HttpCaller {
     private final Timers timers;
     private final Supplier<CheckTls> tls;
     private final ProxySettings proxies;
-    /** The last question that was put. */
+    /** The most recent request, already encoded. */
     private volatile @Nullable PreparedQuestion last;
 
-    /** A caller that shows no certificate. */
+    /** Creates a client that presents no client certificate. */
     public HttpCaller(Timers timers, ProxySettings proxies) {
         this(timers, () -> CheckTls.PLAIN, proxies);
     }
 
     /**
-     * Makes a caller.
-     *
-     * @param tls asked at each connection
-     * @param proxies which calls go through a proxy
+     * @param tls supplies the TLS settings for each connection
+     * @param proxies selects the requests that use a proxy
      */
     HttpCaller(Timers timers, Supplier<CheckTls> tls, ProxySettings proxies) {
         this.timers = timers;
@@ -49,12 +48,12 @@ public final class HttpCaller {
     }
 
     /**
-     * What to call.
+     * An HTTP request and its options.
      *
      * @param body sent unless empty
-     * @param tlsServerName the name to ask for and to verify, the host's when empty
-     * @param timeout for all of it, redirects included
-     * @param outputMaximum bytes of the answer's body to keep
+     * @param tlsServerName the name for SNI and certificate verification; defaults to the host if empty
+     * @param timeout the total timeout, including redirects
+     * @param outputMaximum the maximum number of response body bytes to keep
      */
     public record Call(
             String method,
@@ -67,23 +66,23 @@ public final class HttpCaller {
             Duration timeout,
             int outputMaximum) {}
 
-    /** How a call ended. */
+    /** The outcome of a call. */
     public sealed interface Result {
 
         /**
-         * There was an answer.
+         * The server responded.
          *
-         * @param status code and words as the server sent them
-         * @param body the end of the body
-         * @param output the same, below a line that says how much there was when it is not all
+         * @param status the status code and reason phrase, as received
+         * @param body the tail of the body
+         * @param output the tail of the body, preceded by a line with the total size if it was truncated
          */
         record Answered(int code, String status, String body, String output) implements Result {}
 
-        /** There was none; the text names method, URL and reason. */
+        /** No response was received. The message includes the method, URL and reason. */
         record Failed(String text) implements Result {}
     }
 
-    /** Calls and waits. */
+    /** Sends the request and blocks until it completes. */
     public Result call(Call call) {
         HttpQuestion question = new HttpQuestion(call.method(), call.url(), call.headers(), call.body(), null);
         try (Deadline deadline = new Deadline(timers, call.timeout())) {
@@ -94,9 +93,9 @@ public final class HttpCaller {
     private Result follow(Call call, HttpQuestion first, Deadline deadline) {
         HttpQuestion question = first;
         String shownUrl = question.url();
-        for (int asked = 0; asked < MAX_REDIRECTS; asked++) {
+        for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
             try {
-                HttpAnswer answer = ask(call, question, deadline);
+                HttpAnswer answer = send(call, question, deadline);
                 String location = answer.location();
                 if (!call.followsRedirects() || location == null || location.isEmpty() || !isRedirect(answer.code())) {
                     return new Result.Answered(answer.code(), answer.status(), answer.body(), answer.output());
@@ -117,7 +116,7 @@ public final class HttpCaller {
         return code == 301 || code == 302 || code == 303 || code == 307 || code == 308;
     }
 
-    private HttpAnswer ask(Call call, HttpQuestion question, Deadline deadline) throws IOException {
+    private HttpAnswer send(Call call, HttpQuestion question, Deadline deadline) throws IOException {
         PreparedQuestion prepared = prepare(question);
         HttpTarget target = prepared.target();
         ProxyAddress proxy = prepared.proxy();
@@ -139,9 +138,9 @@ public final class HttpCaller {
         if (known != null && known.question().equals(question)) {
             return known;
         }
-        PreparedQuestion made = PreparedQuestion.of(question, proxies);
-        last = made;
-        return made;
+        PreparedQuestion prepared = PreparedQuestion.of(question, proxies);
+        last = prepared;
+        return prepared;
     }
 
     private static String reason(IOException cause) {

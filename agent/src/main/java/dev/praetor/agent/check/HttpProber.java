@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Asks a web server: 2xx passes, 429 warns, anything else is critical (semantics.md 5.2). */
+/** Runs an HTTP check: 2xx is passing, 429 is warning, and anything else is critical (semantics.md 5.2). */
 final class HttpProber implements Prober {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
@@ -41,11 +41,11 @@ final class HttpProber implements Prober {
     public CheckResult probe() {
         return switch (caller.call(call)) {
             case HttpCaller.Result.Failed(String text) -> CheckResult.critical(text);
-            case HttpCaller.Result.Answered answer -> judge(answer);
+            case HttpCaller.Result.Answered answer -> toCheckResult(answer);
         };
     }
 
-    private CheckResult judge(HttpCaller.Result.Answered answer) {
+    private CheckResult toCheckResult(HttpCaller.Result.Answered answer) {
         String output = "HTTP " + call.method() + " " + shownUrl + ": " + answer.status() + " Output: " + answer.body();
         if (answer.code() >= 200 && answer.code() <= 299) {
             return CheckResult.passing(output);

@@ -9,11 +9,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an HTTP check goes.
+ * The parsed URL of an HTTP check.
  *
- * @param authority host with port as given, for the Host header
- * @param resource path and query, escaped
- * @param userInfo {@code user:password}, decoded; {@code null} for none
+ * @param authority the host and port as written, for the Host header
+ * @param resource the escaped path and query
+ * @param userInfo the decoded {@code user:password}, or {@code null} if absent
  */
 record HttpTarget(
         boolean secure,
@@ -25,7 +25,9 @@ record HttpTarget(
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
 
-    /** @throws IOException with Go's words when nothing can be asked there */
+    /**
+     * @throws IOException with Go's error message if the URL is invalid or unsupported
+     */
     static HttpTarget of(String url) throws IOException {
         URI uri = parse(url);
         String scheme = uri.getScheme() == null ? "" : uri.getScheme().toLowerCase(Locale.ROOT);
@@ -51,7 +53,7 @@ record HttpTarget(
         }
     }
 
-    /** As Go escapes what has no place in a URL. */
+    /** Percent-encodes characters that are illegal in a URL, as Go does. */
     static String escaped(String url) {
         StringBuilder text = new StringBuilder();
         for (int at = 0; at < url.length(); at++) {
@@ -70,7 +72,7 @@ record HttpTarget(
         return HostPort.parse(hasPort ? hostPort : hostPort + ":" + (secure ? HTTPS_PORT : HTTP_PORT));
     }
 
-    /** The target of a redirect. */
+    /** Resolves a redirect location against the request URL. */
     static String resolve(String url, String location) throws IOException {
         return parse(url).resolve(parse(location)).toString();
     }

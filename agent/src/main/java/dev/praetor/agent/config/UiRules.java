@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** What the settings of the web UI may be, in Consul's words and order (config.md 10.1). Pure. */
+/** Validates the web UI settings, with Consul's messages and in Consul's order (config.md 10.1). Pure. */
 final class UiRules {
 
     static final String BOTH =
@@ -25,28 +25,28 @@ final class UiRules {
     static void check(UiConfig ui) throws ConfigException {
         String path = ui.contentPath();
         if (!path.matches("[A-Za-z0-9_/-]+")) {
-            throw refused("ui-content-path can only contain alphanumeric, -, _, or /. received: ", path);
+            throw invalid("ui-content-path can only contain alphanumeric, -, _, or /. received: ", path);
         }
         if (path.matches("/v[0-9]+/.*")) {
-            throw refused("ui-content-path cannot have 'v[0-9]'. received: ", path);
+            throw invalid("ui-content-path cannot have 'v[0-9]'. received: ", path);
         }
         if (ui.address().equals("/debug/pprof/")) {
-            throw refused("ui-content-path cannot be the path of the profiles. received: ", path);
+            throw invalid("ui-content-path cannot be the path of the profiles. received: ", path);
         }
         if (!NAME.matcher(ui.metricsProvider()).matches()) {
-            throw refused(
+            throw invalid(
                     "ui_config.metrics_provider can only contain lowercase alphanumeric, - or _ characters. received: ",
                     ui.metricsProvider());
         }
         if (!isObject(ui.metricsProviderOptions())) {
-            throw refused(
+            throw invalid(
                     "ui_config.metrics_provider_options_json must be empty or a string containing a valid JSON object."
                             + " received: ",
                     ui.metricsProviderOptions());
         }
         String base = ui.metricsProxy().baseUrl();
-        if (!base.isEmpty() && !isWebAddress(base)) {
-            throw refused(
+        if (!base.isEmpty() && !isHttpUrl(base)) {
+            throw invalid(
                     "ui_config.metrics_proxy.base_url must be a valid http or https URL. received: ",
                     RedactedUrl.of(base));
         }
@@ -58,20 +58,20 @@ final class UiRules {
         }
         for (Map.Entry<String, String> template : ui.dashboardUrlTemplates().entrySet()) {
             if (!NAME.matcher(template.getKey()).matches()) {
-                throw refused(
+                throw invalid(
                         "ui_config.dashboard_url_templates key names can only contain lowercase alphanumeric, - or _"
                                 + " characters. received: ",
                         template.getKey());
             }
-            if (!isWebAddress(template.getValue())) {
-                throw refused(
+            if (!isHttpUrl(template.getValue())) {
+                throw invalid(
                         "ui_config.dashboard_url_templates values must be a valid http or https URL. received: ",
                         template.getValue());
             }
         }
     }
 
-    private static ConfigException refused(String rule, String value) {
+    private static ConfigException invalid(String rule, String value) {
         return new ConfigException(rule + GoQuote.quote(value));
     }
 
@@ -88,7 +88,7 @@ final class UiRules {
     }
 
     /** As lenient as Go's parser: only the host must be well-formed. */
-    private static boolean isWebAddress(String url) {
+    private static boolean isHttpUrl(String url) {
         int colon = url.indexOf("://");
         String scheme = colon < 0 ? "" : url.substring(0, colon).toLowerCase(Locale.ROOT);
         if (!scheme.equals("http") && !scheme.equals("https")) {

@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts the calls to a server against {@code limits.request_limits}, reads and writes apart, wherever they come from. Metric
- * {@code rpc.rate_limit.exceeded}. Any thread.
+ * Applies {@code limits.request_limits} to calls to a server from any source, with separate limits for reads and
+ * writes. Emits the {@code rpc.rate_limit.exceeded} metric. Thread-safe.
  */
 public final class CallLimiter {
 
     private static final Logger log = LoggerFactory.getLogger("agent.server.rpc-rate-limit");
 
-    private static final String ELSEWHERE = "rate limit exceeded, try again later or against a different server";
+    private static final String RETRY_ELSEWHERE = "rate limit exceeded, try again later or against a different server";
     static final String LATER =
             "rate limit exceeded for operation that can only be performed by the leader, try again later";
 
@@ -46,10 +46,8 @@ public final class CallLimiter {
     private record Buckets(RequestLimits limits, TokenBucket reads, TokenBucket writes) {}
 
     /**
-     * Makes it.
-     *
-     * @param configured the limits in force, which a reload replaces
-     * @param leading whether this server leads, so that no other one could do a write instead
+     * @param configured supplies the current limits, which can change on reload
+     * @param leading whether this server is the leader, in which case a write cannot be retried on another server
      */
     public CallLimiter(Supplier<RequestLimits> configured, BooleanSupplier leading, Metrics metrics, Clock clock) {
         this.configured = configured;
@@ -65,11 +63,11 @@ public final class CallLimiter {
     }
 
     /**
-     * Counts a call in.
+     * Counts a call against its rate limit.
      *
-     * @param method {@code KVS.Apply}; unknown ones, and those about the servers themselves, are not counted
+     * @param method the method name, such as {@code KVS.Apply}; unknown and exempt methods are not counted
      * @param source the client's address
-     * @return why it is refused; {@code null} when it may go on
+     * @return the error message if the call is rejected, or {@code null} if it is allowed
      */
     @Nullable
     String refusal(String method, String source) {
@@ -88,11 +86,11 @@ public final class CallLimiter {
             return null;
         }
         boolean enforced = limits.mode() == RequestLimits.Mode.ENFORCING;
-        tell(method, source, writes ? "global/write" : "global/read", limits.mode(), enforced);
+        reportExceeded(method, source, writes ? "global/write" : "global/read", limits.mode(), enforced);
         if (!enforced) {
             return null;
         }
-        return writes && leading.getAsBoolean() ? LATER : ELSEWHERE;
+        return writes && leading.getAsBoolean() ? LATER : RETRY_ELSEWHERE;
     }
 
     private Buckets current(RequestLimits limits) {
@@ -108,7 +106,7 @@ public final class CallLimiter {
         }
     }
 
-    private void tell(String method, String source, String type, RequestLimits.Mode mode, boolean enforced) {
+    private void reportExceeded(String method, String source, String type, RequestLimits.Mode mode, boolean enforced) {
         metrics.counter(
                         "rpc.rate_limit.exceeded",
                         new Label("limit_type", type),

@@ -8,16 +8,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A check's definition as Consul prints it behind an error at the start: all fields in the order of its struct, without names. Pure. */
+/**
+ * Formats a check definition as Consul does in startup errors: all field values in struct order, without names. Pure.
+ */
 public final class CheckText {
 
-    /** Bytes of output that are kept when nothing is said. */
+    /** The default output limit, in bytes. */
     private static final int DEFAULT_OUTPUT = 4096;
 
-    /** Stands for tokens, which no text shows. */
+    /** Printed in place of tokens and other secrets. */
     private static final String HIDDEN = "<hidden>";
 
-    /** What is in the names of headers that hold secrets. */
+    /** Substrings of header names whose values are treated as secrets. */
     private static final List<String> SECRET = List.of("auth", "token", "cookie", "key", "secret");
 
     private CheckText() {}

@@ -24,10 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Definitions as files of a data directory, one file each, named by the SHA-256 of the ID: {@code services/}, {@code checks/} and {@code checks/state/}
- * (config.md 8.3). The form is Consul's, so that an agent may be replaced over its data directory; {@code services/tags/} is our own, and Consul passes
- * over it. All writing is done in order by one virtual thread
- * of this object.
+ * Stores definitions in the data directory, one file each, named by the SHA-256 of the ID: {@code services/},
+ * {@code checks/} and {@code checks/state/} (config.md 8.3). The format is Consul's, so Praetor can take over a Consul
+ * agent's data directory. {@code services/tags/} is specific to Praetor, and Consul ignores it. A single virtual thread
+ * performs all writes in order.
  */
 public final class FileStore implements DefinitionStore, AutoCloseable {
 
@@ -142,12 +142,12 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         return new StoredDefinitions(loadedServices, loadedChecks, loadedStates, loadedTags, registered);
     }
 
-    /** When the file of a service was written, which happens whenever it is registered. */
+    /** Returns the modification time of a service's file, which is rewritten on every registration. */
     private long writtenMillis(String serviceId) {
         return services.resolve(PrivateFiles.nameOf(serviceId)).toFile().lastModified();
     }
 
-    private static <T> void read(Path directory, Codec<T> codec, String what, Consumer<T> consumer) {
+    private static <T> void read(Path directory, Codec<T> codec, String kind, Consumer<T> consumer) {
         if (!Files.isDirectory(directory)) {
             return;
         }
@@ -156,15 +156,15 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
                 if (PrivateFiles.isTemporary(file)) {
                     Files.deleteIfExists(file);
                 } else if (Files.isRegularFile(file)) {
-                    readOne(file, codec, what, consumer);
+                    readOne(file, codec, kind, consumer);
                 }
             }
         } catch (IOException cause) {
-            log.atError().addKeyValue("directory", directory).setCause(cause).log("failed reading {} directory", what);
+            log.atError().addKeyValue("directory", directory).setCause(cause).log("failed reading {} directory", kind);
         }
     }
 
-    private static <T> void readOne(Path file, Codec<T> codec, String what, Consumer<T> consumer) {
+    private static <T> void readOne(Path file, Codec<T> codec, String kind, Consumer<T> consumer) {
         try {
             consumer.accept(JsonReader.decode(Files.readAllBytes(file), codec, JsonMode.LENIENT));
         } catch (IOException | JsonException cause) {
@@ -174,11 +174,11 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
                     .log(
                             "Failed decoding {} file, skipped. Delete the file and register the affected service or"
                                     + " check again",
-                            what);
+                            kind);
         }
     }
 
-    /** Ends writing after what was given already. */
+    /** Finishes pending writes and stops the writer thread. */
     @Override
     public void close() {
         writer.close();

@@ -15,7 +15,10 @@ import java.util.concurrent.ConcurrentMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Times and logs the requests of the HTTP API: metric {@code api.http}, log lines at DEBUG, those that fail at ERROR. Any thread. */
+/**
+ * Records the {@code api.http} timing metric and logs HTTP API requests at DEBUG, or at ERROR if they fail.
+ * Thread-safe.
+ */
 public final class HttpTelemetry implements RequestObserver {
 
     private static final Logger log = LoggerFactory.getLogger("agent.http");
@@ -55,7 +58,7 @@ public final class HttpTelemetry implements RequestObserver {
 
     private void time(String method, String pattern, double milliseconds) {
         if (!METHODS.contains(method)) {
-            // A client may make up any number of methods.
+            // Clients can send arbitrary method names, so these samples are not cached.
             metrics.named().add(milliseconds, METRIC, labels(method, pattern));
             return;
         }

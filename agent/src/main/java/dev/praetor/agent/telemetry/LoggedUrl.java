@@ -4,10 +4,10 @@ import dev.praetor.base.text.Excerpt;
 import dev.praetor.base.text.RedactedUrl;
 import java.util.List;
 
-/** A request's URL as the log shows it: without tokens, and truncated. */
+/** Formats a request URL for logging, with tokens redacted and the length limited. */
 final class LoggedUrl {
 
-    /** Characters of a URL or an error in a log line. */
+    /** The maximum length of a URL or error in a log line, in characters. */
     static final int MAX_LENGTH = 8192;
 
     private static final String HIDDEN = "<hidden>";

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the owner of an agent when its certificates expire: by warnings once a day, by the metric {@code agent.tls.cert.expiry} in seconds, and in {@code
- * agent/self}. Thread-safe.
+ * Reports certificate expiry through daily warnings, the {@code agent.tls.cert.expiry} metric (in seconds) and
+ * {@code agent/self}. Thread-safe.
  */
 public final class CertificateTerms {
 
     private static final Logger log = LoggerFactory.getLogger("agent.tls");
-    private static final Duration BETWEEN_WARNINGS = Duration.ofDays(1);
+    private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
 
     private final Supplier<List<CertificateTerm>> terms;
     private final Clock clock;
@@ -31,9 +31,9 @@ public final class CertificateTerms {
     private final Metrics metrics;
 
     /**
-     * Makes it; nothing is told yet.
+     * Reporting starts with {@link #begin}.
      *
-     * @param terms of the files as they were read last
+     * @param terms supplies the validity periods of the most recently loaded certificate files
      */
     public CertificateTerms(Supplier<List<CertificateTerm>> terms, Clock clock, Timers timers, Metrics metrics) {
         this.terms = terms;
@@ -42,7 +42,7 @@ public final class CertificateTerms {
         this.metrics = metrics;
     }
 
-    /** Warns now, and from now on once a day until the timers end. */
+    /** Registers the metric and logs warnings now and once a day until the timers are closed. */
     public void begin() {
         metrics.collector(this::measure);
         warnDaily();
@@ -50,10 +50,10 @@ public final class CertificateTerms {
 
     private void warnDaily() {
         Tasks.run("certificate_expiry", this::warn);
-        timers.schedule(BETWEEN_WARNINGS, this::warnDaily);
+        timers.schedule(WARNING_INTERVAL, this::warnDaily);
     }
 
-    /** Warns of files that have expired or soon will. */
+    /** Logs a warning for each certificate file that has expired or expires soon. */
     public void warn() {
         for (CertificateTerm each : terms.get()) {
             String notice = each.notice(now());
@@ -71,7 +71,9 @@ public final class CertificateTerms {
         }
     }
 
-    /** What {@code agent/self} shows: the end of the agent's own certificates and whether it has come; empty without any. */
+    /**
+     * Returns the expiry time and state of the agent's own certificates for {@code agent/self}; empty if it has none.
+     */
     public SortedMap<String, String> stats() {
         SortedMap<String, String> stats = new TreeMap<>();
         CertificateTerm first = first();
@@ -82,7 +84,7 @@ public final class CertificateTerms {
         return stats;
     }
 
-    /** The one of the agent's own certificates that expires first. */
+    /** Returns the agent's own certificate with the earliest expiry. */
     private @Nullable CertificateTerm first() {
         return terms.get().stream()
                 .filter(each -> each.setting().equals("cert_file"))

@@ -9,7 +9,9 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls the web address of a watch with each result, and logs what came of it. Blocks; owned by the watch's thread. */
+/**
+ * Sends each watch result to the watch's HTTP endpoint and logs the outcome. Blocks; confined to the watch's thread.
+ */
 final class HttpHandler {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -64,7 +66,7 @@ final class HttpHandler {
                 ScriptHandler.OUTPUT_MAXIMUM);
     }
 
-    /** As Go writes header names: {@code X-Consul-Token}. */
+    /** Canonicalizes a header name as Go does, for example {@code X-Consul-Token}. */
     private static String canonical(String name) {
         StringBuilder text = new StringBuilder(name.length());
         boolean first = true;

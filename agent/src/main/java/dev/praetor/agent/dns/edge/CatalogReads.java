@@ -41,8 +41,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What DNS reads of the catalog. Answers may come from any server as long as they are young enough (semantics.md 10.12), or from the agent's cache. The watch
- * engine behind the router keeps what is read again and again, with its encoded forms, until it changes. Any thread.
+ * Catalog queries for DNS. Responses come from the agent cache, or from any server within the staleness limit
+ * (semantics.md 10.12). The watch engine behind the router caches frequently read results and their encodings until
+ * they change. Thread-safe.
  */
 final class CatalogReads {
 
@@ -58,9 +59,9 @@ final class CatalogReads {
     private final int healthFilter;
 
     /**
-     * @param nodeName that of this agent
-     * @param token sent with every read; may change at run time
-     * @param staleQueries counts answers that are more than five seconds old
+     * @param nodeName this agent's node name
+     * @param token sent with every query; may change at runtime
+     * @param staleQueries counts responses that are more than five seconds stale
      */
     CatalogReads(
             DnsSettings settings,
@@ -84,7 +85,7 @@ final class CatalogReads {
         healthFilter = settings.onlyPassing() ? HealthFilter.ONLY_PASSING : HealthFilter.NOT_CRITICAL;
     }
 
-    /** The instances of a service that may be shown. */
+    /** Returns the service instances that pass the health filter. */
     Reply<Answer<IndexedCheckServiceNodes>> service(Lookup.Service lookup) {
         boolean tagged = !lookup.tag().isEmpty();
         return read(
@@ -99,36 +100,36 @@ final class CatalogReads {
                                 .options(with)
                                 .build(),
                         IndexedCheckServiceNodes::meta)
-                .map(answer -> isNear(lookup.datacenter())
+                .map(answer -> usesLanAddresses(lookup.datacenter())
                         ? answer
                         : new Answer<>(
                                 new IndexedCheckServiceNodes(
-                                        wide(answer.value().nodes()),
+                                        withWanAddresses(answer.value().nodes()),
                                         answer.value().meta()),
                                 Encodings.NONE));
     }
 
-    /** Whether what is in a datacenter is found by its addresses as they are. */
-    private boolean isNear(String datacenter) {
+    /** Whether addresses in this datacenter are used without WAN address translation. */
+    private boolean usesLanAddresses(String datacenter) {
         return !settings.wideAddresses() || datacenter.isEmpty() || datacenter.equals(settings.datacenter());
     }
 
-    private static @Nullable List<CheckServiceNode> wide(@Nullable List<CheckServiceNode> nodes) {
+    private static @Nullable List<CheckServiceNode> withWanAddresses(@Nullable List<CheckServiceNode> nodes) {
         return nodes == null
                 ? null
                 : nodes.stream().map(WideAddresses::forNames).toList();
     }
 
-    /** A node by its name or ID. */
+    /** Looks up a node by name or ID. */
     Reply<Answer<IndexedNodeServices>> node(Lookup.Node lookup) {
         return read(
                         Methods.CATALOG_NODE_SERVICES,
                         with -> new NodeSpecificRequest(lookup.datacenter(), lookup.nameOrId(), "", false, with),
                         IndexedNodeServices::meta)
-                .map(answer -> isNear(lookup.datacenter()) ? answer : wide(answer));
+                .map(answer -> usesLanAddresses(lookup.datacenter()) ? answer : withWanAddresses(answer));
     }
 
-    private static Answer<IndexedNodeServices> wide(Answer<IndexedNodeServices> answer) {
+    private static Answer<IndexedNodeServices> withWanAddresses(Answer<IndexedNodeServices> answer) {
         NodeServices found = answer.value().nodeServices();
         if (found == null || found.node() == null) {
             return answer;
@@ -141,9 +142,9 @@ final class CatalogReads {
     }
 
     /**
-     * The instances that a prepared query finds.
+     * Executes a prepared query.
      *
-     * @param client the address of who asks, for queries that begin with the nearest instance
+     * @param client the client's address, for queries that sort by proximity
      */
     Reply<Answer<PreparedQueryExecuteResponse>> query(Lookup.Prepared lookup, String client) {
         Function<QueryOptions, PreparedQueryExecuteRequest> request = with -> new PreparedQueryExecuteRequest(
@@ -162,37 +163,37 @@ final class CatalogReads {
                                 options)
                         .map(Cached::answer)
                 : read(QueryMethods.EXECUTE, request, PreparedQueryExecuteResponse::meta);
-        return reply.map(answer -> isNear(answer.value().datacenter())
+        return reply.map(answer -> usesLanAddresses(answer.value().datacenter())
                 ? answer
                 : new Answer<>(
                         PreparedQueryExecuteResponseBuilder.from(answer.value())
-                                .nodes(wide(answer.value().nodes()))
+                                .nodes(withWanAddresses(answer.value().nodes()))
                                 .build(),
                         Encodings.NONE));
     }
 
-    /** All datacenters that are known. */
+    /** Lists all known datacenters. */
     Reply<List<String>> datacenters() {
         return router.call(Methods.CATALOG_LIST_DATACENTERS, new DatacentersRequest(options()), Caller.SELF)
                 .map(Answer::value);
     }
 
-    /** All nodes of a datacenter. */
+    /** Lists the nodes in a datacenter. */
     Reply<Answer<IndexedNodes>> nodes(String datacenter) {
-        return read(Methods.CATALOG_LIST_NODES, with -> everything(datacenter, with), IndexedNodes::meta);
+        return read(Methods.CATALOG_LIST_NODES, with -> datacenterRequest(datacenter, with), IndexedNodes::meta);
     }
 
-    /** All services of a datacenter with their tags. */
+    /** Lists the services in a datacenter, with their tags. */
     Reply<Answer<IndexedServices>> services(String datacenter) {
-        return read(Methods.CATALOG_LIST_SERVICES, with -> everything(datacenter, with), IndexedServices::meta);
+        return read(Methods.CATALOG_LIST_SERVICES, with -> datacenterRequest(datacenter, with), IndexedServices::meta);
     }
 
-    private DCSpecificRequest everything(String datacenter, QueryOptions with) {
+    private DCSpecificRequest datacenterRequest(String datacenter, QueryOptions with) {
         return new DCSpecificRequest(
                 datacenter, null, new QuerySource(settings.datacenter(), "", "", "", false, ""), "", with);
     }
 
-    /** The instances with an address of their own. */
+    /** Lists the instances that have the given service address. */
     Reply<Answer<IndexedServiceNodes>> servicesAt(String address) {
         return read(
                 Methods.CATALOG_SERVICE_NODES,
@@ -204,7 +205,7 @@ final class CatalogReads {
                 IndexedServiceNodes::meta);
     }
 
-    /** Those of every read, with the token of this moment. */
+    /** Returns the shared query options with the current token. */
     private QueryOptions options() {
         QueryOptions last = options;
         String now = token.get();
@@ -225,11 +226,11 @@ final class CatalogReads {
         }
         Reply<Answer<R>> reply = router.call(method, request.apply(options), Caller.SELF);
         return options.allowStale()
-                ? reply.then(answer -> youngEnough(method, request, answer, meta.apply(answer.value())))
+                ? reply.then(answer -> enforceMaxStale(method, request, answer, meta.apply(answer.value())))
                 : reply;
     }
 
-    private <Q, R> Reply<Answer<R>> youngEnough(
+    private <Q, R> Reply<Answer<R>> enforceMaxStale(
             Method<Q, R> method, Function<QueryOptions, Q> request, Answer<R> answer, QueryMeta meta) {
         if (meta.lastContact().compareTo(settings.staleness().maximum()) > 0) {
             return router.call(

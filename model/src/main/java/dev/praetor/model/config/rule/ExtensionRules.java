@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Rules for extensions of Envoy. What their arguments have to be is known where they are built into a proxy. */
+/** Validates Envoy extensions. Their arguments are validated later, when they are applied to a proxy. */
 final class ExtensionRules {
 
     private static final Set<String> BUILT_IN = Set.of(
@@ -28,24 +28,24 @@ final class ExtensionRules {
         List<String> faults = new ArrayList<>();
         List<EnvoyExtension> given = Given.list(extensions);
         for (int index = 0; index < given.size(); index++) {
-            String fault = fault(given.get(index));
-            if (!fault.isEmpty()) {
-                faults.add("invalid EnvoyExtensions[" + index + "]" + fault);
+            String error = validate(given.get(index));
+            if (!error.isEmpty()) {
+                faults.add("invalid EnvoyExtensions[" + index + "]" + error);
             }
         }
         return faults;
     }
 
-    private static String fault(EnvoyExtension extension) {
+    private static String validate(EnvoyExtension extension) {
         String name = extension.name();
         if (name.isEmpty()) {
             return ": Name is required";
         }
-        String envoy = constraintFault(extension.envoyVersion());
+        String envoy = validateConstraints(extension.envoyVersion());
         if (!envoy.isEmpty()) {
             return ".EnvoyVersion: " + envoy;
         }
-        String consul = constraintFault(extension.consulVersion());
+        String consul = validateConstraints(extension.consulVersion());
         if (!consul.isEmpty()) {
             return ".ConsulVersion: " + consul;
         }
@@ -54,7 +54,7 @@ final class ExtensionRules {
                 : "[" + name + "]: name " + GoQuote.quote(name) + " is not a built-in extension";
     }
 
-    private static String constraintFault(String constraints) {
+    private static String validateConstraints(String constraints) {
         if (constraints.isEmpty()) {
             return "";
         }
