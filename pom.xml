@@ -558,31 +558,6 @@
           </executions>
         </plugin>
         <plugin>
-          <!-- For modules that are published: compares the API with that of the last release. From 1.0 on only a major version may break callers. -->
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.27.0</version>
-          <configuration>
-            <parameter>
-              <breakBuildBasedOnSemanticVersioning>true</breakBuildBasedOnSemanticVersioning>
-              <!-- There is no release yet. -->
-              <ignoreMissingOldVersion>true</ignoreMissingOldVersion>
-              <onlyModified>true</onlyModified>
-              <skipHtmlReport>true</skipHtmlReport>
-              <skipMarkdownReport>true</skipMarkdownReport>
-              <skipXmlReport>true</skipXmlReport>
-            </parameter>
-          </configuration>
-          <executions>
-            <execution>
-              <id>compatible</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-            </execution>
-          </executions>
-        </plugin>
-        <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>

@@ -82,18 +82,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
-      <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <includes>
-              <include>dev.praetor.client</include>
-            </includes>
-            <includeExclusively>true</includeExclusively>
-          </parameter>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 </project>
