@@ -115,14 +115,14 @@ final class BodyMemory {
             LOG.atWarn()
                     .addKeyValue("from", client)
                     .addKeyValue("limit", limit)
-                    .log("Request refused: unfinished requests take a quarter of the heap"
-                            + " (PRAETOR_JAVA_OPTIONS=-Xmx… gives more)");
+                    .log("Request rejected: incomplete requests use a quarter of the heap"
+                            + " (raise it with PRAETOR_JAVA_OPTIONS=-Xmx…)");
         }
     }
 
     /** Returns the error message for a rejected client. */
     String refusal() {
-        return "Too many large requests at once: those under way take " + limit
+        return "Too many large requests at once: requests in progress use " + limit
                 + " bytes, a quarter of the agent's heap. Try again later.";
     }
 }

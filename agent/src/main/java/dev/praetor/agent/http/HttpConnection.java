@@ -223,7 +223,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void timeOut() {
-        rejectIncomplete(408, "No more of the request came for " + ArrivalWatch.PATIENCE_SECONDS + " seconds.");
+        rejectIncomplete(408, "No request data arrived for " + ArrivalWatch.PATIENCE_SECONDS + " seconds.");
         sender.flush();
     }
 

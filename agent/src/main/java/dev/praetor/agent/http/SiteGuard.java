@@ -32,7 +32,8 @@ final class SiteGuard {
         String host = orEmpty(head.headers().first("Host"));
         String allowed = allowedOrigin(settings);
         if (hosts != null && remote.getAddress() != null && !isKnown(name(host), hosts, allowed)) {
-            return "Access is restricted: a development agent on the loopback address answers to localhost, not to \""
+            return "Access is restricted: a development agent on the loopback address accepts the host localhost, not"
+                    + " \""
                     + host + "\". To allow that name, set " + SETTING + "\"http://" + host + "\" }.";
         }
         if (origin.isEmpty() || isSame(origin, host, head.headers())) {
@@ -41,8 +42,9 @@ final class SiteGuard {
         if (allowed.equals("*") || allowed.equalsIgnoreCase(origin)) {
             return null;
         }
-        return "Access is restricted: the write comes from a page of \"" + origin + "\", which is another site than \""
-                + host + "\". To allow it, set " + SETTING + "\"" + origin + "\" }.";
+        return "Access is restricted: the write comes from the origin \"" + origin
+                + "\", which does not match the host \"" + host + "\". To allow it, set " + SETTING + "\"" + origin
+                + "\" }.";
     }
 
     private static boolean isRead(String method) {

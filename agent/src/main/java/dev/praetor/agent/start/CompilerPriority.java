@@ -47,7 +47,7 @@ final class CompilerPriority {
                 renice(threads, Math.min(ownNice() + steps, HIGHEST_NICE));
             }
         } catch (IOException failure) {
-            log.atDebug().addKeyValue("error", failure.getMessage()).log("The compiler keeps its priority");
+            log.atDebug().addKeyValue("error", failure.getMessage()).log("Could not lower the compiler priority");
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }

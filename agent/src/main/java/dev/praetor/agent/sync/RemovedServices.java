@@ -60,7 +60,7 @@ final class RemovedServices {
         if (removed.origin() == Origin.CONFIG) {
             log.atWarn()
                     .addKeyValue("service", removed.id())
-                    .log("Service was removed through the servers, but stands in the configuration: it comes back at"
+                    .log("Service was removed through the servers, but is in the configuration: it returns at"
                             + " the next reload or start");
             return;
         }

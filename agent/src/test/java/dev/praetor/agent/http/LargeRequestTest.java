@@ -61,7 +61,7 @@ final class LargeRequestTest {
             }
             assertThat(refused.take())
                     .startsWith("HTTP/1.1 503 Service Unavailable\r\n")
-                    .contains("Too many large requests at once: those under way take 8388608 bytes");
+                    .contains("Too many large requests at once: requests in progress use 8388608 bytes");
             assertThat(server.ask("PUT", "/v1/echo/x")).startsWith("HTTP/1.1 200 OK");
         }
     }

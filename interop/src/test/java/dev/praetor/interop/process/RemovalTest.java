@@ -134,7 +134,7 @@ final class RemovalTest {
             remove(REMOVE_WEB, "agent");
             await().until(() -> !isKnownTo(client));
             await().until(() ->
-                    client.log().contains("Service was removed through the servers, but stands in the configuration"));
+                    client.log().contains("Service was removed through the servers, but is in the configuration"));
             client.put("/v1/agent/reload", "");
             await().until(this::isInCatalog);
             awaitSynchronisation(client, "later");

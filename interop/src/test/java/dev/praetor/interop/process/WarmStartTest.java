@@ -44,7 +44,9 @@ final class WarmStartTest {
     void servesWherePrioritiesMayNotBeChanged() throws IOException {
         script("renice", "kill -s SYS $$");
         try (TestAgent server = serverUnder("env \"PATH=" + directory + ":$PATH\"")) {
-            Awaitility.await().atMost(LIMIT).until(() -> server.log().contains("The compiler keeps its priority"));
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .until(() -> server.log().contains("Could not lower the compiler priority"));
             assertThat(server.put("/v1/kv/colour", "blue").body()).isEqualTo("true");
         }
     }

@@ -37,6 +37,7 @@ record OwnCalls(Api api, CommonParameters common) {
 
     private static HttpError missing(Method<?, ?> method) {
         return new HttpError(
-                501, "The servers of this datacenter do not have " + method.name() + ": only those of Praetor do");
+                501,
+                "The servers of this datacenter do not support " + method.name() + "; it requires Praetor servers");
     }
 }
