@@ -208,7 +208,9 @@ class EmbeddedClusterTest {
     private static Set<Thread> threads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> !thread.getName().startsWith("HttpClient")
-                        && !thread.getName().startsWith("ForkJoinPool"))
+                        && !thread.getName().startsWith("ForkJoinPool")
+                        // The JVM starts it with the first virtual thread and never stops it.
+                        && !thread.getName().equals("VirtualThread-unblocker"))
                 .collect(Collectors.toSet());
     }
 }
