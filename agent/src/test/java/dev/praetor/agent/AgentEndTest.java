@@ -67,7 +67,7 @@ class AgentEndTest {
 
     /** At that point an election, registrations and the first full sync are still in progress. */
     @Test
-    void endsSilentlyAndFreesItsPortsRightAfterTheStart() throws Exception {
+    void stopsQuietlyAndReleasesPortsRightAfterStartup() throws Exception {
         RuntimeConfig config = AgentTest.config(AgentTest.freePort(), "");
         Queue<Throwable> uncaught = new ConcurrentLinkedQueue<>();
         ByteArrayOutputStream log = new ByteArrayOutputStream();

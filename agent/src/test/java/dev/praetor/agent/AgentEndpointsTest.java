@@ -164,7 +164,7 @@ class AgentEndpointsTest {
     }
 
     @Test
-    void aRegisteredServiceIsInTheCatalogWhenTheAnswerComes() {
+    void syncsAServiceToTheCatalogBeforeResponding() {
         assertThat(put("agent/service/register", "{\"Name\":\"web\",\"Check\":{\"TTL\":\"1h\"}}")
                         .statusCode())
                 .isEqualTo(200);
@@ -178,7 +178,7 @@ class AgentEndpointsTest {
 
     /** Patroni does this during a failover. */
     @Test
-    void tagsThatTheAgentChangedAreInTheCatalogThoughOthersMayChangeThemToo() {
+    void syncsLocalTagChangesDespiteTagOverride() {
         for (String role : List.of("replica", "master")) {
             put("agent/service/register", "{\"Name\":\"db\",\"EnableTagOverride\":true,\"Tags\":[\"" + role + "\"]}");
             assertThat(get("catalog/service/db?tag=" + role).body()).contains("\"ServiceTags\":[\"" + role + "\"]");
@@ -187,7 +187,7 @@ class AgentEndpointsTest {
 
     /** The agent's default wait applies instead of the server's, because the agent must know the timeout. */
     @Test
-    void aBlockingReadThatNamesNoTimeWaitsAsLongAsTheAgentIsConfiguredTo() {
+    void blockingQueryUsesTheConfiguredDefaultWait() {
         HttpSettings plain = HttpSettings.defaults();
         settings.replace(new HttpSettings(
                 plain.responseHeaders(),
@@ -213,7 +213,7 @@ class AgentEndpointsTest {
     }
 
     @Test
-    void waitsForAnotherHashOfTheService() throws Exception {
+    void blocksUntilTheServiceHashChanges() throws Exception {
         put("agent/service/register", "{\"Name\":\"web\"}");
         put("agent/service/register", "{\"Name\":\"other\"}");
         String known = hash("web");
@@ -232,7 +232,7 @@ class AgentEndpointsTest {
     }
 
     @Test
-    void answersAtOnceForAnotherHashAndAfterTheWaitForTheSame() {
+    void blocksOnlyWhenTheHashMatches() {
         put("agent/service/register", "{\"Name\":\"web\"}");
         assertThat(get("agent/service/web?hash=zzz").statusCode()).isEqualTo(200);
         String known = hash("web");
@@ -242,7 +242,7 @@ class AgentEndpointsTest {
     }
 
     @Test
-    void aCheckSeesItsServerComeAndGo() throws Exception {
+    void checkTracksTargetAvailability() throws Exception {
         try (ServerSocket target = new ServerSocket(0)) {
             put(
                     "agent/service/register",
@@ -292,7 +292,7 @@ class AgentEndpointsTest {
 
     /** Row 74 and semantics.md, end of section 1. */
     @Test
-    void answersCachedReadsFromACopyThatFollowsChanges() {
+    void cachedReadsReflectChanges() {
         put("agent/service/register", "{\"Name\":\"web\",\"ID\":\"w1\"}");
         await().untilAsserted(
                         () -> assertThat(get("catalog/service/web").body()).contains("\"w1\""));
@@ -315,7 +315,7 @@ class AgentEndpointsTest {
 
     /** Semantics.md 1.12. */
     @Test
-    void saysThatCachedHealthIsStreamedAsConsulDoes() {
+    void reportsStreamingBackendForCachedHealth() {
         for (String cache : new String[] {"MISS", "HIT"}) {
             HttpResponse<String> answer = get("health/service/none?cached&stale");
             assertThat(answer.headers().firstValue("X-Cache")).hasValue(cache);

@@ -124,7 +124,7 @@ class AgentTest {
 
     /** Wire-rpc.md: what a client agent does first, and a write and a read of a key. */
     @Test
-    void answersCallsAtItsServerPort() throws Exception {
+    void servesRpcsOnTheServerPort() throws Exception {
         int port = freePort();
         try (Agent agent = Agent.start(config(freePort(), -1, port, "{}"), ID, controls());
                 Loops loops = Loops.create(1);
@@ -200,7 +200,7 @@ class AgentTest {
     }
 
     @Test
-    void leavesWhenAClientAsks() throws Exception {
+    void leavesOnRequest() throws Exception {
         int port = freePort();
         String drain = "{\"performance\":{\"leave_drain_time\":\"50ms\"}}";
         try (Agent agent = Agent.start(config(port, drain), ID, controls())) {
@@ -235,7 +235,7 @@ class AgentTest {
 
     /** {@code dns_config} and {@code recursors} are reloaded but the domain is not, as in Consul 1.21.4. */
     @Test
-    void answersOfDnsFollowAConfigurationThatIsLoadedAgain() throws Exception {
+    void reloadAppliesDnsSettings() throws Exception {
         int port = freePort();
         int dnsPort = freePort();
         String service =
@@ -288,7 +288,7 @@ class AgentTest {
     }
 
     @Test
-    void showsItsInsideAsLongAsTheConfigurationAllowsIt() throws Exception {
+    void servesDebugEndpointsOnlyWhileEnabled() throws Exception {
         int port = freePort();
         try (Agent agent = Agent.start(config(port, ""), ID, controls())) {
             assertThat(send(port, "GET", "/debug/pprof/symbol", "")).isEqualTo("num_symbols: 1\n");
@@ -320,7 +320,7 @@ class AgentTest {
     }
 
     @Test
-    void namesThePortThatIsTaken() throws Exception {
+    void reportsThePortInUse() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             int port = taken.getLocalPort();
             assertThatThrownBy(() -> Agent.start(config(port, ""), ID, controls()))
@@ -330,7 +330,7 @@ class AgentTest {
     }
 
     @Test
-    void rejectsAServiceThatBreaksARule() throws Exception {
+    void rejectsAnInvalidService() throws Exception {
         int port = freePort();
         assertThatThrownBy(() -> Agent.start(config(port, "{\"service\":{\"port\":80}}"), ID, controls()))
                 .isInstanceOf(StartException.class)

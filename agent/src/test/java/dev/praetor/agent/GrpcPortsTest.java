@@ -55,7 +55,7 @@ final class GrpcPortsTest {
     }
 
     @Test
-    void answersQuestionsOfDns() throws Exception {
+    void servesDnsQueries() throws Exception {
         int port = AgentTest.freePort();
         try (Agent _ = Agent.start(
                         AgentTest.config(AgentTest.freePort(), "{\"ports\": {\"grpc\": " + port + "}}"),
@@ -152,7 +152,7 @@ final class GrpcPortsTest {
     }
 
     @Test
-    void limitsTheConnectionsOfAnAddress() throws Exception {
+    void limitsConnectionsPerAddress() throws Exception {
         int port = AgentTest.freePort();
         // The handshake timeout extends the deadline for the preface, which these clients never send.
         String fragment = "{\"ports\": {\"grpc\": " + port + "}, \"limits\": {\"https_handshake_timeout\": \"5m\"}}";
@@ -174,7 +174,7 @@ final class GrpcPortsTest {
     }
 
     @Test
-    void aPortThatIsTakenStopsTheStart() throws Exception {
+    void startupFailsIfThePortIsInUse() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String fragment = "{\"ports\": {\"grpc\": " + taken.getLocalPort() + "}}";
             assertThatThrownBy(() -> Agent.start(AgentTest.config(AgentTest.freePort(), fragment), ID, controls()))

@@ -79,7 +79,7 @@ class AgentTokensTest {
     }
 
     @Test
-    void aReloadBringsTheConfiguredTokensBackWhenNoneAreKept() throws IOException {
+    void reloadRestoresConfiguredTokensWithoutPersistence() throws IOException {
         AgentTokens tokens = loaded(false);
         tokens.set(AgentToken.DEFAULT, "set");
         tokens.load(acl(false, tokens("changed", "", "", "")));
@@ -109,7 +109,7 @@ class AgentTokensTest {
     }
 
     @Test
-    void aTokenThatCannotBeKeptIsInUseAllTheSame() throws IOException {
+    void usesATokenEvenIfPersistingItFails() throws IOException {
         Files.createDirectories(file().resolve("not-empty"));
         AgentTokens tokens = loaded(true);
         assertThatThrownBy(() -> tokens.set(AgentToken.DEFAULT, "set")).isInstanceOf(IOException.class);
@@ -149,7 +149,7 @@ class AgentTokensTest {
         "master,",
         "Default,"
     })
-    void hasTheNamesThatTheApiTakes(String name, AgentToken token) {
+    void recognizesApiTokenNames(String name, AgentToken token) {
         assertThat(AgentToken.of(name)).isEqualTo(token);
     }
 }

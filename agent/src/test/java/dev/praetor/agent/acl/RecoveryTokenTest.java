@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class RecoveryTokenTest {
 
     @Test
-    void changesItsOwnAgentAndReadsNodes() throws IOException {
+    void grantsLocalAgentWriteAndNodeRead() throws IOException {
         AgentTokens tokens = new AgentTokens(null);
         tokens.set(AgentToken.RECOVERY, "secret");
         RecoveryToken token = new RecoveryToken(tokens, "n");

@@ -126,7 +126,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void missesFirstAndHitsThen() {
+    void missesThenHits() {
         AtomicReference<String> first = read("a");
         AtomicReference<String> second = read("a");
         assertThat(router.calls).hasSize(1);
@@ -137,7 +137,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void keepsAnEntryFreshByABlockingRead() {
+    void refreshesAnEntryWithABlockingQuery() {
         fill("a", 5);
         assertThat(router.last().options.minQueryIndex()).isEqualTo(5);
         assertThat(router.last().options.maxQueryTime()).isEqualTo(Duration.ofMinutes(10));
@@ -184,7 +184,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void agesAndPausesWhileTheServerCannotBeAsked() {
+    void agesAndBacksOffWhileTheServerIsUnavailable() {
         fill("a", 5);
         router.last().fail("No cluster leader");
         int before = router.calls.size();
@@ -200,7 +200,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void doesNotSpinWhenBlockingReadsEndAtOnce() {
+    void doesNotSpinWhenBlockingQueriesReturnImmediately() {
         fill("a", 5);
         for (int round = 0; round < 3; round++) {
             int before = router.calls.size();
@@ -213,7 +213,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void keepsNoFailure() {
+    void doesNotCacheFailures() {
         AtomicReference<String> first = read("a");
         router.last().fail("No path to datacenter");
         assertThat(first).hasValue("failed: No path to datacenter");
@@ -222,7 +222,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void forgetsAnAnswerThatTheTokenMayNoLongerRead() {
+    void discardsAResponseWhenTheTokenLosesAccess() {
         fill("a", 5);
         router.last().fail("ACL not found");
         assertThat(cache.size()).isZero();
@@ -255,7 +255,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void readsPastTheCacheWhenAllEntriesAreWaitedFor() {
+    void bypassesTheCacheWhenAllEntriesHaveWaiters() {
         read("a");
         read("b");
         AtomicReference<String> third = read(refreshed("c"), after(3, Duration.ofSeconds(9)), "");
@@ -266,7 +266,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void freesTheReaderThatWentAway() {
+    void releasesACancelledReader() {
         fill("a", 5);
         int before = timers.waiting();
         Reply<String> waiting = reply(refreshed("a"), after(5, Duration.ofSeconds(9)), "");
@@ -276,7 +276,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void cancelsEverythingWhenClosedAndReadsPastItThen() {
+    void closeCancelsQueriesAndLaterReadsBypassTheCache() {
         fill("a", 5);
         AtomicReference<String> waiting = read(refreshed("a"), after(5, Duration.ofSeconds(9)), "");
         Call background = router.last();
@@ -290,7 +290,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void keepsASimpleAnswerUntilAReaderFindsItTooOld() {
+    void cachesASimpleResponseUntilItExceedsMaxAge() {
         read(SIMPLE, options(), "");
         router.last().succeed(1);
         timers.advance(Duration.ofSeconds(3));
@@ -305,7 +305,7 @@ class AgentCacheTest {
     }
 
     @Test
-    void answersAnOldSimpleAnswerOnErrorsWhenAllowed() {
+    void servesAStaleResponseWithStaleIfError() {
         read(SIMPLE, options(), "");
         router.last().succeed(1);
         timers.advance(Duration.ofSeconds(3));

@@ -19,7 +19,7 @@ class FreshnessTest {
     }
 
     @Test
-    void takesAnyAgeWithoutMaxAge() {
+    void acceptsAnyAgeWithoutMaxAge() {
         assertThat(Freshness.isYoung(maxAge(0), Duration.ofDays(2))).isTrue();
     }
 
@@ -30,7 +30,7 @@ class FreshnessTest {
     }
 
     @Test
-    void takesNothingThatMustBeRevalidated() {
+    void mustRevalidateRejectsCachedResponses() {
         QueryOptions options = new QueryOptionsBuilder()
                 .mustRevalidate(true)
                 .staleIfError(seconds(9))

@@ -33,7 +33,7 @@ class AliasRuleTest {
     }
 
     @Test
-    void showsTheWorstOfNodeAndService() {
+    void reportsTheWorstNodeOrServiceStatus() {
         assertThat(evaluate(check("one", "web", "warning"), check("node", "", "passing")))
                 .isEqualTo(CheckResult.warning("Aliased check \"name of one\" failing: output of one"));
         assertThat(evaluate(check("one", "web", "warning"), check("node", "", "critical")))

@@ -93,7 +93,7 @@ class CheckTlsTest {
     }
 
     @Test
-    void showsItToServersThatAreNotVerifiedToo() {
+    void presentsTheCertificateWithSkipVerify() {
         CheckTls tls = CheckTls.of(own, List.of(stranger.certificate()), VERSIONS);
         assertThat(http(tls, ",\"TLSSkipVerify\":true").status()).isEqualTo(CheckResult.PASSING);
         String unknown = "tls: failed to verify certificate: x509: certificate signed by unknown authority (possibly"
@@ -104,13 +104,13 @@ class CheckTlsTest {
     }
 
     @Test
-    void isRefusedWithoutACertificateWhereOneIsAskedFor() {
+    void failsWithoutARequiredClientCertificate() {
         CheckTls anonymous = CheckTls.of(null, List.of(authority.certificate()), VERSIONS);
         assertThat(http(anonymous, "").status()).isEqualTo(CheckResult.CRITICAL);
     }
 
     @Test
-    void verifiesTheNameThatTheCheckAsksFor() {
+    void verifiesTheConfiguredServerName() {
         CheckTls tls = CheckTls.of(own, List.of(authority.certificate()), VERSIONS);
         assertThat(http(tls, ",\"TLSServerName\":\"elsewhere\"").output())
                 .isEqualTo("Get \"https://" + base + "/\": tls: failed to verify certificate: x509: "
@@ -118,7 +118,7 @@ class CheckTlsTest {
     }
 
     @Test
-    void speaksNoOlderVersionThanConfigured() throws Exception {
+    void enforcesTheMinimumTlsVersion() throws Exception {
         server.close();
         listen(List.of("TLSv1.2"));
         CheckTls tls = CheckTls.of(own, List.of(authority.certificate()), List.of("TLSv1.3"));

@@ -33,21 +33,21 @@ class CriticalServicesTest {
     }
 
     @Test
-    void aServiceGoesOnceItsCheckWasCriticalForTooLong() {
+    void deregistersAServiceAfterTheCriticalTimeout() {
         LocalSnapshot snapshot = with("5m", "web", 0L);
         assertThat(overdue(snapshot, Duration.ofMinutes(5))).isZero();
         assertThat(overdue(snapshot, Duration.ofMinutes(5).plusNanos(1))).isEqualTo(1);
     }
 
     @Test
-    void theShortestTimeIsAMinute() {
+    void minimumTimeoutIsOneMinute() {
         LocalSnapshot snapshot = with("1s", "web", 0L);
         assertThat(overdue(snapshot, MINIMUM)).isZero();
         assertThat(overdue(snapshot, MINIMUM.plusNanos(1))).isEqualTo(1);
     }
 
     @Test
-    void nothingGoesWithoutATimeAServiceOrAResult() {
+    void deregistrationRequiresATimeoutAServiceAndAResult() {
         Duration late = Duration.ofDays(1);
         assertThat(overdue(with("0s", "web", 0L), late)).isZero();
         assertThat(overdue(with("1m", "", 0L), late)).isZero();

@@ -107,7 +107,7 @@ class DockerProberTest {
     }
 
     @Test
-    void judgesByTheExitCodeOverTcpToo() throws IOException {
+    void mapsExitCodesToStatusOverTcp() throws IOException {
         try (ServerSocketChannel engine = ServerSocketChannel.open()) {
             engine.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0));
             Thread.ofVirtual()

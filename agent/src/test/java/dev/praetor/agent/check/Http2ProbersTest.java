@@ -58,7 +58,7 @@ class Http2ProbersTest {
     }
 
     @Test
-    void asksForTheHealthOfAService() throws Exception {
+    void queriesServiceHealth() throws Exception {
         try (FakeHttp2Server server = server(health(1))) {
             String target = server.address() + "/shop.Cart";
             assertThat(grpc(target)).isEqualTo(CheckResult.passing("gRPC check " + target + ": success"));
@@ -107,7 +107,7 @@ class Http2ProbersTest {
     }
 
     @Test
-    void knowsServersThatSpeakSomethingElseOrNothing() throws IOException {
+    void detectsSilentAndNonHttp2Servers() throws IOException {
         try (ServerSocket old = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
                 ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
             Thread.ofVirtual().start(() -> refuse(old));

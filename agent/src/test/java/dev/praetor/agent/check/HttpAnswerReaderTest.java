@@ -36,7 +36,7 @@ class HttpAnswerReaderTest {
     };
 
     @Test
-    void survivesRandomAnswers() {
+    void survivesRandomResponses() {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {

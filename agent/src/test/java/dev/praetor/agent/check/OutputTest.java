@@ -32,7 +32,7 @@ class OutputTest {
     }
 
     @Test
-    void aDefinitionMayAskForLessThanTheAgentKeepsOnly() {
+    void aDefinitionCanOnlyLowerTheOutputLimit() {
         String fields = "\"TTL\":\"10s\",\"OutputMaxSize\":";
         assertThat(CheckSettings.DEFAULTS.outputMaximum(
                         CheckTypes.definition(fields + "100").probe()))
@@ -46,7 +46,7 @@ class OutputTest {
     }
 
     @Test
-    void theTailIsTheEndOfAllThatWasWritten() {
+    void tailMatchesTheLastBytesWritten() {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
         for (int round = 0; round < 500; round++) {

@@ -55,7 +55,7 @@ class PeriodicCheckTest {
     }
 
     @Test
-    void looksOneIntervalAfterTheOther() {
+    void probesOncePerInterval() {
         results.add(CheckResult.passing("one"));
         results.add(CheckResult.critical("two"));
         results.add(CheckResult.critical("three"));
@@ -68,7 +68,7 @@ class PeriodicCheckTest {
     }
 
     @Test
-    void aProberThatBreaksIsACriticalResultAndIsAskedAgain() {
+    void proberExceptionIsCriticalAndProbingContinues() {
         running.start();
         timers.advance(Duration.ofSeconds(3));
         assertThat(shown()).isEqualTo("critical out of results");
@@ -78,7 +78,7 @@ class PeriodicCheckTest {
     }
 
     @Test
-    void anErrorOfTheJvmIsAResultToo() {
+    void reportsAJvmErrorAsAResult() {
         error = new StackOverflowError();
         running.start();
         timers.advance(Duration.ofSeconds(3));
@@ -90,7 +90,7 @@ class PeriodicCheckTest {
     }
 
     @Test
-    void looksNoMoreOnceStopped() {
+    void doesNotProbeAfterStop() {
         running.start();
         running.stop();
         timers.advance(Duration.ofMinutes(1));
@@ -99,7 +99,7 @@ class PeriodicCheckTest {
     }
 
     @Test
-    void remembersSinceWhenResultsAreCritical() {
+    void recordsWhenTheCheckBecameCritical() {
         results.add(CheckResult.critical("a"));
         results.add(CheckResult.critical("b"));
         results.add(CheckResult.passing("c"));

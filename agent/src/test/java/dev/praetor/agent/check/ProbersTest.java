@@ -111,7 +111,7 @@ class ProbersTest {
     }
 
     @Test
-    void judgesByTheStatusCode() {
+    void mapsStatusCodesToCheckStatus() {
         assertThat(http("/ok")).isEqualTo(CheckResult.passing(get("/ok") + "200 OK Output: fine"));
         assertThat(http("/empty")).isEqualTo(CheckResult.passing(get("/empty") + "204 No Content Output: "));
         assertThat(http("/busy")).isEqualTo(CheckResult.warning(get("/busy") + "429 Too Many Requests Output: busy"));
@@ -119,7 +119,7 @@ class ProbersTest {
     }
 
     @Test
-    void readsAnswersOfEachFraming() {
+    void readsResponsesWithEachFraming() {
         assertThat(http("/chunks")).isEqualTo(CheckResult.passing(get("/chunks") + "200 OK Output: fine"));
         assertThat(http("/close")).isEqualTo(CheckResult.passing(get("/close") + "200 OK Output: fine"));
         assertThat(http("/continue")).isEqualTo(CheckResult.passing(get("/continue") + "200 OK Output: fine"));
@@ -212,7 +212,7 @@ class ProbersTest {
     }
 
     @Test
-    void asksThroughTheProxyOfTheEnvironment() throws InterruptedException {
+    void usesTheProxyFromTheEnvironment() throws InterruptedException {
         String outside = "http://web.example/ok";
         assertThat(through("HTTP_PROXY", "http://joe:secret@" + base, outside))
                 .isEqualTo(CheckResult.passing("HTTP GET " + outside + ": 200 OK Output: fine"));
@@ -243,7 +243,7 @@ class ProbersTest {
     }
 
     @Test
-    void silenceOfADatagramSocketIsGood() throws IOException {
+    void udpCheckPassesWithoutAResponse() throws IOException {
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"))) {
             String address = "127.0.0.1:" + socket.getLocalPort();
             assertThat(udp(address, "50ms")).isEqualTo(CheckResult.passing("UDP connect " + address + ": Success"));
@@ -262,7 +262,7 @@ class ProbersTest {
     }
 
     @Test
-    void judgesCommandsByTheirExitCode() throws InterruptedException {
+    void mapsExitCodesToCheckStatus() throws InterruptedException {
         assertThat(script("\"sh\",\"-c\",\"echo hi\"")).isEqualTo(CheckResult.passing("hi\n"));
         assertThat(script("\"sh\",\"-c\",\"echo hi; exit 1\"")).isEqualTo(CheckResult.warning("hi\n"));
         assertThat(script("\"sh\",\"-c\",\"echo out; echo err >&2; exit 2\""))

@@ -63,19 +63,19 @@ class ProxyDialerTest {
     }
 
     @Test
-    void leavesTheNameToTheProxy() throws IOException {
+    void letsTheProxyResolveTheHostname() throws IOException {
         assertThat(probe(0, "").output()).endsWith("200 OK Output: fine");
         assertThat(seen).containsExactly("web.example:8080");
     }
 
     @Test
-    void showsNameAndPassword() throws IOException {
+    void sendsUsernameAndPassword() throws IOException {
         assertThat(probe(0, "joe:secret@").output()).endsWith("200 OK Output: fine");
         assertThat(seen).containsExactly("joe:secret", "web.example:8080");
     }
 
     @Test
-    void tellsARefusal() throws IOException {
+    void reportsAProxyRejection() throws IOException {
         assertThat(probe(5, "").output()).endsWith("->web.example:8080: connection refused");
     }
 }

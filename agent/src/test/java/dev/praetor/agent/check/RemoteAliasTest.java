@@ -91,7 +91,7 @@ class RemoteAliasTest {
     }
 
     @Test
-    void followsTheOtherNodeByBlockingReads() {
+    void watchesTheRemoteNodeWithBlockingQueries() {
         answer(7, web("passing"));
         assertThat(shown()).isEqualTo("passing All checks passing.");
         timers.advance(Duration.ofSeconds(1));
@@ -111,13 +111,13 @@ class RemoteAliasTest {
     }
 
     @Test
-    void knowsAServiceThatIsNotThere() {
+    void detectsAMissingService() {
         answer(7);
         assertThat(shown()).isEqualTo("critical Service web could not be found on node far");
     }
 
     @Test
-    void triesAgainLaterAndLaterAfterFailures() {
+    void backsOffAfterFailures() {
         parked.fail(new RpcException("No cluster leader"));
         assertThat(shown()).startsWith("critical ").contains("No cluster leader");
         timers.advance(Duration.ofMillis(1_500));
@@ -130,7 +130,7 @@ class RemoteAliasTest {
     }
 
     @Test
-    void stopsWithTheReadThatIsParked() {
+    void stopCancelsThePendingQuery() {
         alias.stop();
         assertThat(cancelled).isEqualTo(1);
         timers.advance(Duration.ofMinutes(1));

@@ -84,7 +84,7 @@ class ScriptPermissionTest {
     }
 
     @Test
-    void stopsAndGoesOnWithAReload() {
+    void stopsAndResumesOnReload() {
         RunningChecks checks = restarted(true);
         checks.scripts(OFF);
         checks.obey(ON, state.snapshot().checks().values());

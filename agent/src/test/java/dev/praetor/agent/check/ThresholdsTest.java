@@ -24,12 +24,12 @@ class ThresholdsTest {
     }
 
     @Test
-    void showsEveryResultWithoutThresholds() {
+    void reportsEveryResultWithoutThresholds() {
         assertThat(shown(new Thresholds(0, 0, 0), "p", "c", "w", "c", "p")).containsExactly("p", "c", "w", "c", "p");
     }
 
     @Test
-    void theFirstResultAlwaysShows() {
+    void alwaysReportsTheFirstResult() {
         assertThat(shown(new Thresholds(5, 3, 5), "c")).containsExactly("c");
         assertThat(shown(new Thresholds(5, 3, 5), "p")).containsExactly("p");
         assertThat(shown(new Thresholds(5, 3, 5), "w")).containsExactly("w");
@@ -42,7 +42,7 @@ class ThresholdsTest {
     }
 
     @Test
-    void withoutAThresholdOfItsOwnWarningIsSkipped() {
+    void skipsWarningWithoutAWarningThreshold() {
         assertThat(shown(new Thresholds(0, 0, 3), "p", "c", "c", "c")).containsExactly("p", "-", "-", "c");
     }
 
@@ -52,7 +52,7 @@ class ThresholdsTest {
     }
 
     @Test
-    void successesHaveToComeInARow() {
+    void successesMustBeConsecutive() {
         assertThat(shown(new Thresholds(3, 0, 0), "c", "p", "p", "c", "p", "p", "p"))
                 .containsExactly("c", "-", "-", "c", "-", "-", "p");
     }

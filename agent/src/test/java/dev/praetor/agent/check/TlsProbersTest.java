@@ -147,7 +147,7 @@ class TlsProbersTest {
     }
 
     @Test
-    void verifiesOtherwise() {
+    void verifiesCertificatesByDefault() {
         assertThat(tcp(base, "").output()).startsWith("tls: failed to verify certificate: x509: ");
         assertThat(http("").output())
                 .startsWith("Get \"https://" + base + "/x\": tls: failed to verify certificate: x509: ");
@@ -177,7 +177,7 @@ class TlsProbersTest {
 
     /** A resumed session presents no certificate, so it would keep passing after the certificate expires. */
     @Test
-    void noticesThatACertificateHasExpiredSinceTheLastLook() throws Exception {
+    void detectsCertificateExpiryBetweenProbes() throws Exception {
         // On a busy machine the certificate may expire before the first probe, so retry with a longer lifetime.
         int seconds = 4;
         while (!passesUntilItsCertificateExpires(seconds)) {
@@ -208,7 +208,7 @@ class TlsProbersTest {
     }
 
     @Test
-    void asksThroughATunnelOfTheProxy() throws IOException {
+    void connectsThroughAProxyTunnel() throws IOException {
         try (ServerSocket proxy = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
             BlockingQueue<String> asked = new LinkedBlockingQueue<>();
             Thread.ofVirtual().start(() -> tunnel(proxy, asked));
@@ -243,7 +243,7 @@ class TlsProbersTest {
     }
 
     @Test
-    void knowsAServerThatDoesNotSpeakTls() throws IOException {
+    void detectsAPlaintextServer() throws IOException {
         try (ServerSocket plain = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
             Thread.ofVirtual().start(() -> {
                 try (Socket socket = plain.accept()) {

@@ -59,7 +59,7 @@ class TtlCheckTest {
     }
 
     @Test
-    void cutsOutputAndPersistsUntilWhenItIsValid() {
+    void truncatesOutputAndPersistsTheExpiryTime() {
         start(null).update("passing", "longoutput");
         assertThat(shown()).isEqualTo("passing longo ... (captured 5 of 10 bytes)");
         assertThat(persisted)
@@ -78,7 +78,7 @@ class TtlCheckTest {
     }
 
     @Test
-    void saysNothingOnceStoppedOrReplaced() {
+    void reportsNothingOnceStoppedOrReplaced() {
         TtlCheck ttl = start(null);
         ttl.stop();
         ttl.update("passing", "late");

@@ -34,7 +34,7 @@ class RetryJoinTest {
     }
 
     @Test
-    void triesUntilOneIsReached() {
+    void retriesUntilAJoinSucceeds() {
         retry(0, "a", "b:1").start(() -> joined++);
         assertThat(joins).containsExactly(List.of("a", "b:1"));
         assertThat(attempted).isEqualTo(1);
@@ -50,7 +50,7 @@ class RetryJoinTest {
     }
 
     @Test
-    void reachesOneAtOnce() {
+    void joinsOnTheFirstAttempt() {
         reachable = true;
         retry(3, "a").start(() -> joined++);
         assertThat(attempted).isEqualTo(1);
@@ -67,7 +67,7 @@ class RetryJoinTest {
     }
 
     @Test
-    void hasNothingToDoWithoutAddresses() {
+    void doesNothingWithoutAddresses() {
         retry(1).start(() -> joined++);
         assertThat(joins).isEmpty();
         assertThat(attempted).isEqualTo(1);
@@ -76,7 +76,7 @@ class RetryJoinTest {
     }
 
     @Test
-    void addressesFromCloudsAreLeftOut() {
+    void skipsCloudAutoJoinAddresses() {
         retry(1, "provider=aws tag_key=x", "a").start(() -> joined++);
         assertThat(joins).containsExactly(List.of("a"));
         retry(1, "provider=aws tag_key=x").start(() -> joined++);
@@ -85,7 +85,7 @@ class RetryJoinTest {
     }
 
     @Test
-    void endsWithTheAgent() {
+    void stopsOnAgentShutdown() {
         RetryJoin retry = retry(0, "a");
         retry.start(() -> joined++);
         retry.stop();

@@ -34,13 +34,13 @@ class AdviceTest {
                 "bind_addr = \"300.1.1.1\"|bind_addr: invalid IP address 300.1.1.1",
                 "bind_addr = \"{{ GetInterfaceIP `no0` }}\"|bind_addr: no address found for {{ GetInterfaceIP `no0` }}",
             })
-    void saysWhatToWrite(String fragment, String advice) {
+    void suggestsACorrection(String fragment, String advice) {
         ConfigException refused = catchThrowableOfType(ConfigException.class, () -> ConfigFixture.dev(fragment));
         assertThat(refused.advice()).isEqualTo(advice);
     }
 
     @Test
-    void showsTheAddressThatIsNone() {
+    void reportsTheInvalidAddress() {
         ConfigFixture.assertRefused(
                 "ui_config { dashboard_url_templates { service = \"grafana/d/{{Service.Name}}\" } }",
                 "ui_config.dashboard_url_templates values must be a valid http or https URL. received:"
@@ -55,7 +55,7 @@ class AdviceTest {
     }
 
     @Test
-    void takesEmptyDatacentersForNone() throws ConfigException {
+    void treatsEmptyDatacentersAsUnset() throws ConfigException {
         assertThat(ConfigFixture.dev("primary_datacenter = \"\"").node().primaryDatacenter())
                 .isEqualTo("dc1");
         assertThat(ConfigFixture.dev("acl_datacenter = \"\"").node().primaryDatacenter())
@@ -63,7 +63,7 @@ class AdviceTest {
     }
 
     @Test
-    void readsFilesNamedInCapitals() throws ConfigException, IOException {
+    void readsFilesWithUppercaseNames() throws ConfigException, IOException {
         Files.writeString(directory.resolve("A.HCL"), "node_name = \"a\"");
         Files.writeString(directory.resolve("B.JSON"), "{\"datacenter\": \"b\"}");
         RuntimeConfig config =

@@ -95,7 +95,7 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void mapsHowOthersAreFound() throws ConfigException { // config.md sections 2 and 6
+    void mapsJoinSettings() throws ConfigException { // config.md sections 2 and 6
         GossipConfig gossip = server("""
             {"retry_join": ["10.0.0.1", "{{ GetPrivateIPs }}"], "retry_interval": "5s", "retry_max": 3,
              "start_join_wan": ["far.example:8302"], "reconnect_timeout": "24h", "rejoin_after_leave": true,
@@ -118,7 +118,7 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void leavesOutEmptyAddresses() throws ConfigException {
+    void omitsEmptyAddresses() throws ConfigException {
         RuntimeConfig config =
                 server("retry_join = [\"\", \" \"] start_join = [\"\"] retry_join_wan = [\"\"] recursors = [\"\"]");
         assertThat(config.gossip().lan().join()).isEmpty();
@@ -127,7 +127,7 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void mapsWhatIsGiven() throws ConfigException {
+    void mapsConfiguredValues() throws ConfigException {
         RuntimeConfig config =
                 dev("{\"datacenter\":\"EU\",\"node_name\":\"n\",\"ports\":{\"http\":18500,\"dns\":0,\"https\":8501},"
                         + "\"Log_Level\":\"warn\",\"node_meta\":{\"a\":\"b\"},\"limits\":{\"kv_max_value_size\":7},"
@@ -212,7 +212,7 @@ class ConfigLoaderTest {
                 "{\"a\":1,}|invalid character '}' looking for beginning of object key string (line 1, column 8)",
                 "{} x|invalid character 'x' after top-level value (line 1, column 4)",
             })
-    void rejectsSourcesInConsulsWords(String text, String message) throws IOException {
+    void rejectsSourcesWithConsulMessages(String text, String message) throws IOException {
         Path file = Files.writeString(directory.resolve("a.json"), text);
         assertThatThrownBy(() -> ConfigLoader.load(sources(true, List.of(file.toString())), HOST))
                 .hasMessage("failed to parse " + file + ": "
@@ -220,7 +220,7 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void rejectsOtherLanguagesByTheNameOfTheSource() throws IOException {
+    void rejectsUnsupportedFormatsBySourceName() throws IOException {
         Path other = Files.writeString(directory.resolve("a.conf"), "{}");
         assertThatThrownBy(() -> ConfigLoader.load(sources(true, List.of(other.toString())), HOST))
                 .hasMessage("file " + other
@@ -252,7 +252,7 @@ class ConfigLoaderTest {
                 "{\"ui_config\":{\"content_path\":\"/a b/\"}}|ui-content-path can only contain alphanumeric, -, _, or"
                         + " /. received: \"/a b/\"",
             })
-    void rejectsValuesInConsulsWords(String fragment, String message) {
+    void rejectsValuesWithConsulMessages(String fragment, String message) {
         assertRefused(fragment, message);
     }
 
@@ -280,7 +280,7 @@ class ConfigLoaderTest {
             strings = {
                 "{\"auto_encrypt\":{\"allow_tls\":true}}|auto_encrypt.allow_tls",
             })
-    void isNeverOpenByOmission(String row) {
+    void rejectsUnsupportedSecuritySettings(String row) {
         String fragment = row.substring(0, row.lastIndexOf('|'));
         String key = row.substring(row.lastIndexOf('|') + 1);
         assertThatThrownBy(() -> dev(fragment))
@@ -341,13 +341,13 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void needsADataDirectoryUnlessItIsForDevelopment() {
+    void requiresADataDirectoryExceptInDevMode() {
         assertThatThrownBy(() -> ConfigLoader.load(sources(false, List.of(), "{\"server\":true}"), HOST))
                 .hasMessage("data_dir cannot be empty");
     }
 
     @Test
-    void takesOneExpectedServerForBootstrap() throws ConfigException {
+    void treatsBootstrapExpectOneAsBootstrap() throws ConfigException {
         RuntimeConfig config = server("{\"bootstrap_expect\":1}");
         assertThat(config.node().bootstrap()).isTrue();
         assertThat(config.node().bootstrapExpect()).isZero();

@@ -61,7 +61,7 @@ class DebugConfigTest {
     }
 
     @Test
-    void hasTheDefaultsOfClientsAndOfDevelopment() throws ConfigException, IOException {
+    void hasClientAndDevModeDefaults() throws ConfigException, IOException {
         String given = "node_name = \"n-1\" bind_addr = \"127.0.0.1\" disable_update_check = true";
         RuntimeConfig client = ConfigLoader.load(
                 ConfigFixture.sources(false, List.of(), given, "data_dir = \"/tmp\""), ConfigFixture.HOST);
@@ -73,7 +73,7 @@ class DebugConfigTest {
     }
 
     @Test
-    void hidesSecretsWhereverTheyStand() throws ConfigException {
+    void redactsSecretsEverywhere() throws ConfigException {
         RuntimeConfig config = ConfigFixture.dev(
                 "retry_join = [\"provider=aws tag_key=a access_key_id=abc secret_access_key=s3cr3t\"]",
                 "enable_script_checks = true",
@@ -93,7 +93,7 @@ class DebugConfigTest {
     }
 
     @Test
-    void namesOnlyFieldsThatThereAre() {
+    void referencesOnlyExistingFields() {
         // Both resources are read in full, so any invalid row fails the test.
         Map<String, Object> none = new LinkedHashMap<>();
         DebugFields.copy(new Settings(none), DebugTree.load("debug-config.json"));

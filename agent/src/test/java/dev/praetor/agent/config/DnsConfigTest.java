@@ -40,7 +40,7 @@ class DnsConfigTest {
     }
 
     @Test
-    void takesEverySetting() throws ConfigException {
+    void readsEverySetting() throws ConfigException {
         DnsConfig dns = dev("""
             {"domain":"x.y","alt_domain":"Foo.","recursors":["1.2.3.4","::1"],"dns_config":{
             "recursor_strategy":"random","recursor_timeout":"-1s","allow_stale":false,"max_stale":"1s",
@@ -72,7 +72,7 @@ class DnsConfigTest {
     }
 
     @Test
-    void splitsRecursorsAndDropsThoseThatAreThereAlready() throws ConfigException {
+    void splitsAndDeduplicatesRecursors() throws ConfigException {
         DnsConfig dns = dev("{\"recursors\":[\"1.2.3.4 5.6.7.8\",\"1.2.3.4\",\"[::1]:53\",\"\",\"0.0.0.0:53\"]}")
                 .dns();
         assertThat(dns.recursors()).containsExactly("1.2.3.4", "5.6.7.8", "[::1]:53", "0.0.0.0:53");
@@ -91,7 +91,7 @@ class DnsConfigTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"service.x", "dc1.x", "query.", "addr.a.b"})
-    void rejectsSecondDomainsThatBeginLikeNames(String domain) {
+    void rejectsAltDomainsWithReservedPrefixes(String domain) {
         assertRefused(
                 "{\"alt_domain\":\"" + domain + "\"}",
                 "alt_domain cannot start with {service,connect,node,query,addr,dc1}");
@@ -99,7 +99,7 @@ class DnsConfigTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SERVICE.x", "dc2.x", "service", ".service.", "xservice.x", ""})
-    void takesOtherSecondDomains(String domain) throws ConfigException {
+    void acceptsOtherAltDomains(String domain) throws ConfigException {
         assertThat(dev("{\"alt_domain\":\"" + domain + "\"}").dns().altDomain()).isEqualTo(domain);
     }
 
@@ -121,14 +121,14 @@ class DnsConfigTest {
     }
 
     @Test
-    void rejectsTimesToLiveThatAreNoDurations() {
+    void rejectsInvalidTtlDurations() {
         assertCollected(
                 "{\"dns_config\":{\"service_ttl\":{\"c\":\"\"}}}",
                 "dns_config.service_ttl[\"c\"]: invalid duration: \"\": time: invalid duration \"\"");
     }
 
     @Test
-    void keepsThirtyTwoBitsOfTheNumbersOfTheSoa() throws ConfigException {
+    void truncatesSoaValuesTo32Bits() throws ConfigException {
         assertThat(dev("{\"dns_config\":{\"soa\":{\"refresh\":1.7,\"min_ttl\":4294967297}}}")
                         .dns()
                         .soa())

@@ -65,7 +65,7 @@ class HclSourcesTest {
 
     /** Consul's response for the service {@code web}. */
     @Test
-    void unwrapsListsOfOneInFreeValues() throws ConfigException {
+    void unwrapsSingletonListsInFreeFormValues() throws ConfigException {
         assertThat(config(hcl("""
             services { name = "web" proxy { config {
               b { c = 1 }
@@ -142,14 +142,14 @@ class HclSourcesTest {
                 "watches=[\"x\"]|'watches[0]' expected a map, got 'string'",
                 "{\"server\": null}|'server' expected type 'bool', got unconvertible type 'string', value: ''",
             })
-    void namesWrongTypes(String text, String message) {
+    void reportsTypeMismatches(String text, String message) {
         assertThatThrownBy(() -> hcl(text))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("failed to parse a.hcl: 1 error(s) decoding:\n\n* " + message);
     }
 
     @Test
-    void takesSeveralBlocksOfServicesAndChecks() throws ConfigException {
+    void acceptsMultipleServiceAndCheckBlocks() throws ConfigException {
         assertThat(hcl("service { name = \"a\" check { id = \"x\" } check { id = \"y\" } } service { name = \"b\" }"
                         + " check { id = \"m\" } check { id = \"n\" } services = [{ name = \"c\" }]"))
                 .isEqualTo(Map.of(
@@ -176,7 +176,7 @@ class HclSourcesTest {
                 "services \"web\" {}|services[0].web",
                 "ports \"x\" {http=1}|ports.x",
             })
-    void knowsNoLabels(String text, String key) {
+    void doesNotSupportBlockLabels(String text, String key) {
         assertThatThrownBy(() -> hcl(text))
                 .hasMessage("failed to parse a.hcl: 1 error occurred:\n\t* invalid config key " + key + "\n\n");
     }
@@ -188,7 +188,7 @@ class HclSourcesTest {
     }
 
     @Test
-    void takesAListOfOneForItsElement() throws ConfigException {
+    void treatsASingletonListAsItsElement() throws ConfigException {
         assertThat(hcl("ports {http=[1]} server=[[true]] services=[[{name=\"w\"}]] retry_join=[[\"a\"]]"))
                 .isEqualTo(Map.of(
                         "ports", Map.of("http", 1L),

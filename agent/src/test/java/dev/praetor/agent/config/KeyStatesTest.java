@@ -79,7 +79,7 @@ class KeyStatesTest {
     }
 
     @Test
-    void knowsEveryKey() throws IOException {
+    void coversEveryKey() throws IOException {
         assertThat(rows().stream().map(Row::key))
                 .containsExactlyInAnyOrderElementsOf(TABLE.paths("root").stream()
                         .filter(key -> !isDefinition(key))
@@ -88,7 +88,7 @@ class KeyStatesTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void isTrue(Row row) throws ConfigException, IOException {
+    void documentedStateMatchesBehavior(Row row) throws ConfigException, IOException {
         if (row.state().equals("refused")) {
             assertThatThrownBy(() -> ConfigFixture.dev(row.beside(), row.fragment()))
                     .isInstanceOf(ConfigException.class);

@@ -20,7 +20,7 @@ class LimitsAndSyslogTest {
     }
 
     @Test
-    void bringsWhatIsGiven() throws ConfigException {
+    void readsConfiguredValues() throws ConfigException {
         RuntimeConfig config = ConfigFixture.dev(
                 "enable_syslog = true syslog_facility = \"daemon\"",
                 "limits { request_limits { mode = \"permissive\" read_rate = 100 write_rate = 2.5 } }");

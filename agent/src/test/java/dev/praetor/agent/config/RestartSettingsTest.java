@@ -32,7 +32,7 @@ class RestartSettingsTest {
     }
 
     @Test
-    void leavesOutTheSettingsThatAReloadApplies() throws ConfigException {
+    void omitsReloadableSettings() throws ConfigException {
         assertThat(changed("", """
             log_level = "warn"
             acl_token = "secret"

@@ -42,7 +42,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void rejectsOtherEncodingsWithTheirPlace() {
+    void rejectsOtherEncodingsAndReportsThePosition() {
         String place = "the byte 0xeb is not UTF-8 (in Windows-1252 it is ë); save the text as UTF-8";
         assertThatThrownBy(() -> nodeName("a.json", "{\n  \"node_name\": \"Zoë\"\n}", WINDOWS))
                 .isInstanceOf(ConfigException.class)

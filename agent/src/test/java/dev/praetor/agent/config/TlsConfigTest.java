@@ -45,7 +45,7 @@ class TlsConfigTest {
     }
 
     @Test
-    void takesDeprecatedKeys() throws ConfigException {
+    void acceptsDeprecatedKeys() throws ConfigException {
         RuntimeConfig config = dev("{\"tls_min_version\":\"tls13\",\"ca_file\":\"a\",\"cert_file\":\"c\"}");
         assertThat(config.tls().https().minimumVersion()).isEqualTo(TlsVersion.TLS_1_3);
         assertThat(config.tls().https().caFile()).isEqualTo("a");
@@ -74,14 +74,14 @@ class TlsConfigTest {
     }
 
     @Test
-    void rejectsSuitesWhereVersion13Chooses() {
+    void rejectsCipherSuitesWithTls13() {
         assertCollected(
                 "{\"tls\":{\"https\":{\"tls_cipher_suites\":\"x\",\"tls_min_version\":\"TLSv1_3\"}}}",
                 "tls.https.tls_cipher_suites: TLS 1.3 cipher suites are not configurable");
     }
 
     @Test
-    void doesNotHandSuitesDownToVersion13() throws ConfigException {
+    void tls13ListenersDoNotInheritCipherSuites() throws ConfigException {
         TlsConfig tls = dev("tls { defaults { tls_cipher_suites = \"" + SUITE
                         + "\" } https { tls_min_version = \"TLSv1_3\" } }")
                 .tls();
@@ -107,7 +107,7 @@ class TlsConfigTest {
     }
 
     @Test
-    void versionsNameThoseAboveThem() {
+    void minimumVersionIncludesLaterVersions() {
         assertThat(TlsVersion.TLS_1_2.protocolsFromHere()).containsExactly("TLSv1.2", "TLSv1.3");
         assertThat(TlsVersion.TLS_AUTO.protocolsFromHere()).containsExactly("TLSv1.2", "TLSv1.3");
         assertThat(TlsVersion.TLS_1_0.protocolsFromHere()).hasSize(4);

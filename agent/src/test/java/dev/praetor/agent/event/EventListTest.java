@@ -19,7 +19,7 @@ class EventListTest {
     }
 
     @Test
-    void theIndexIsMadeOfTheLastEventsId() {
+    void derivesTheIndexFromTheLastEventId() {
         EventList list = EventList.EMPTY
                 .with(event("daade5ce-07d4-b6a1-2bd5-5f006d281d74", "x", 2))
                 .with(event("00000000-0000-0001-0000-000000000003", "y", 3));
@@ -32,12 +32,12 @@ class EventListTest {
     }
 
     @Test
-    void anIdFromElsewhereNeedNotBeOne() {
+    void toleratesMalformedRemoteIds() {
         assertThat(EventList.EMPTY.with(event("nonsense", "x", 1)).index("")).isEqualTo(1);
     }
 
     @Test
-    void keepsAnEventOnceThatCameTwice() {
+    void deduplicatesEvents() {
         UserEvent event = event(UUID.randomUUID().toString(), "x", 2);
         EventList list = EventList.EMPTY.with(event);
 

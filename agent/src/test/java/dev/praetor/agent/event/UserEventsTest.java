@@ -76,7 +76,7 @@ class UserEventsTest {
     }
 
     @Test
-    void anEventThatDoesNotConcernThisAgentIsNotListedLaterEither() {
+    void aFilteredEventIsNeverListedLater() {
         deliver("early", "", "web", "");
         service("w1", "web");
 
@@ -97,7 +97,7 @@ class UserEventsTest {
 
     /** wire-gossip.md row 7.1. */
     @Test
-    void theClockIsLaterThanAllThatArrived() {
+    void clockAdvancesPastAllReceivedEvents() {
         assertThat(events.clock()).isEqualTo(1);
         events.deliver(7, "consul:new-leader", new byte[0]);
         events.deliver(3, "consul:new-leader", new byte[0]);
@@ -106,7 +106,7 @@ class UserEventsTest {
     }
 
     @Test
-    void waitsUntilTheIndexIsAnotherOne() {
+    void blocksUntilTheIndexChanges() {
         deliver("a", "", "", "");
         long index = events.find("a", name -> true).index();
         List<Outcome<UserEvents.Found>> outcomes = new ArrayList<>();
@@ -123,7 +123,7 @@ class UserEventsTest {
     }
 
     @Test
-    void anyOtherIndexAnswersAtOnce() {
+    void returnsImmediatelyForADifferentIndex() {
         deliver("a", "", "", "");
         List<Outcome<UserEvents.Found>> outcomes = new ArrayList<>();
 
@@ -135,7 +135,7 @@ class UserEventsTest {
     }
 
     @Test
-    void answersTheSameWhenTheTimeIsOver() {
+    void returnsTheSameResultOnTimeout() {
         List<Outcome<UserEvents.Found>> outcomes = new ArrayList<>();
 
         events.await("", name -> true, 1, Duration.ofSeconds(10)).whenDone(outcomes::add);
@@ -147,7 +147,7 @@ class UserEventsTest {
     }
 
     @Test
-    void aClientThatGoesAwayLeavesNothingBehind() {
+    void cancelledQueryReleasesItsResources() {
         Reply<UserEvents.Found> reply = events.await("", name -> true, 1, Duration.ofSeconds(10));
         reply.whenDone(outcome -> {});
 

@@ -51,7 +51,7 @@ class FollowerTest {
     }
 
     @Test
-    void waitsForALaterStateEachTime() {
+    void blocksOnTheLatestIndex() {
         follower.begin();
         parked.succeed(5L);
         tick();
@@ -72,7 +72,7 @@ class FollowerTest {
     }
 
     @Test
-    void asksForThePresentStateAfterFailuresLaterAndLater() {
+    void backsOffAndResetsTheIndexAfterFailures() {
         follower.begin();
         parked.succeed(5L);
         tick();
@@ -90,7 +90,7 @@ class FollowerTest {
     }
 
     @Test
-    void doesNotSpinWhenReadsEndAtOnceWithNothingNew() {
+    void doesNotSpinWhenQueriesReturnImmediatelyUnchanged() {
         follower.begin();
         parked.succeed(5L);
         tick();
@@ -102,7 +102,7 @@ class FollowerTest {
     }
 
     @Test
-    void endsWithTheReadThatIsParked() {
+    void closeCancelsThePendingQuery() {
         follower.begin();
         follower.close();
         assertThat(cancelled).isEqualTo(1);

@@ -46,7 +46,7 @@ class CallLimiterTest {
     }
 
     @Test
-    void allowsTenSecondsWorthAtOnceAndThenTheRate() {
+    void allowsATenSecondBurstThenEnforcesTheRate() {
         assertThat(allowed(READ)).isEqualTo(20);
         assertThat(allowed(WRITE)).isEqualTo(10);
         clock.advance(Duration.ofSeconds(3));
@@ -55,7 +55,7 @@ class CallLimiterTest {
     }
 
     @Test
-    void tellsWhetherAnotherServerMightHelp() {
+    void reportsWhetherToRetryOnAnotherServer() {
         allowed(READ);
         allowed(WRITE);
         assertThat(limiter.refusal(READ, ""))
@@ -70,7 +70,7 @@ class CallLimiterTest {
 
     /** What a status tells a client agent is in wire-grpc.md section 3.2. */
     @Test
-    void clientsOfGrpcLearnWhetherAnotherServerMightHelp() {
+    void tellsGrpcClientsWhetherToRetryOnAnotherServer() {
         LimitedMethod method = new LimitedMethod((_, responder) -> responder.end(Status.OK), WRITE, limiter);
         Request request = new Request(new byte[0], Map.of(), new CallOrigin(new InetSocketAddress(1), false));
         Ended responder = new Ended();
@@ -116,7 +116,7 @@ class CallLimiterTest {
     }
 
     @Test
-    void countsOnlyWhenItIsPermissive() {
+    void permissiveModeCountsWithoutRejecting() {
         limits = new RequestLimits(Mode.PERMISSIVE, 2, 1);
         assertThat(allowed(WRITE)).isEqualTo(1000);
         assertThat(new String(metrics.json(), StandardCharsets.UTF_8))
@@ -127,7 +127,7 @@ class CallLimiterTest {
     }
 
     @Test
-    void followsAReload() {
+    void appliesReloadedLimits() {
         limits = new RequestLimits(Mode.DISABLED, 2, 1);
         assertThat(allowed(WRITE)).isEqualTo(1000);
         limits = new RequestLimits(Mode.ENFORCING, Double.POSITIVE_INFINITY, 3);
@@ -137,7 +137,7 @@ class CallLimiterTest {
 
     /** Those about the servers themselves are never refused; each other method that exists has its kind. */
     @Test
-    void knowsEveryMethod() {
+    void classifiesEveryMethod() {
         for (Method<?, ?> method : AllMethods.list()) {
             String name = method.name();
             boolean exempt = name.matches("(Status|Operator|FederationState)\\..*");

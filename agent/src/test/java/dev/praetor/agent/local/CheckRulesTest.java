@@ -74,7 +74,7 @@ class CheckRulesTest {
         "UDP,H2PING,UDP,udp",
         "GRPC,H2PING,GRPC,grpc"
     })
-    void runsTheFirstKindAndShowsGrpcBeforeAll(String one, String other, CheckKind running, String shown) {
+    void runsTheFirstKindButReportsGrpcAsTheType(String one, String other, CheckKind running, String shown) {
         Probe probe = check("\"" + one + "\":\"a:1\",\"" + other + "\":\"b:1\"").probe();
         assertThat(CheckKind.running(probe)).isEqualTo(running);
         assertThat(CheckKind.shown(probe).word()).isEqualTo(shown);
@@ -95,7 +95,7 @@ class CheckRulesTest {
 
     @ParameterizedTest
     @CsvSource({"passing,true", "warning,true", "critical,true", "Passing,false", "fine,false", "maintenance,false"})
-    void knowsThreeStatuses(String status, boolean known) {
+    void acceptsOnlyThreeStatuses(String status, boolean known) {
         assertThat(CheckRules.isStatus(status)).isEqualTo(known);
         assertThat(CheckRules.isStatus("")).isTrue();
         assertThat(CheckRules.isExplicitStatus("")).isFalse();

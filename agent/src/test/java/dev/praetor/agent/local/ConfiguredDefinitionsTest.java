@@ -45,7 +45,7 @@ class ConfiguredDefinitionsTest {
     }
 
     @Test
-    void leavesTheTokenOfACheckToItsService() {
+    void checksUseTheServiceToken() {
         ServiceDefinition service =
                 ConfiguredDefinitions.service(tree("{\"name\":\"w\",\"check\":{\"ttl\":\"5s\",\"token\":\"t\"}}"));
         assertThat(service.allChecks()).hasSize(1);

@@ -57,7 +57,7 @@ class ConversionsTest {
     }
 
     @Test
-    void showsTheTimesOfChecksRegisteredByThemselves() {
+    void reportsIntervalAndTimeoutForStandaloneChecks() {
         HealthCheck check =
                 Conversions.check("n", CheckTypes.definition("\"TCP\":\"a:1\",\"Interval\":\"10h\""), null, Origin.API);
         assertThat(check.interval()).isEqualTo("10h0m0s");
@@ -67,7 +67,7 @@ class ConversionsTest {
 
     /** As in Consul 1.21.4, only checks registered through the API report a type. */
     @Test
-    void aConfiguredCheckOfTheNodeNamesNoType() {
+    void aConfiguredNodeCheckHasNoType() {
         CheckDefinition definition = CheckTypes.definition("\"TTL\":\"1h\"");
         assertThat(Conversions.check("n", definition, null, Origin.CONFIG).type())
                 .isEmpty();

@@ -57,7 +57,7 @@ class DefinitionDecodingTest {
                         + " Locality.Alias.Locality.Region of type string",
                 "{\"Namespace\":\"a\"} => json: unknown field \"Namespace\""
             })
-    void rejectsServicesInTheWordsOfGo(String body, String message) {
+    void rejectsServicesWithGoMessages(String body, String message) {
         assertThatThrownBy(() -> service(body))
                 .isInstanceOf(JsonException.class)
                 .hasMessage(message);
@@ -83,7 +83,7 @@ class DefinitionDecodingTest {
                         + " of type int",
                 "{\"deregister_critical_service_after\":\"x\"} => time: invalid duration \"x\""
             })
-    void rejectsChecksInTheWordsOfGo(String body, String message) {
+    void rejectsChecksWithGoMessages(String body, String message) {
         assertThatThrownBy(() -> JsonReader.decode(bytes(body), CheckDefinitionCodec.INSTANCE, JsonMode.STRICT))
                 .isInstanceOf(JsonException.class)
                 .hasMessage(message);

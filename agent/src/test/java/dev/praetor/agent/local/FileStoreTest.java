@@ -36,7 +36,7 @@ class FileStoreTest {
     }
 
     @Test
-    void keepsServicesChecksAndStates() {
+    void persistsServicesChecksAndStates() {
         LocalCheck check = CheckTypes.local("\"TTL\":\"1h\",\"Header\":{\"X\":[\"y\"]},\"OutputMaxSize\":7");
         CheckState state = new CheckState("x", "fine", "passing", 12);
         SentTags tags = new SentTags("web", List.of("a"));
@@ -63,7 +63,7 @@ class FileStoreTest {
     }
 
     @Test
-    void namesFilesByHashAndKeepsOthersOut() throws IOException {
+    void namesFilesByHashAndRestrictsPermissions() throws IOException {
         try (FileStore store = new FileStore(directory)) {
             await(store.write(List.of(new StoreChange.PutService(web()))));
         }
@@ -78,7 +78,7 @@ class FileStoreTest {
     }
 
     @Test
-    void readsAFileOfConsul() throws IOException {
+    void readsAFileWrittenByConsul() throws IOException {
         Files.createDirectories(directory.resolve("services"));
         Files.writeString(
                 directory.resolve("services").resolve(WEB),
@@ -94,7 +94,7 @@ class FileStoreTest {
     }
 
     @Test
-    void skipsWhatIsBroken() throws IOException {
+    void skipsCorruptFiles() throws IOException {
         try (FileStore store = new FileStore(directory)) {
             await(store.write(List.of(new StoreChange.PutService(web()))));
             Files.writeString(directory.resolve("services").resolve("broken"), "{\"Service\":");

@@ -156,7 +156,7 @@ class RegistrarTest {
     }
 
     @Test
-    void theFirstReasonOfMaintenanceStays() {
+    void keepsTheFirstMaintenanceReason() {
         done(registrar.nodeMaintenance(true, "new disk", ""));
         done(registrar.nodeMaintenance(true, "again", ""));
         assertThat(state.snapshot().checks().get("_node_maintenance").check().notes())
@@ -199,7 +199,7 @@ class RegistrarTest {
     }
 
     @Test
-    void theTimeOfARegistrationOutlivesARestart() {
+    void registrationTimeSurvivesARestart() {
         LocalService kept =
                 new LocalService(Conversions.service(ServiceRulesTest.service("{\"Name\":\"kept\"}")), "", Origin.API);
         long anHourAgo = clock.wallMillis() - Duration.ofHours(1).toMillis();
@@ -214,7 +214,7 @@ class RegistrarTest {
     }
 
     @Test
-    void restoresWithTheConfigurationWinning() {
+    void configurationOverridesRestoredDefinitions() {
         LocalService kept =
                 new LocalService(Conversions.service(ServiceRulesTest.service("{\"Name\":\"kept\"}")), "", Origin.API);
         LocalService shadowed = new LocalService(

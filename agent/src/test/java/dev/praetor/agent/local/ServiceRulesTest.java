@@ -24,7 +24,7 @@ class ServiceRulesTest {
     }
 
     @Test
-    void rejectsInConsulsWords() {
+    void rejectsWithConsulMessages() {
         assertThat(violation("{}")).isEqualTo("Missing service name");
         assertThat(violation("{\"ID\":\"x\"}")).isEqualTo("Missing service name");
         for (String address : new String[] {"0.0.0.0", "::", "[::]"}) {
@@ -75,7 +75,7 @@ class ServiceRulesTest {
     }
 
     @Test
-    void doesNotKnowOtherFields() {
+    void rejectsUnknownFields() {
         assertThatThrownBy(() -> service("{\"Name\":\"x\",\"Bogus\":1}"))
                 .isInstanceOf(JsonException.class)
                 .hasMessage("json: unknown field \"Bogus\"");

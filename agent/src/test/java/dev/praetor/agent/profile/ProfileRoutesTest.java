@@ -87,7 +87,7 @@ class ProfileRoutesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"heap", "allocs", "goroutine", "threadcreate", "block", "mutex", "goroutine?debug=x"})
-    void givesProfilesAsFiles(String path) throws Exception {
+    void servesProfilesAsFiles(String path) throws Exception {
         HttpResponse<byte[]> response = get(path);
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.headers().firstValue("Content-Type")).contains("application/octet-stream");
@@ -110,7 +110,7 @@ class ProfileRoutesTest {
         symbol?0x1234 | num_symbols: 1
         '' | <html>
         """)
-    void givesProfilesAsText(String path, String beginning) throws Exception {
+    void servesProfilesAsText(String path, String beginning) throws Exception {
         HttpResponse<byte[]> response = get(path);
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(text(response)).startsWith(beginning);
@@ -118,7 +118,7 @@ class ProfileRoutesTest {
     }
 
     @Test
-    void showsEveryThreadInTheFormOfTheVirtualMachine() throws Exception {
+    void dumpsAllThreadsInJvmFormat() throws Exception {
         assertThat(text(get("goroutine?debug=2"))).contains("\"main\"", "java.lang.VirtualThread.run");
     }
 
@@ -142,7 +142,7 @@ class ProfileRoutesTest {
     }
 
     @Test
-    void answersEveryMethod() throws Exception {
+    void acceptsEveryHttpMethod() throws Exception {
         for (String method : List.of("PUT", "POST", "DELETE", "OPTIONS", "HEAD", "PATCH")) {
             HttpResponse<byte[]> response = client.send(
                     request("cmdline")
@@ -191,7 +191,7 @@ class ProfileRoutesTest {
     }
 
     @Test
-    void aClientThatHangsUpEndsItsRecordingAndMakesRoomForTheNext() throws Exception {
+    void clientDisconnectStopsItsRecordingAndFreesTheSlot() throws Exception {
         AtomicInteger ended = new AtomicInteger();
         CountDownLatch began = new CountDownLatch(1);
         Reply<Response> reply = RunningProfile.begin(

@@ -84,7 +84,7 @@ class ProfileTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void readsBackAsItWasCollected(long seed) throws IOException {
+    void roundTripsCollectedSamples(long seed) throws IOException {
         Random random = new Random(seed);
         Profile profile = new Profile(ProfileKind.PROCESSOR);
         Map<List<String>, List<Long>> expected = new HashMap<>();

@@ -26,7 +26,7 @@ class DataDirectoryTest {
     Path parent;
 
     @Test
-    void belongsToItsOwnerOnly() throws StartException, IOException {
+    void isAccessibleOnlyToItsOwner() throws StartException, IOException {
         Path directory = parent.resolve("a/b");
         DataDirectory.open(directory).nodeId("", MADE);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)))
@@ -103,14 +103,14 @@ class DataDirectoryTest {
     }
 
     @Test
-    void namesTheDirectoryThatCannotBeMade() throws IOException {
+    void reportsADirectoryThatCannotBeCreated() throws IOException {
         Path file = Files.createFile(parent.resolve("f"));
         assertThatThrownBy(() -> DataDirectory.open(file.resolve("x/y")))
                 .hasMessage("failed to setup node ID: mkdir " + file + ": not a directory");
     }
 
     @Test
-    void refusesAServerThatWasAwayForTooLong() throws StartException, IOException {
+    void rejectsAServerThatWasOfflineTooLong() throws StartException, IOException {
         DataDirectory directory = DataDirectory.open(parent);
         directory.checkLastSeen(1_000_000, WEEK, "168h0m0s");
         assertThat(Files.readString(parent.resolve("server_metadata.json"))).isEqualTo("{\"last_seen_unix\":1000000}");

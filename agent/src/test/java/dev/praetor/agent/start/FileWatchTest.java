@@ -38,7 +38,7 @@ class FileWatchTest {
     }
 
     @Test
-    void seesNewChangedAndRemovedFilesAndExchangedLinks() throws IOException {
+    void detectsFileChangesAndSwappedSymlinks() throws IOException {
         Path inside = Files.createDirectory(directory.resolve("conf.d"));
         Path version = Files.writeString(directory.resolve("v1"), "a = 1");
         Path next = Files.writeString(directory.resolve("v2"), "a = 2");

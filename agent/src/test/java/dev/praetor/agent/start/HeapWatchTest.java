@@ -19,7 +19,7 @@ class HeapWatchTest {
     }
 
     @Test
-    void warnsOnceWhenThreeQuartersAreData() {
+    void warnsOnceWhenLiveDataFillsThreeQuartersOfTheHeap() {
         assertThat(look(899, 10)).isEqualTo(Verdict.FINE);
         assertThat(look(900, 10)).isEqualTo(Verdict.WARN);
         assertThat(look(1_000, 10)).isEqualTo(Verdict.FINE);
@@ -30,7 +30,7 @@ class HeapWatchTest {
     }
 
     @Test
-    void endsAProcessThatOnlyCollects() {
+    void exitsOnGcThrashing() {
         assertThat(look(1_100, 4_900)).isEqualTo(Verdict.WARN);
         for (int i = 2; i < HeapWatch.LOST_LOOKS; i++) {
             assertThat(look(1_100, 4_900)).isEqualTo(Verdict.FINE);
@@ -39,7 +39,7 @@ class HeapWatchTest {
     }
 
     @Test
-    void letsAProcessLiveThatWorksBetweenCollections() {
+    void keepsRunningIfThereIsProgressBetweenCollections() {
         look(1_100, 4_900);
         for (int i = 0; i < 20; i++) {
             assertThat(look(1_100, i % 3 == 0 ? 4_000 : 4_900)).isEqualTo(Verdict.FINE);

@@ -21,7 +21,7 @@ class HostIdTest {
     }
 
     @Test
-    void takesTheMachinesIdAndBeforeItThatOfTheHardware() throws IOException {
+    void prefersTheHardwareIdToTheMachineId() throws IOException {
         write("etc/machine-id", "0123456789abcdef0123456789abcdef\n");
         assertThat(HostId.of(root)).isEqualTo("60707c5c-93a3-5790-6fe1-18861b0fb271");
         write("sys/class/dmi/id/product_uuid", "01234567-89AB-CDEF-0123-456789ABCDEF\n");
@@ -29,7 +29,7 @@ class HostIdTest {
     }
 
     @Test
-    void isRandomWhereTheMachineHasNone() {
+    void isRandomWithoutAMachineId() {
         assertThat(HostId.of(root)).hasSize(36).isNotEqualTo(HostId.of(root));
     }
 }

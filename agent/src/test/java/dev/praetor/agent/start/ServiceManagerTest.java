@@ -49,7 +49,7 @@ class ServiceManagerTest {
     }
 
     @Test
-    void hearsOfEachStep() throws InterruptedException {
+    void notifiesEachStateChange() throws InterruptedException {
         String socket = directory.resolve("notify").toString();
         listen(socket);
         ServiceManager manager = ServiceManager.of(Map.of("NOTIFY_SOCKET", socket));
@@ -64,7 +64,7 @@ class ServiceManagerTest {
     }
 
     @Test
-    void maySitOnASocketWithoutAFile() throws InterruptedException {
+    void supportsAbstractSockets() throws InterruptedException {
         String name = "praetor-test-" + UUID.randomUUID();
         listen("\0" + name);
         ServiceManager.of(Map.of("NOTIFY_SOCKET", "@" + name)).ready();
@@ -72,7 +72,7 @@ class ServiceManagerTest {
     }
 
     @Test
-    void isNotMissedWhereThereIsNone() {
+    void doesNothingWithoutAServiceManager() {
         assertThatCode(() -> ServiceManager.of(Map.of()).ready()).doesNotThrowAnyException();
         String nowhere = directory.resolve("nowhere").toString();
         assertThatCode(() -> ServiceManager.of(Map.of("NOTIFY_SOCKET", nowhere)).ready())

@@ -108,7 +108,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void comparesEverythingAgainEveryMinuteOrTwo() {
+    void runsAFullSyncEveryOneToTwoMinutes() {
         service("web");
         start();
         writes();
@@ -133,7 +133,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void aRoundThatHasNotBegunWhenItIsClosedDoesNothing() {
+    void closeSkipsAPendingRound() {
         List<Runnable> rounds = new ArrayList<>();
         AntiEntropy closed = beginningRoundsOn(rounds::add);
         closed.start(List.of(), (id, nanos) -> Reply.of(Done.DONE));
@@ -144,7 +144,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void aFailureIsRetriedAndLetsWaitersGo() {
+    void aFailureIsRetriedAndReleasesWaiters() {
         start();
         writes();
         catalog.failure = "No cluster leader";
@@ -201,7 +201,7 @@ class AntiEntropyTest {
 
     /** semantics.md 6.5. The token used for deregistration was verified against Consul. */
     @Test
-    void writesWithTheTokenOfAServiceOrWithTheAgentsOwnOnes() throws IOException {
+    void writesWithTheServiceTokenOrAgentTokens() throws IOException {
         tokens.set(AgentToken.DEFAULT, "default");
         tokens.set(AgentToken.AGENT, "agent");
         tokens.set(AgentToken.REGISTRATION, "files");
@@ -228,7 +228,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void outputAloneIsPushedMinutesLater() {
+    void defersOutputOnlyUpdates() {
         start();
         check("passing", "one");
         assertThat(writes()).containsExactly("node", "+check x one");
@@ -243,7 +243,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void thousandsOfServicesDoNotNest() {
+    void syncsThousandsOfServicesWithoutRecursion() {
         start();
         writes();
         catalog.holding = true;
@@ -255,7 +255,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void asksAgainAsSoonAsThereIsAServer() {
+    void retriesAsSoonAsAServerIsAvailable() {
         catalog.failure = "No known Consul servers";
         service("web");
         start();
@@ -277,7 +277,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void afterRandomEditsAndFailuresTheCatalogIsEqual() {
+    void catalogConvergesAfterRandomEditsAndFailures() {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
         start();

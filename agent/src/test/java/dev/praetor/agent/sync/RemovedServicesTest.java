@@ -70,7 +70,7 @@ class RemovedServicesTest {
     }
 
     @Test
-    void itTakesTheServiceOutAsSoonAsItHears() {
+    void deregistersTheServiceWhenNotified() {
         start();
         register();
         timers.advance(Duration.ofSeconds(1));
@@ -96,7 +96,7 @@ class RemovedServicesTest {
     }
 
     @Test
-    void aLaterRegistrationStaysAndComesIntoTheCatalog() {
+    void keepsAndSyncsALaterRegistration() {
         start();
         register();
         timers.advance(Duration.ofSeconds(5));
@@ -112,7 +112,7 @@ class RemovedServicesTest {
     }
 
     @Test
-    void aSlowAnswerDoesNotTurnAnOldRegistrationIntoANewOne() {
+    void aSlowResponseDoesNotMakeAnOldRegistrationLookNew() {
         start();
         register();
         timers.advance(Duration.ofMillis(100));

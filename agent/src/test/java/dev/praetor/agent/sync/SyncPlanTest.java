@@ -104,7 +104,7 @@ class SyncPlanTest {
     }
 
     @Test
-    void aCheckWithATokenOfItsOwnIsPushedByItself() {
+    void pushesACheckWithItsOwnTokenSeparately() {
         LocalState state = new LocalState();
         state.update(snapshot ->
                 snapshot.with(new LocalService(WEB, "one", Origin.API)).with(local(CHECK, "other")));
@@ -125,7 +125,7 @@ class SyncPlanTest {
     }
 
     @Test
-    void aCheckGoesAloneWhenItsServiceStays() {
+    void removesOnlyTheCheckWhenItsServiceRemains() {
         assertThat(steps(local(List.of(WEB), List.of()), remote(List.of(WEB), List.of(CHECK))))
                 .containsExactly(new SyncStep.DropCheck("c"));
     }
@@ -163,7 +163,7 @@ class SyncPlanTest {
     }
 
     @Test
-    void outputAloneMayWait() {
+    void outputOnlyChangesCanBeDeferred() {
         LocalSnapshot local = local(
                 List.of(WEB),
                 List.of(HealthCheckBuilder.from(CHECK).output("new").build()));
@@ -176,7 +176,7 @@ class SyncPlanTest {
     }
 
     @Test
-    void theCatalogsCopyOfNameAndTagsIsNoDifference() {
+    void ignoresDenormalizedServiceNameAndTags() {
         NodeService tagged = NodeServiceBuilder.from(WEB).tags(List.of("now")).build();
         HealthCheck old =
                 HealthCheckBuilder.from(CHECK).serviceTags(List.of("then")).build();
@@ -187,7 +187,7 @@ class SyncPlanTest {
     }
 
     @Test
-    void checksTakeTheNewTagsOfTheirServiceAlong() {
+    void checksInheritUpdatedServiceTags() {
         LocalSnapshot local = local(
                 List.of(NodeServiceBuilder.from(WEB).tags(List.of("new")).build()),
                 List.of(HealthCheckBuilder.from(CHECK)
@@ -212,7 +212,7 @@ class SyncPlanTest {
     }
 
     @Test
-    void theRandomPartGrowsWithTheCluster() {
+    void jitterScalesWithClusterSize() {
         assertThat(SyncPace.scale(1)).isEqualTo(1);
         assertThat(SyncPace.scale(128)).isEqualTo(1);
         assertThat(SyncPace.scale(129)).isEqualTo(2);

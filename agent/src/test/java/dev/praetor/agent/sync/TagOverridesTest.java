@@ -125,7 +125,7 @@ class TagOverridesTest {
     }
 
     @Test
-    void theAgentsChangeWinsOverAnEarlierOneThatItHasNotSeen() {
+    void localChangeOverridesAnUnseenCatalogChange() {
         start();
         register("replica");
         change("drained");
@@ -159,7 +159,7 @@ class TagOverridesTest {
     }
 
     @Test
-    void otherFieldsAreTheAgentsAndDoNotBringItsTagsBack() {
+    void syncingOtherFieldsKeepsCatalogTags() {
         start();
         reload(1, "replica");
         change("drained");
@@ -180,7 +180,7 @@ class TagOverridesTest {
     }
 
     @Test
-    void aReloadedFileBringsItsNewTags() {
+    void reloadAppliesChangedTags() {
         start();
         reload(1, "replica");
         reload(1, "master");
@@ -206,7 +206,7 @@ class TagOverridesTest {
     }
 
     @Test
-    void withoutARecordOfTagsThoseOfTheCatalogStay() {
+    void keepsCatalogTagsWhenNoneWereRecorded() {
         restart("replica");
         change("drained");
         store.sentTags.clear();
@@ -215,7 +215,7 @@ class TagOverridesTest {
     }
 
     @Test
-    void forgetsTheTagsOfServicesThatAreGone() {
+    void discardsTagsOfRemovedServices() {
         start();
         register("replica");
         assertThat(store.sentTags).containsOnlyKeys("web");

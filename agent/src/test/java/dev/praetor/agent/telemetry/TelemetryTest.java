@@ -67,7 +67,7 @@ class TelemetryTest {
     }
 
     @Test
-    void saysHowFarCopiesOfThePrimaryDatacenterAre() {
+    void reportsReplicationProgress() {
         LeaderTelemetry leader = new LeaderTelemetry(metrics);
         leader.copied("acl-policies", 17);
         leader.notCopied("config-entries");
@@ -130,7 +130,7 @@ class TelemetryTest {
     }
 
     @Test
-    void timesARestoreByAUserFromItsFirstStepToItsLast() {
+    void timesAUserRestoreFromStartToFinish() {
         LogTelemetry log = new LogTelemetry(metrics);
         for (String step : List.of(RestoreRequest.BEGIN, RestoreRequest.RECORDS, RestoreRequest.COMMIT)) {
             Command command = new Command(MessageType.RESTORE, new RestoreRequest("r", step, 0, null));
@@ -143,7 +143,7 @@ class TelemetryTest {
     }
 
     @Test
-    void countsChangesOfLeadership() {
+    void countsLeadershipChanges() {
         LeadershipTelemetry leadership = new LeadershipTelemetry(metrics);
         leadership.accept(new Leadership(0, "", false));
         leadership.accept(new Leadership(2, "a", true));
@@ -191,7 +191,7 @@ class TelemetryTest {
     }
 
     @Test
-    void countsWhichServicesAreAskedForAndWhichAreNot() {
+    void countsServiceQueriesAndMisses() {
         Object nothing = new IndexedServiceNodes(List.of(), QueryMetaCodec.ZERO);
         Object one = new IndexedServiceNodes(List.of(ServiceNodeCodec.ZERO), QueryMetaCodec.ZERO);
         ServiceSpecificRequestBuilder web = new ServiceSpecificRequestBuilder().serviceName("web");
@@ -215,7 +215,7 @@ class TelemetryTest {
     }
 
     @Test
-    void guessedNamesOfServicesDoNotGrowTheMetricsForever() {
+    void boundsMetricsForUnknownServiceNames() {
         CatalogTelemetry catalog = new CatalogTelemetry(metrics);
         Object nothing = new IndexedServiceNodes(List.of(), QueryMetaCodec.ZERO);
         for (int number = 0; number < 10_100; number++) {

@@ -27,7 +27,7 @@ class CertificateTermsTest {
     }
 
     @Test
-    void warnsFromThirtyDaysBeforeTheEnd() {
+    void warnsWithinThirtyDaysOfExpiry() {
         assertThat(notice(Duration.ofDays(30))).isEqualTo("null");
         assertThat(notice(Duration.ofDays(29)))
                 .isEqualTo("cert_file /etc/s1.pem expires on 2026-12-01; replace it and run reload");

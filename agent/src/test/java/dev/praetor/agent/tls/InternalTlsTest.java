@@ -162,7 +162,7 @@ class InternalTlsTest {
     }
 
     @Test
-    void speaksTlsBothWaysWhenAllIsVerified() throws Exception {
+    void usesMutualTlsWithFullVerification() throws Exception {
         serving = tls("incoming outgoing hostname", server, authority);
         assertThat(raft(serving)).isEqualTo("raft");
         assertThat(lines).isEmpty();
@@ -190,7 +190,7 @@ class InternalTlsTest {
 
     /** The peer only reports a bad certificate. */
     @Test
-    void saysOfBothSidesThatTheirOwnCertificateHasExpired() throws Exception {
+    void reportsAnExpiredLocalCertificateOnBothSides() throws Exception {
         Duration before = Duration.ofDays(-9);
         CertificateContent old = FreshAuthority.content("old", before, Duration.ofDays(-1))
                 .hosts("server.dc1.consul")
@@ -209,7 +209,7 @@ class InternalTlsTest {
     }
 
     @Test
-    void letsOnlyServersOfTheDatacenterSpeakRaftWhereNamesAreVerified() throws Exception {
+    void hostnameVerificationRestrictsRaftToLocalServers() throws Exception {
         for (String rules : List.of("incoming hostname", "hostname")) {
             serving = tls(rules, server, authority);
             lines.clear();
@@ -229,7 +229,7 @@ class InternalTlsTest {
     }
 
     @Test
-    void verifiesTheServersThatItCalls() throws Exception {
+    void verifiesServersOnOutgoingConnections() throws Exception {
         serving = tls("", client, authority);
         assertThat(raft(tls("outgoing", null, authority))).isEqualTo("raft");
         assertThat(raft(tls("hostname", null, authority)))
@@ -256,7 +256,7 @@ class InternalTlsTest {
     }
 
     @Test
-    void asksForCertificatesWhereTlsBeginsWithoutBeingAnnounced() throws Exception {
+    void requiresCertificatesForNativeTls() throws Exception {
         InternalTls lax = tls("", server, authority);
         assertThat(lax.incoming(TransportSecurity.Start.NATIVE).getNeedClientAuth())
                 .isTrue();
@@ -270,7 +270,7 @@ class InternalTlsTest {
     }
 
     @Test
-    void changesWithTheNextConnectionAndLeavesOpenOnesAlone() throws Exception {
+    void reloadAffectsOnlyNewConnections() throws Exception {
         serving = tls("incoming", server, authority);
         CompletableFuture<Channel> open = new CompletableFuture<>();
         ServerAddress target = new ServerAddress("dc1", "n", address, true);

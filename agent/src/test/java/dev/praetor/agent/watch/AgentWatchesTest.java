@@ -117,7 +117,7 @@ class AgentWatchesTest {
     }
 
     @Test
-    void programLeftBehindDoesNotHoldTheWatchUp() throws Exception {
+    void backgroundProcessDoesNotBlockTheWatch() throws Exception {
         Path seen = directory.resolve("seen");
         watches.replace(List.of(watch(Map.of("handler", "echo run >> '" + seen + "'; sleep 60 &"))));
 
@@ -127,7 +127,7 @@ class AgentWatchesTest {
     }
 
     @Test
-    void stopsAskingWhenItIsReplaced() throws Exception {
+    void stopsQueryingWhenReplaced() throws Exception {
         watches.replace(List.of(watch(Map.of("args", List.of("true")))));
         await().until(() -> endpoint.waiting != null);
 
@@ -137,7 +137,7 @@ class AgentWatchesTest {
     }
 
     @Test
-    void callsTheWebAddressWithTheIndexInAHeader() throws Exception {
+    void callsTheHttpHandlerWithTheIndexHeader() throws Exception {
         BlockingQueue<String> requests = new LinkedBlockingQueue<>();
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> serve(server, requests));
@@ -183,7 +183,7 @@ class AgentWatchesTest {
     }
 
     @Test
-    void programsGetTheirOutputCutNotTheirInput() throws Exception {
+    void truncatesHandlerOutputButNotInput() throws Exception {
         Path seen = directory.resolve("size");
         watches.replace(List.of(watch(Map.of(
                 "args",

@@ -64,12 +64,12 @@ class ConfiguredWatchTest {
         {"Type":"key","Key":"a","args":["true"]} | Failed to parse watch (map[string]interface {}{"Key":"a", "Type":"key", "args":"true", "handler_type":"script"}): Watch type must be specified
         {"type":"key","key":"a","http_handler_config":{"path":"x"},"args":["true"]} | Failed to parse watch (map[string]interface {}{"http_handler_config":map[string]interface {}{"path":"x"}}): Invalid parameters: [http_handler_config]
         """)
-    void rejectsInTheWordsOfConsul(String json, String text) {
+    void rejectsWithConsulMessages(String json, String text) {
         assertThatThrownBy(() -> parse(json)).isInstanceOf(WatchException.class).hasMessage(text);
     }
 
     @Test
-    void takesOneArgumentForAListOfOne() throws WatchException {
+    void treatsASingleArgumentAsAList() throws WatchException {
         assertThat(parse("{'type':'key','key':'a','args':'true'}".replace('\'', '"'))
                         .arguments())
                 .containsExactly("true");
@@ -79,7 +79,7 @@ class ConfiguredWatchTest {
     }
 
     @Test
-    void warnsOfTheOldHandler() throws WatchException {
+    void warnsAboutTheDeprecatedHandlerField() throws WatchException {
         ConfiguredWatch watch = parse("{'type':'nodes','handler':'echo'}".replace('\'', '"'));
 
         assertThat(watch.script()).isEqualTo("echo");
@@ -102,7 +102,7 @@ class ConfiguredWatchTest {
     }
 
     @Test
-    void asksForEveryTagOfAService() throws WatchException {
+    void queriesWithAllServiceTags() throws WatchException {
         WatchQuestion question = parse(
                         "{\"type\":\"service\",\"service\":\"web\",\"tag\":[\"a\",\"b\"],\"passingonly\":true,\"args\":\"x\"}")
                 .plan()

@@ -34,7 +34,7 @@ class WatchLoopTest {
     }
 
     @Test
-    void asksAgainWhenTheSourceBreaks() {
+    void retriesWhenTheSourceThrows() {
         assertThatThrownBy(() -> run((plan, last) -> {
                     throw new IllegalStateException("source broke");
                 }))
@@ -43,7 +43,7 @@ class WatchLoopTest {
     }
 
     @Test
-    void asksAgainWhenTheHandlerBreaks() {
+    void continuesWhenTheHandlerThrows() {
         WatchAnswer answer = new WatchAnswer(200, "7", "", "{}".getBytes(StandardCharsets.UTF_8));
         assertThatThrownBy(() -> run((plan, last) -> answer)).isInstanceOf(InterruptedException.class);
         assertThat(failures).containsExactly("java.lang.IllegalStateException: handler broke 5");

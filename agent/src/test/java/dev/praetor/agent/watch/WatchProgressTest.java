@@ -57,7 +57,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void pausesLongerAfterEachFailureAndForgetsTheIndex() throws WatchException {
+    void backsOffAndResetsTheIndexAfterFailures() throws WatchException {
         WatchProgress progress = progress(Map.of("type", "nodes"));
         progress.answered(answer(200, "5", "[]"));
 
@@ -78,7 +78,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void anErrorOfTheApiIsAFailure() throws WatchException {
+    void treatsAnApiErrorAsAFailure() throws WatchException {
         WatchProgress progress = progress(Map.of("type", "nodes", "datacenter", "dc9"));
 
         assertThat(progress.answered(answer(500, "", "No path to datacenter")))

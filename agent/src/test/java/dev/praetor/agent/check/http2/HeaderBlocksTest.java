@@ -22,7 +22,7 @@ class HeaderBlocksTest {
 
     /** RFC 7541, appendix C.6. */
     @Test
-    void readsTheExamplesOfTheStandard() throws IOException {
+    void decodesTheRfcExamples() throws IOException {
         assertThat(decode("4882 6402 5885 aec3 771a 4b61 96d0 7abe 9410 54d4 44a8 2005 9504 0b81 66e0 82a6"
                         + "2d1b ff6e 919d 29ad 1718 63c7 8f0b 97c8 e9ae 82ae 43d3"))
                 .containsExactly(
@@ -64,7 +64,7 @@ class HeaderBlocksTest {
     }
 
     @Test
-    void endsOnAnyInput() {
+    void terminatesOnAnyInput() {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {

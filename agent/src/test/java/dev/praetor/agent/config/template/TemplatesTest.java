@@ -64,7 +64,7 @@ class TemplatesTest {
     }
 
     @Test
-    void takesTheLargestNetworkWhereNoRouteLeadsOut() throws TemplateException {
+    void prefersTheLargestNetworkWithoutADefaultRoute() throws TemplateException {
         Templates templates = new Templates(new LocalHost(HOST.addresses(), ""));
         assertThat(templates.expand("{{ GetPrivateIP }}")).isEqualTo("100.64.3.4");
         assertThatThrownBy(() -> templates.expand("{{ GetDefaultInterfaces }}"))

@@ -20,7 +20,7 @@ final class LookupParserTest {
     }
 
     @Test
-    void takesTheLastKindAndTheLabelsOnBothOfItsSides() {
+    void splitsLabelsAroundTheLastKind() {
         assertThat(parse("WEB.Service")).isEqualTo(service("web", "", "dc1", true));
         assertThat(parse("v1.web.service")).isEqualTo(service("web", "v1", "dc1", true));
         assertThat(parse("a.b.web.service.dc2")).isEqualTo(service("web", "a.b", "dc2", true));
@@ -30,7 +30,7 @@ final class LookupParserTest {
     }
 
     @Test
-    void readsTheFormOfRfc2782WithTwoLabelsOnly() {
+    void parsesRfc2782NamesOnlyWithTwoLabels() {
         assertThat(parse("_web._tcp.service")).isEqualTo(service("web", "", "dc1", true));
         assertThat(parse("_web._v1.service")).isEqualTo(service("web", "v1", "dc1", true));
         assertThat(parse("_web._udp.service")).isEqualTo(service("web", "udp", "dc1", true));
@@ -38,7 +38,7 @@ final class LookupParserTest {
     }
 
     @Test
-    void letsTargetsGoWithoutTheLabelService() {
+    void srvQueriesMayOmitTheServiceLabel() {
         assertThat(parser.parse(List.of("_web", "_tcp"), RecordTypes.SRV)).isEqualTo(service("web", "", "dc1", true));
         assertThat(parser.parse(List.of("_web", "_tcp", "dc2"), RecordTypes.SRV))
                 .isEqualTo(service("web", "", "dc2", true));
@@ -47,7 +47,7 @@ final class LookupParserTest {
     }
 
     @Test
-    void namesOfQueriesMayHoldDots() {
+    void queryNamesMayContainDots() {
         assertThat(parse("Q.query")).isEqualTo(new Lookup.Prepared("q", "dc1"));
         assertThat(parse("a.b.query.dc2")).isEqualTo(new Lookup.Prepared("a.b", "dc2"));
         assertThat(parse("_a.b._any.query")).isEqualTo(new Lookup.Prepared("a.b", "dc1"));

@@ -26,7 +26,7 @@ final class MetaTextTest {
     }
 
     @Test
-    void takesBackslashesAsConsulsWriterDoes() {
+    void handlesBackslashesLikeConsul() {
         assertThat(text("b\\s", "c\\d;e")).isEqualTo("bs=cd;e");
         assertThat(text("a", "\\065")).isEqualTo("a=A");
     }

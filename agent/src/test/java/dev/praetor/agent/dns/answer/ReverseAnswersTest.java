@@ -14,13 +14,13 @@ final class ReverseAnswersTest {
     }
 
     @Test
-    void readsAddressesOfBothVersions() {
+    void parsesIpv4AndIpv6Addresses() {
         assertThat(address("1.0.1.10.IN-ADDR.arpa")).isEqualTo("10.1.0.1");
         assertThat(address("6." + "0.".repeat(23) + "8.b.d.0.1.0.0.2.ip6.arpa")).isEqualTo("2001:db8::6");
     }
 
     @Test
-    void readsNothingElse() {
+    void rejectsOtherNames() {
         assertThat(address("0.1.10.in-addr.arpa")).isNull();
         assertThat(address("01.0.1.10.in-addr.arpa")).isNull();
         assertThat(address("1.1.0.1.10.in-addr.arpa")).isNull();

@@ -40,7 +40,7 @@ final class DnsFuzzTest {
      * need a lookup may arrive later, so the limits carry over to later batches.
      */
     @Test
-    void answersNoDatagramWithMoreThanItsSenderTakes() throws Exception {
+    void udpResponsesNeverExceedTheClientLimit() throws Exception {
         try (TestDns dns = start();
                 DatagramSocket socket = dns.client().datagrams()) {
             int[] limits = new int[0x10000];
@@ -93,7 +93,7 @@ final class DnsFuzzTest {
     }
 
     @Test
-    void readsWellFormedAnswersFromConnectionsWithNoise() throws Exception {
+    void tcpResponsesStayWellFormedUnderFuzzing() throws Exception {
         try (TestDns dns = start()) {
             for (int connection = 0; connection < 40; connection++) {
                 try (Socket socket = dns.client().connect()) {
@@ -114,7 +114,7 @@ final class DnsFuzzTest {
     }
 
     @Test
-    void goesOnAfterStreamsThatAreNoDns() throws Exception {
+    void survivesNonDnsStreams() throws Exception {
         try (TestDns dns = start()) {
             for (int i = 0; i < 50; i++) {
                 try (Socket socket = dns.client().connect()) {

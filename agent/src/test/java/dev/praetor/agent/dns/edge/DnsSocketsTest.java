@@ -70,7 +70,7 @@ final class DnsSocketsTest {
     }
 
     @Test
-    void answersEveryQueryThatWasSentAtOnceOverOneConnection() throws Exception {
+    void answersPipelinedQueries() throws Exception {
         try (Socket socket = dns.client().connect()) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             for (int i = 0; i < 500; i++) {
@@ -157,7 +157,7 @@ final class DnsSocketsTest {
     }
 
     @Test
-    void readsTheQueryOfADatagramThatIsTooLong() throws Exception {
+    void readsTheQueryFromAnOversizedDatagram() throws Exception {
         byte[] query = query(9, "alpha.node.consul", Type.A);
         byte[] padded = Arrays.copyOf(query, 6000);
         assertThat(id(dns.client().overUdp(padded))).isEqualTo(9);
@@ -166,7 +166,7 @@ final class DnsSocketsTest {
 
     /** A client accepts a response only from the address it queried. */
     @Test
-    void answersFromTheAddressThatWasAsked() throws Exception {
+    void respondsFromTheQueriedAddress() throws Exception {
         InetSocketAddress everywhere = dns.bindUdp(new InetSocketAddress("0.0.0.0", 0));
         for (String asked : List.of("127.0.0.1", "127.0.0.2", "127.9.8.7", "127.0.0.2")) {
             try (DatagramSocket socket = new DatagramSocket()) {
@@ -178,7 +178,7 @@ final class DnsSocketsTest {
     }
 
     @Test
-    void goesOnAfterConnectionsThatEndInTheMiddle() throws Exception {
+    void survivesConnectionsClosedMidMessage() throws Exception {
         for (int i = 0; i < 50; i++) {
             try (Socket socket = dns.client().connect()) {
                 byte[] part = {(byte) 200, 1, 2, 3};
@@ -193,7 +193,7 @@ final class DnsSocketsTest {
     }
 
     @Test
-    void goesOnAfterClientsThatAreGone() throws Exception {
+    void survivesClientDisconnects() throws Exception {
         for (int i = 0; i < 200; i++) {
             try (DatagramSocket socket = dns.client().datagrams()) {
                 RawDns.send(socket, query(i, "big.service.consul", Type.SRV));
@@ -203,7 +203,7 @@ final class DnsSocketsTest {
     }
 
     @Test
-    void answersManyClientsAtOnce() throws Exception {
+    void servesConcurrentClients() throws Exception {
         List<Thread> clients = IntStream.range(0, 50)
                 .mapToObj(client -> Thread.ofVirtual().unstarted(() -> {
                     try (DatagramSocket socket = dns.client().datagrams()) {
@@ -230,7 +230,7 @@ final class DnsSocketsTest {
     }
 
     @Test
-    void closesEverySocketInTheEnd() throws Exception {
+    void closesAllSocketsOnShutdown() throws Exception {
         try (Socket socket = dns.client().connect()) {
             RawDns.send(socket, query(1, "alpha.node.consul", Type.A));
             RawDns.receive(socket);

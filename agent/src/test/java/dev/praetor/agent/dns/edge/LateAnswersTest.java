@@ -42,7 +42,7 @@ final class LateAnswersTest {
     }
 
     @Test
-    void dropsAnAnswerThatWouldComeTooLate() throws Exception {
+    void dropsALateResponse() throws Exception {
         try (TestDns dns = start();
                 DatagramSocket socket = dns.client().datagrams()) {
             RawDns.send(socket, query(1).toWire());
@@ -54,7 +54,7 @@ final class LateAnswersTest {
     }
 
     @Test
-    void dropsItOverTcpAndGoesOnWithTheConnection() throws Exception {
+    void dropsALateTcpResponseAndKeepsTheConnection() throws Exception {
         try (TestDns dns = start();
                 Socket socket = dns.client().connect()) {
             RawDns.send(socket, query(1).toWire());
@@ -76,7 +76,7 @@ final class LateAnswersTest {
     }
 
     @Test
-    void saysThatTheCatalogCannotBeRead() throws Exception {
+    void reportsCatalogReadFailures() throws Exception {
         try (TestDns dns = TestDns.with("{}", clock)) {
             dns.catalog.fail(true);
             Message answer = dns.askUdp("alpha.node.consul", Type.A);

@@ -79,7 +79,7 @@ final class NamesBelowTest {
     }
 
     @Test
-    void tagsMayHoldDots() {
+    void tagsMayContainDots() {
         IndexedServices services =
                 new IndexedServices(Map.of("web", List.of("v1.beta")), new QueryMetaBuilder().build());
         assertThat(NamesBelow.exist(new Lookup.Service("Web", "BETA", "dc1", false, true), services))
@@ -92,7 +92,7 @@ final class NamesBelowTest {
 
     /** The node's name stands for a service's address, and has only an IPv4 address. */
     @Test
-    void aQuestionForIpv6AddressesGetsNoOthers() throws Exception {
+    void aaaaQueryReturnsOnlyIpv6Addresses() throws Exception {
         dns.catalog.add("alias", dns.catalog.node("n1", "10.1.0.3"), "n1.node.consul", 81);
         assertThat(TestDns.answers(dns.askUdp("alias.service.consul", Type.A)))
                 .containsExactly("alias.service.consul. 0 CNAME n1.node.consul.", "n1.node.consul. 0 A 10.1.0.3");
@@ -101,7 +101,7 @@ final class NamesBelowTest {
     }
 
     @Test
-    void aNodeThatComesIsFoundAtOnce() throws Exception {
+    void resolvesANewNodeImmediately() throws Exception {
         assertThat(dns.askUdp("org.node.consul", Type.A).getRcode()).isEqualTo(Rcode.NXDOMAIN);
         dns.catalog.node("mail.org", "10.1.0.2");
         assertThat(dns.askUdp("org.node.consul", Type.A).getRcode()).isEqualTo(Rcode.NOERROR);

@@ -16,7 +16,7 @@ import org.xbill.DNS.Type;
 final class OddAnswersTest {
 
     @Test
-    void limitOfNoneLeavesNothingButNamesOfAddresses() throws Exception {
+    void zeroUdpLimitDropsAllAnswersExceptPtr() throws Exception {
         try (TestDns dns = TestDns.with("{\"dns_config\":{\"udp_answer_limit\":0,\"enable_truncate\":true}}")) {
             dns.catalog.node("alpha", "10.1.0.1");
             Message answer = dns.askUdp("alpha.node.consul", Type.A);
@@ -32,7 +32,7 @@ final class OddAnswersTest {
 
     /** Complete responses list the address once per instance, and truncated responses once per target. */
     @Test
-    void instancesOfOneNodeShareItsAddressWhereTheAnswerIsCut() throws Exception {
+    void instancesShareTheNodeAddressInTruncatedResponses() throws Exception {
         try (TestDns dns = TestDns.with("{}")) {
             Node node = new NodeBuilder()
                     .node("alpha")

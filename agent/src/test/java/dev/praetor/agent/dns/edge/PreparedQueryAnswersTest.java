@@ -26,7 +26,7 @@ final class PreparedQueryAnswersTest {
     }
 
     @Test
-    void aNewTimeToLiveShowsAtOnce() throws Exception {
+    void ttlChangeAppliesImmediately() throws Exception {
         dns.catalog.query("find", "web", "10s");
         assertThat(TestDns.answers(dns.ask("find.query.consul", Type.A)))
                 .containsExactly("find.query.consul. 10 A 10.1.0.1");
@@ -36,7 +36,7 @@ final class PreparedQueryAnswersTest {
     }
 
     @Test
-    void eachInstanceComesFirstAtTimes() throws Exception {
+    void shufflesInstances() throws Exception {
         dns.catalog.add("web", dns.catalog.node("beta", "10.1.0.2"), "", 80);
         dns.catalog.query("find", "web", "");
         Set<String> first = new HashSet<>();

@@ -193,7 +193,7 @@ final class RandomCatalogTest {
 
     /** semantics.md 10.8: TCP responses are limited to 1024 SRV records and 64 KiB. */
     @Test
-    void answersOverTcpAreLongButNotEndless() throws Exception {
+    void tcpResponsesAreLargeButBounded() throws Exception {
         try (TestDns dns = TestDns.with("{\"dns_config\":{\"enable_truncate\":true}}")) {
             for (int i = 0; i < 1100; i++) {
                 dns.catalog.add("srv", dns.catalog.node("n" + i, "10.1." + i / 256 + "." + i % 256), "", 1);

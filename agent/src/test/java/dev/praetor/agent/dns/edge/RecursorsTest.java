@@ -38,7 +38,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void passesOnAnAnswerAsItIsWithTheClientsId() throws Exception {
+    void forwardsTheResponseUnchangedWithTheClientId() throws Exception {
         try (FakeRecursor recursor = new FakeRecursor(FakeRecursor.address("192.0.2.1"));
                 TestDns dns = TestDns.with(config("", recursor))) {
             Message query = TestDns.query("WWW.example.org", Type.A);
@@ -61,7 +61,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void asksWithTheClientsEdns() throws Exception {
+    void forwardsClientEdnsOptions() throws Exception {
         try (FakeRecursor recursor = new FakeRecursor(FakeRecursor.address("192.0.2.1"));
                 TestDns dns = TestDns.with(config("", recursor))) {
             Message query = TestDns.query("www.example.org", Type.A);
@@ -74,7 +74,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void passesOverServersThatDoNotKnow() throws Exception {
+    void skipsRecursorsThatReturnErrors() throws Exception {
         for (int code : List.of(Rcode.SERVFAIL, Rcode.REFUSED, Rcode.NOTIMP, Rcode.FORMERR)) {
             try (FakeRecursor first = new FakeRecursor(FakeRecursor.code(code));
                     FakeRecursor second = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
@@ -89,7 +89,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void takesAMissingNameForAnAnswer() throws Exception {
+    void acceptsNxdomainAsFinal() throws Exception {
         try (FakeRecursor first = new FakeRecursor(FakeRecursor.code(Rcode.NXDOMAIN));
                 FakeRecursor second = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
                 TestDns dns = TestDns.with(config("", first, second))) {
@@ -99,7 +99,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void goesOnWhenAServerIsSilent() throws Exception {
+    void triesTheNextRecursorAfterATimeout() throws Exception {
         try (FakeRecursor silent = new FakeRecursor(FakeRecursor.silence());
                 FakeRecursor second = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
                 TestDns dns = TestDns.with(config("\"recursor_timeout\":\"100ms\"", silent, second))) {
@@ -150,7 +150,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void takesNoForgedAnswer() throws Exception {
+    void ignoresForgedResponses() throws Exception {
         FakeRecursor.Behaviour behaviour = (query, tcp) -> {
             Message otherId = FakeRecursor.answer(query, Rcode.NOERROR, "A 192.0.2.66");
             otherId.getHeader().setID(query.getHeader().getID() ^ 1);
@@ -170,7 +170,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void takesNothingMoreFromAConnectionWithAWrongAnswer() throws Exception {
+    void abandonsAConnectionAfterAMismatchedResponse() throws Exception {
         FakeRecursor.Behaviour behaviour = (query, tcp) -> List.of(new byte[20]);
         try (FakeRecursor wrong = new FakeRecursor(behaviour);
                 FakeRecursor right = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
@@ -180,7 +180,7 @@ final class RecursorsTest {
     }
 
     @Test
-    void cutsAnAnswerThatIsLongerThanTheClientTakes() throws Exception {
+    void truncatesAResponseToTheClientLimit() throws Exception {
         FakeRecursor.Behaviour behaviour = (query, tcp) -> List.of(FakeRecursor.answer(
                         query,
                         Rcode.NOERROR,

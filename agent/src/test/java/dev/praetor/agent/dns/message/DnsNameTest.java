@@ -31,13 +31,13 @@ final class DnsNameTest {
     }
 
     @Test
-    void takesBackslashesAsConsulsWriterDoes() {
+    void handlesBackslashesLikeConsul() {
         assertThat(name("back\\slash.node").toString()).isEqualTo("backslash.node.");
         assertThat(name("a\\046b").labelsAbove(DnsName.ROOT)).containsExactly("a\\.b");
     }
 
     @Test
-    void findsTheDomainOfANameInAnyCaseAndOnlyAtLabels() {
+    void matchesDomainsCaseInsensitivelyAtLabelBoundaries() {
         DnsName domain = name("consul");
         assertThat(name("web.service.CONSUL").isAtOrBelow(domain)).isTrue();
         assertThat(name("consul").isAtOrBelow(domain)).isTrue();
@@ -48,7 +48,7 @@ final class DnsNameTest {
     }
 
     @Test
-    void keepsDotsAndSpacesWithinLabelsApartFromOthers() {
+    void distinguishesDotsAndSpacesInsideLabels() {
         DnsName odd = DnsName.ofWire(new byte[] {5, 'w', '.', 'b', ' ', 0, 0});
         assertThat(odd.labelsAbove(DnsName.ROOT)).containsExactly("w\\.b\\ \\000");
     }

@@ -27,7 +27,7 @@ final class MessageWriterTest {
     }
 
     @Test
-    void neverCompressesTheTargetOfAServiceButPointsAtIt() throws Exception {
+    void srvTargetIsUncompressedButCanBeReferenced() throws Exception {
         MessageWriter writer = begun(true, 2);
         int start = writer.length();
         DnsName target = name("alpha.node.dc1.consul");
@@ -42,7 +42,7 @@ final class MessageWriterTest {
     }
 
     @Test
-    void pointsOnlyAtNamesOfTheSameSpelling() throws Exception {
+    void compressionIsCaseSensitive() throws Exception {
         MessageWriter writer = begun(true, 1);
         int start = writer.length();
         writer.record(ResourceRecord.address(name("web.service.CONSUL"), 0, new byte[] {10, 0, 0, 1}));

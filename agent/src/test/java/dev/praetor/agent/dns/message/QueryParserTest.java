@@ -43,14 +43,14 @@ final class QueryParserTest {
     }
 
     @Test
-    void refusesOtherOperationsBeforeAnythingElse() {
+    void rejectsUnsupportedOpcodesFirst() {
         assertThat(refusal("1234 0900 0002 0000 0000 0000")).isEqualTo(ResponseCodes.NOT_IMPLEMENTED);
         assertThat(refusal("1234 2900 0001 0000 0000 0000" + NAME + "0001 0001"))
                 .isEqualTo(ResponseCodes.NOT_IMPLEMENTED);
     }
 
     @Test
-    void refusesOtherNumbersOfQuestionsAndTooManyRecords() {
+    void rejectsInvalidQuestionAndRecordCounts() {
         String question = NAME + "0001 0001";
         assertThat(refusal("1234 0100 0000 0000 0000 0000")).isEqualTo(ResponseCodes.FORMAT_ERROR);
         assertThat(refusal("1234 0100 0002 0000 0000 0000" + question + question))
@@ -60,7 +60,7 @@ final class QueryParserTest {
     }
 
     @Test
-    void refusesNamesThatNeverEnd() {
+    void rejectsUnterminatedNames() {
         assertThat(refusal("1234 0100 0001 0000 0000 0000 c00c 0001 0001")).isEqualTo(ResponseCodes.FORMAT_ERROR);
         assertThat(refusal("1234 0100 0001 0000 0000 0000 03776562 c00c 0001 0001"))
                 .isEqualTo(ResponseCodes.FORMAT_ERROR);
@@ -68,14 +68,14 @@ final class QueryParserTest {
     }
 
     @Test
-    void takesAQuestionThatIsCutAfterItsNameOrType() {
+    void acceptsAQuestionTruncatedAfterItsNameOrType() {
         assertThat(parse("1234 0100 0001 0000 0000 0000" + NAME + "0001")).isInstanceOf(QueryParser.Understood.class);
         assertThat(parse("1234 0100 0001 0000 0000 0001" + NAME + "0001 0001"))
                 .isInstanceOf(QueryParser.Understood.class);
     }
 
     @Test
-    void refusesABrokenOptionWithItsQuestion() {
+    void rejectsAMalformedOptionAndKeepsTheQuestion() {
         QueryParser.Refused refused = (QueryParser.Refused)
                 parse("1234 0100 0001 0000 0000 0001" + NAME + "0001 0001 00 0029 04d0 0000 0000 0004 0008 0002");
         assertThat(refused.responseCode()).isEqualTo(ResponseCodes.FORMAT_ERROR);
@@ -83,7 +83,7 @@ final class QueryParserTest {
     }
 
     @RepeatedTest(5)
-    void readsAnyBytesWithoutFailingAndQueriesAsDnsjavaDoes() throws Exception {
+    void survivesRandomInputAndMatchesDnsjava() throws Exception {
         long seed = Long.getLong("praetor.seed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         for (int i = 0; i < 20_000; i++) {

@@ -24,7 +24,7 @@ final class ResponseReaderTest {
     }
 
     @Test
-    void readsTheRecordsOfAnAnswer() throws Exception {
+    void readsResponseRecords() throws Exception {
         byte[] answer = answer();
         assertThat(ResponseReader.responseCode(answer, 99, QUESTION)).isEqualTo(ResponseCodes.NAME_ERROR);
         assertThat(ResponseReader.answers(answer)).hasSize(2).last().satisfies(record -> {
@@ -34,7 +34,7 @@ final class ResponseReaderTest {
     }
 
     @Test
-    void takesNoAnswerWithAnotherIdOrToAnotherQuestion() throws Exception {
+    void rejectsAMismatchedIdOrQuestion() throws Exception {
         byte[] answer = answer();
         assertThat(ResponseReader.responseCode(answer, 98, QUESTION)).isEqualTo(-1);
         Question other = new Question(NAME, RecordTypes.AAAA, RecordTypes.CLASS_IN);
