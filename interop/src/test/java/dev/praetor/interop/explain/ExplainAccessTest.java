@@ -38,14 +38,13 @@ final class ExplainAccessTest {
                 assertThat(answer)
                         .containsPattern("\"Allowed\": ?false")
                         .contains(
-                                "A rule of the policy of-" + READER + " allows no more than read.",
+                                "A rule in policy of-" + READER + " grants only read access.",
                                 "\"key_prefix \\\"app/\\\" { policy = \\\"read\\\" }\"",
                                 "\"key \\\"app/x\\\" { policy = \\\"write\\\" }\"");
                 assertThat(agent.get(WRITE + "&accessor=" + accessor.group(1) + "&" + AS_ROOT.substring(1))
                                 .body())
                         .isEqualTo(answer);
-                assertThat(agent.get(WRITE).body())
-                        .contains("the anonymous one counts. No rule of the token is about it");
+                assertThat(agent.get(WRITE).body()).contains("the anonymous token applies. No rule matches");
                 assertThat(agent.get(WRITE + "&" + AS_ROOT.substring(1)).body())
                         .containsPattern("\"Allowed\": ?true")
                         .contains("global-management");

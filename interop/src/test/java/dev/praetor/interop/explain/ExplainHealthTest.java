@@ -67,7 +67,7 @@ final class ExplainHealthTest {
             await().until(() -> explain(server, "service=web").contains("\"service:web\""));
             String first = explain(client, "service=web");
             since = since(first);
-            assertThat(first).contains("\"ttl\"", "PUT /v1/agent/check/pass/service:web at the agent on node client");
+            assertThat(first).contains("\"ttl\"", "PUT /v1/agent/check/pass/service:web to the agent on node client");
             client.put("/v1/agent/check/fail/service:web?note=still", "");
             await().until(() -> explain(server, "service=web").contains("still"));
             assertThat(since(explain(server, "service=web"))).isEqualTo(since);
@@ -75,7 +75,7 @@ final class ExplainHealthTest {
             client.kill();
             await().until(() -> explain(server, "node=client").contains("\"serfHealth\""));
             assertThat(explain(server, "node=client"))
-                    .contains("see whether it runs there", "see the node's check serfHealth first");
+                    .contains("Check that it is running", "See the node's serfHealth check first");
             assertThat(server.terminate()).isNotNegative();
         }
         try (TestAgent again = server()) {

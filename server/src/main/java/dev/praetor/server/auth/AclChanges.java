@@ -7,27 +7,32 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Tells waiting reads when the rights of tokens may have changed: once for many changes that come together. Called on the apply thread. */
+/**
+ * Notifies blocking queries when token permissions may have changed, coalescing bursts of changes. Called on the apply
+ * thread.
+ */
 public final class AclChanges {
 
     private final Executor executor;
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private volatile @Nullable GuardedCalls calls;
 
-    /** @param executor looks at the reads that wait */
+    /**
+     * @param executor rechecks the blocking queries
+     */
     public AclChanges(Executor executor) {
         this.executor = executor;
     }
 
-    /** Names the calls to tell, before the first one. */
+    /** Sets the calls to notify. Must be called before the first request is served. */
     public void attach(GuardedCalls guarded) {
         calls = guarded;
     }
 
-    /** Commands were applied. */
+    /** Handles the changes made by newly applied commands. */
     public void committed(ChangeSet changes) {
         for (Change<?> change : changes.changes()) {
-            // Nobody waits with a token that did not exist.
+            // No blocking query can be using a token that did not exist.
             boolean newToken = change.table() == AclTables.TOKENS && change.before() == null;
             if (AclTables.RIGHTS.contains(change.table()) && !newToken) {
                 replaced();
@@ -36,7 +41,7 @@ public final class AclChanges {
         }
     }
 
-    /** The whole state was replaced. */
+    /** Handles a replacement of the entire state. */
     public void replaced() {
         GuardedCalls guarded = calls;
         if (guarded != null && scheduled.compareAndSet(false, true)) {

@@ -9,10 +9,10 @@ import dev.praetor.state.acl.AclTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the policies and roles that tokens name by their IDs. */
+/** Looks up, by ID, the policies and roles that tokens link to. */
 public interface AclLookup {
 
-    /** Finds nothing. */
+    /** An empty lookup. */
     AclLookup NOTHING = new AclLookup() {
         @Override
         public @Nullable ACLPolicy policy(String id) {
@@ -25,15 +25,15 @@ public interface AclLookup {
         }
     };
 
-    /** A policy; {@code null} when there is none. */
+    /** Returns the policy, or {@code null} if it does not exist. */
     @Nullable
     ACLPolicy policy(String id);
 
-    /** A role; {@code null} when there is none. */
+    /** Returns the role, or {@code null} if it does not exist. */
     @Nullable
     ACLRole role(String id);
 
-    /** Whether all is there that a token names, and what its roles name. */
+    /** Whether every policy and role linked to the token exists, including the policies of its roles. */
     default boolean hasAll(ACLToken token) {
         return hasPolicies(token.policies())
                 && orNone(token.roles()).stream()
@@ -49,7 +49,7 @@ public interface AclLookup {
         return links == null ? List.of() : links;
     }
 
-    /** Those of a state. */
+    /** Returns a lookup backed by a state snapshot. */
     static AclLookup in(StateSnapshot state) {
         return new AclLookup() {
             @Override

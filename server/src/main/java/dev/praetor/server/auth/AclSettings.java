@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 
 /**
- * How a server controls access; the stanza {@code acl} of the configuration.
+ * A server's ACL settings, from the {@code acl} configuration stanza.
  *
- * @param enabled whether it does
- * @param allowByDefault whether that is allowed which no rule is about
- * @param downPolicy what client agents do without a server, as texts show it
- * @param keyList whether listing keys takes the level {@code list}
- * @param initialManagement the secret of a token with all rights that the leader makes; empty for none
- * @param around what the agent around the server adds to what the server knows of tokens: those of its own
- * @param shortestLife of a token that expires; one minute
+ * @param enabled whether ACLs are enabled
+ * @param allowByDefault whether access is allowed when no rule matches
+ * @param downPolicy the down policy of client agents, as shown in responses
+ * @param keyList whether listing keys requires {@code list} access
+ * @param initialManagement the secret of the management token that the leader creates; empty for none
+ * @param around decorates the server's token resolver with the enclosing agent's own tokens
+ * @param shortestLife the minimum TTL of an expiring token, normally one minute
  */
 public record AclSettings(
         boolean enabled,
@@ -23,11 +23,11 @@ public record AclSettings(
         UnaryOperator<TokenRights> around,
         Duration shortestLife) {
 
-    /** No access control. */
+    /** ACLs disabled. */
     public static final AclSettings OFF =
             new AclSettings(false, true, "extend-cache", false, "", UnaryOperator.identity(), Duration.ofMinutes(1));
 
-    /** Never shows the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "AclSettings[enabled=" + enabled + ", allowByDefault=" + allowByDefault + "]";

@@ -7,12 +7,12 @@ import dev.praetor.state.acl.Builtin;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The policies that every cluster with access control has. Pure. */
+/** The built-in policies of every cluster with ACLs enabled. Pure. */
 public final class BuiltinPolicies {
 
     private BuiltinPolicies() {}
 
-    /** Those that a state does not have yet, or has with the rules of another version; ready to be written. */
+    /** Returns the built-in policies that are missing or have another version's rules, ready to be stored. */
     public static List<ACLPolicy> missing(StateSnapshot state) {
         List<ACLPolicy> missing = new ArrayList<>();
         for (ACLPolicy builtin : Builtin.POLICIES) {

@@ -17,8 +17,8 @@ import org.bouncycastle.crypto.digests.Blake2bDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hash of all that can change of a policy, role or token: BLAKE2b-256, over the same parts as Consul's, so that a datacenter with either copies from the
- * other only what differs.
+ * Hashes the mutable fields of a policy, role or token with BLAKE2b-256. It covers the same fields as Consul, so
+ * replication between the two transfers only changed objects.
  */
 public final class ContentHash {
 

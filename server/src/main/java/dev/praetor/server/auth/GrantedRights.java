@@ -9,7 +9,10 @@ import dev.praetor.state.acl.Builtin;
 import java.time.Instant;
 import java.util.List;
 
-/** Makes the rights of tokens from the policies that they name. Rules are parsed once, and tokens with the same rules share one authorizer. Any thread. */
+/**
+ * Computes a token's permissions from its policies. Rules are parsed once, and tokens with the same rules share an
+ * authorizer. Thread-safe.
+ */
 public final class GrantedRights {
 
     private final boolean allowByDefault;
@@ -17,10 +20,8 @@ public final class GrantedRights {
     private final CacheBudget.Cache<List<RuleSet>, Authorizer> authorizers;
 
     /**
-     * Makes none yet.
-     *
-     * @param datacenter whose rights they are; some grants count in named ones only
-     * @param allowByDefault whether that is allowed which no rule is about
+     * @param datacenter the datacenter to evaluate for, because grants can be scoped to datacenters
+     * @param allowByDefault whether access is allowed when no rule matches
      */
     public GrantedRights(String datacenter, boolean allowByDefault) {
         this(datacenter, allowByDefault, CacheBudget.ofHeap());
@@ -33,27 +34,26 @@ public final class GrantedRights {
     }
 
     /**
-     * The rights of a token.
+     * Returns the permissions of a token.
      *
-     * @param lookup finds what it names; what is not found gives no rights
-     * @throws RpcException when the rules of a policy cannot be read
+     * @param lookup resolves the token's links; a dangling link grants nothing
+     * @throws RpcException if a policy's rules cannot be parsed
      */
     public Rights of(AclLookup lookup, ACLToken token) {
         boolean anonymous = token.accessorId().equals(Builtin.ANONYMOUS_ACCESSOR);
         return new Rights(authorizer(rules.of(lookup, token)), anonymous ? "" : token.accessorId());
     }
 
-    /** Says why a token may do things or not; throws as {@link #of} does. */
+    /** Returns an explainer for the token's access decisions. Throws like {@link #of}. */
     public AccessExplainer explainer(AclLookup lookup, ACLToken token) {
         return new AccessExplainer(rules.named(lookup, token), allowByDefault);
     }
 
-    /** The rights without any rule. */
+    /** Returns the authorizer for the default policy. */
     public Authorizer byDefault() {
         return allowByDefault ? Authorizer.byDefault() : Authorizer.nothing();
     }
 
-    /** Whether a token counts no longer. */
     public static boolean isExpired(ACLToken token, Instant now) {
         return token.expirationTime() != null && !token.expirationTime().isAfter(now);
     }
@@ -63,8 +63,8 @@ public final class GrantedRights {
         if (known != null) {
             return known;
         }
-        Authorizer made = Authorizer.of(sets, allowByDefault);
-        authorizers.put(sets, made, made.retainedBytes() + (long) Long.BYTES * sets.size());
-        return made;
+        Authorizer created = Authorizer.of(sets, allowByDefault);
+        authorizers.put(sets, created, created.retainedBytes() + (long) Long.BYTES * sets.size());
+        return created;
     }
 }

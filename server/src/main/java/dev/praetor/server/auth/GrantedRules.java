@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers the rules that count for a token in one datacenter: of its policies, of its roles, and those that identities stand for. Any thread. */
+/** Collects the rules that apply to a token in one datacenter, from its policies, roles and identities. Thread-safe. */
 public final class GrantedRules {
 
     private final String datacenter;
 
-    /** By their text, so that equal rules are the same object. */
+    /** Keyed by source text, so that equal rules share an instance. */
     private final CacheBudget.Cache<String, RuleSet> parsed;
 
     GrantedRules(String datacenter, CacheBudget budget) {
@@ -30,43 +30,46 @@ public final class GrantedRules {
     }
 
     /**
-     * The rules of a token, each set once.
+     * Returns a token's distinct rule sets.
      *
-     * @throws RpcException when the rules of a policy cannot be read, as those from a damaged archive: nobody may guess what they were to allow
+     * @throws RpcException if a policy's rules cannot be parsed, for example after restoring a corrupt snapshot.
+     *     Guessing their intent would be unsafe.
      */
     List<RuleSet> of(AclLookup lookup, ACLToken token) {
         return named(lookup, token).stream().map(NamedRules::rules).distinct().toList();
     }
 
-    /** The rules of a token by the names of their policies; throws as {@link #of} does. */
+    /** Returns a token's rules with their policy names. Throws like {@link #of}. */
     List<NamedRules> named(AclLookup lookup, ACLToken token) {
-        return gathered(lookup, token).values().stream()
-                .filter(policy -> counts(policy.datacenters()))
+        return collect(lookup, token).values().stream()
+                .filter(policy -> appliesLocally(policy.datacenters()))
                 .map(policy -> new NamedRules(policy.name(), parse(policy.rules())))
                 .toList();
     }
 
-    /** The policies of a token by their IDs, wherever they count; those that identities stand for are among them. */
+    /** Returns a token's policies by ID, including synthetic policies and those scoped to other datacenters. */
     public static Map<String, ACLPolicy> policies(AclLookup lookup, ACLToken token) {
-        Map<String, ACLPolicy> policies = gathered(lookup, token);
+        Map<String, ACLPolicy> policies = collect(lookup, token);
         policies.replaceAll((id, policy) -> policy.hash() == null ? ContentHash.with(policy) : policy);
         return policies;
     }
 
-    /** The same, of which those of identities have no hash: rules are looked up for each request, and hashes are for who reads policies. */
-    private static Map<String, ACLPolicy> gathered(AclLookup lookup, ACLToken token) {
+    /** Like {@link #policies}, but does not hash synthetic policies, because authorizing a request needs no hashes. */
+    private static Map<String, ACLPolicy> collect(AclLookup lookup, ACLToken token) {
         Map<String, ACLPolicy> policies = new LinkedHashMap<>();
         addLinked(lookup, token.policies(), policies);
-        IdentityPolicies.of(token).forEach(policy -> policies.merge(policy.id(), policy, GrantedRules::inBoth));
+        IdentityPolicies.of(token)
+                .forEach(policy -> policies.merge(policy.id(), policy, GrantedRules::mergeDatacenters));
         for (ACLRole role : roles(lookup, token)) {
             addLinked(lookup, role.policies(), policies);
-            IdentityPolicies.of(role).forEach(policy -> policies.merge(policy.id(), policy, GrantedRules::inBoth));
+            IdentityPolicies.of(role)
+                    .forEach(policy -> policies.merge(policy.id(), policy, GrantedRules::mergeDatacenters));
         }
         return policies;
     }
 
     /** The same identity can be granted several times, for different datacenters. Such grants add up. */
-    private static ACLPolicy inBoth(ACLPolicy first, ACLPolicy second) {
+    private static ACLPolicy mergeDatacenters(ACLPolicy first, ACLPolicy second) {
         List<String> some = first.datacenters();
         List<String> others = second.datacenters();
         if (some == null || some.isEmpty()) {
@@ -81,7 +84,7 @@ public final class GrantedRules {
                 .build();
     }
 
-    /** The roles of a token that exist. */
+    /** Returns the token's roles, skipping dangling links. */
     public static List<ACLRole> roles(AclLookup lookup, ACLToken token) {
         List<ACLRole> roles = new ArrayList<>();
         for (ACLLink link : token.roles() == null ? List.<ACLLink>of() : token.roles()) {
@@ -102,7 +105,7 @@ public final class GrantedRules {
         }
     }
 
-    private boolean counts(@Nullable List<String> datacenters) {
+    private boolean appliesLocally(@Nullable List<String> datacenters) {
         return datacenters == null || datacenters.isEmpty() || datacenters.contains(datacenter);
     }
 

@@ -1,8 +1,8 @@
 package dev.praetor.server.auth;
 
-/** What goes on under the rights of a token, and looks after them when they may have changed. */
+/** A long-running operation that rechecks its token's permissions when they may have changed. */
 interface Guarded {
 
-    /** Tokens, policies or roles changed. Called on the threads that evaluate watches. */
+    /** Called after tokens, policies or roles change, on the threads that evaluate watches. */
     void look();
 }

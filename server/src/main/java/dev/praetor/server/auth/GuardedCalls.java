@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the services of a server with the rights of whoever asks. A read that waits gets new rights when those of its token change, and fails when the token
- * ends. Any thread.
+ * Calls RPC methods with the caller's permissions. A blocking query picks up changes to its token's permissions, and
+ * fails when the token is no longer valid. Thread-safe.
  */
 public final class GuardedCalls {
 
@@ -24,10 +24,8 @@ public final class GuardedCalls {
     private final Set<Guarded> waiting = ConcurrentHashMap.newKeySet();
 
     /**
-     * Makes it.
-     *
-     * @param prepared whether a leader has made the first tokens of this cluster, or the primary datacenter was asked for those of others; until then a token that
-     *     is unknown may yet come
+     * @param prepared whether a leader has created the cluster's initial tokens, or the primary datacenter has been
+     *     queried for them. Until then, an unknown token may still appear.
      */
     public GuardedCalls(TokenRights tokens, BooleanSupplier prepared) {
         this.tokens = tokens;
@@ -35,10 +33,10 @@ public final class GuardedCalls {
     }
 
     /**
-     * The rights of who begins something now.
+     * Resolves the permissions for a new request.
      *
-     * @throws RpcException when there is no such token
-     * @throws TryAgainException when it may yet come
+     * @throws RpcException if the token does not exist
+     * @throws TryAgainException if the token may still appear
      */
     public Rights rightsAtStart(String token) {
         try {
@@ -48,7 +46,9 @@ public final class GuardedCalls {
         }
     }
 
-    /** Calls a service once, with the rights of a token; throws as {@link #rightsAtStart} does when that may yet come. */
+    /**
+     * Calls a method once with a token's permissions. Throws like {@link #rightsAtStart} if the token may still appear.
+     */
     public <Q, R> Reply<Answer<R>> call(ServiceMethod<Q, R> service, Q request, String token) {
         Reply<Rights> asked = ask(token);
         if (asked != null) {
@@ -71,7 +71,7 @@ public final class GuardedCalls {
         return asked;
     }
 
-    /** Calls a service that needs no rights. */
+    /** Calls a method that requires no permissions. */
     public <Q, R> Reply<Answer<R>> openCall(ServiceMethod<Q, R> service, Q request) {
         return call(service, request, Rights.UNLIMITED);
     }
@@ -84,8 +84,8 @@ public final class GuardedCalls {
         }
     }
 
-    /** Makes a read that may wait for a change; throws as {@link #call} does. */
-    @SuppressWarnings("ReferenceEquality") // there is one object OFF
+    /** Runs a query that may block. Throws like {@link #call}. */
+    @SuppressWarnings("ReferenceEquality") // OFF is a singleton
     public <Q, R> Reply<Answer<R>> waitingRead(ServiceMethod<Q, R> service, Q request, String token) {
         if (tokens == TokenRights.OFF) {
             return call(service, request, Rights.UNLIMITED);
@@ -96,22 +96,22 @@ public final class GuardedCalls {
     }
 
     /**
-     * The rights of a token for something that goes on under them; throws as {@link #rightsAtStart} does.
+     * Resolves a token's permissions for a long-running operation. Throws like {@link #rightsAtStart}.
      *
-     * @param end is told when they change, which may be before this returns
+     * @param end notified when the permissions change, possibly before this method returns
      */
-    @SuppressWarnings("ReferenceEquality") // there is one object OFF
+    @SuppressWarnings("ReferenceEquality") // OFF is a singleton
     public HeldRights hold(String token, HeldRights.End end) {
         HeldRights held = new HeldRights(this, token, rightsAtStart(token), end);
         if (tokens != TokenRights.OFF) {
             waiting.add(held);
-            // They may have changed before anybody could tell.
+            // The permissions may have changed before the listener was registered.
             held.look();
         }
         return held;
     }
 
-    /** Tokens, policies or roles changed: looks at the rights of all reads that wait. */
+    /** Rechecks the permissions of all blocking queries after tokens, policies or roles change. */
     public void rightsChanged() {
         List.copyOf(waiting).forEach(Guarded::look);
     }

@@ -9,8 +9,9 @@ import dev.praetor.server.route.ServiceMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One read that may wait, with the rights of its token. When they change it is made again with the new ones and answered at once; so nobody gets what their token
- * allowed only when the read began. This object's lock guards its state and is not held while others' code runs.
+ * A blocking query that tracks its token's permissions. If they change, the query runs again with the new permissions
+ * and returns immediately, so a response never relies on revoked access. This object's lock guards its state and is not
+ * held during callbacks.
  */
 final class GuardedRead<Q, R> implements Guarded {
 
@@ -20,7 +21,7 @@ final class GuardedRead<Q, R> implements Guarded {
     private final String token;
     private final PendingReply<Answer<R>> result = new PendingReply<>(this::abandon);
 
-    /** Those of the read under way; {@code null} before the first and after the last. */
+    /** The permissions of the current attempt; {@code null} before the first attempt and after the last. */
     private @Nullable Rights rights;
 
     private @Nullable Reply<Answer<R>> running;
@@ -67,7 +68,7 @@ final class GuardedRead<Q, R> implements Guarded {
         reply.whenDone(outcome -> done(with, outcome));
     }
 
-    /** Ends the read, unless the token allows something else by now. */
+    /** Completes the query, unless the token's permissions have changed. */
     private void done(Rights with, Outcome<Answer<R>> outcome) {
         if (!take(with)) {
             return;
@@ -97,7 +98,7 @@ final class GuardedRead<Q, R> implements Guarded {
         end(outcome);
     }
 
-    @SuppressWarnings("ReferenceEquality") // each attempt has an object of its own
+    @SuppressWarnings("ReferenceEquality") // each attempt has its own instance
     private synchronized boolean isCurrent(Rights with) {
         return rights == with;
     }
@@ -111,16 +112,16 @@ final class GuardedRead<Q, R> implements Guarded {
         result.complete(outcome);
     }
 
-    /** Looks whether the token still allows what it did; makes the read again if not. */
+    /** Runs the query again if the token's permissions have changed. */
     @Override
     public void look() {
         Rights with;
-        Reply<Answer<R>> under;
+        Reply<Answer<R>> inFlight;
         synchronized (this) {
             with = rights;
-            under = running;
+            inFlight = running;
         }
-        if (with == null || under == null) {
+        if (with == null || inFlight == null) {
             return;
         }
         Rights now;
@@ -128,18 +129,18 @@ final class GuardedRead<Q, R> implements Guarded {
             now = calls.rights(token);
         } catch (RpcException refused) {
             if (take(with)) {
-                under.cancel();
+                inFlight.cancel();
                 end(new Outcome.Failure<>(refused));
             }
             return;
         }
         if (!isSame(now, with) && take(with)) {
-            under.cancel();
+            inFlight.cancel();
             read(now.answeringAtOnce());
         }
     }
 
-    /** Takes the read under way from whoever else would end it; whether there was one. */
+    /** Claims the right to complete the current attempt. Returns false if that attempt is no longer current. */
     private synchronized boolean take(Rights with) {
         if (!isCurrent(with)) {
             return false;
@@ -150,16 +151,16 @@ final class GuardedRead<Q, R> implements Guarded {
     }
 
     private void abandon() {
-        Reply<Answer<R>> under;
+        Reply<Answer<R>> inFlight;
         synchronized (this) {
-            under = running;
+            inFlight = running;
             abandoned = true;
             rights = null;
             running = null;
         }
         calls.remove(this);
-        if (under != null) {
-            under.cancel();
+        if (inFlight != null) {
+            inFlight.cancel();
         }
     }
 }

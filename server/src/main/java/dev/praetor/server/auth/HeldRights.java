@@ -5,7 +5,7 @@ import dev.praetor.server.route.TryAgainException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** The rights of a token under which something goes on for long, such as a stream of changes. Any thread. */
+/** A token's permissions, held by a long-running operation such as a stream. Thread-safe. */
 public final class HeldRights implements Guarded, AutoCloseable {
 
     private final GuardedCalls calls;
@@ -15,14 +15,14 @@ public final class HeldRights implements Guarded, AutoCloseable {
     private final AtomicBoolean over = new AtomicBoolean();
     private volatile Runnable cleanup = () -> {};
 
-    /** Hears that the rights hold no longer. */
+    /** Notified when the permissions are no longer valid. */
     @FunctionalInterface
     public interface End {
 
         /**
-         * What goes on has to end, or to begin anew. Called once, and never after the rights were closed.
+         * The operation must stop or restart. Called at most once, and never after the permissions are closed.
          *
-         * @param refusal why the token allows nothing any more; {@code null} when it allows something else now
+         * @param refusal the reason the token is invalid; {@code null} if its permissions merely changed
          */
         void ended(@Nullable RpcException refusal);
     }
@@ -56,7 +56,7 @@ public final class HeldRights implements Guarded, AutoCloseable {
         }
     }
 
-    /** They are needed no longer. */
+    /** Stops tracking the permissions. */
     @Override
     public void close() {
         over.set(true);

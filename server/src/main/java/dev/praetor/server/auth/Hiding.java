@@ -8,21 +8,24 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * How one type of result is shown to who may not see all of it. The constants of {@link Visible} are all that there are.
+ * An ACL filter for one result type. {@link Visible} declares every instance.
  *
- * @param resources the reading of what it depends on
- * @param visible a pure function of rights and result; answers the very same object when it hides nothing
+ * @param resources the resources whose read permissions affect the result
+ * @param visible a pure filter function; returns the same instance if nothing is removed
  */
 public record Hiding<T>(List<Resource> resources, BiFunction<Authorizer, T, T> visible) {
 
-    /** What a set of rights sees; equal for equal rights, and the same for all that see everything. */
+    /**
+     * Returns the view for an authorizer. Equal authorizers get equal views, as do all authorizers that can read
+     * everything.
+     */
     public ViewRule<T, T> sightOf(Authorizer authorizer) {
         boolean everything = resources.stream().allMatch(resource -> authorizer.allowsAll(resource, Access.READ));
-        return everything ? new ViewRule.Everything<>() : new Sight<>(authorizer, this);
+        return everything ? new ViewRule.Everything<>() : new FilteredView<>(authorizer, this);
     }
 
-    /** What is left of a result for a set of rights. */
-    private record Sight<T>(Authorizer authorizer, Hiding<T> hiding) implements ViewRule<T, T> {
+    /** A view that filters results for one authorizer. */
+    private record FilteredView<T>(Authorizer authorizer, Hiding<T> hiding) implements ViewRule<T, T> {
 
         @Override
         public T see(T value) {
@@ -36,7 +39,7 @@ public record Hiding<T>(List<Resource> resources, BiFunction<Authorizer, T, T> v
 
         @Override
         public String toString() {
-            return "Sight[" + hiding.resources() + "]";
+            return "FilteredView[" + hiding.resources() + "]";
         }
     }
 }

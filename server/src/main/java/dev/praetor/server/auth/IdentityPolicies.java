@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The policies that the identities and templated policies of tokens and roles stand for. Nobody stores them. */
+/**
+ * Builds the synthetic policies for the identities and templated policies of tokens and roles. They are never stored.
+ */
 public final class IdentityPolicies {
 
     private IdentityPolicies() {}
@@ -54,9 +56,9 @@ public final class IdentityPolicies {
     }
 
     /**
-     * The policy that one use of a template stands for, without its hash.
+     * Renders a template as a policy without a hash.
      *
-     * @param datacenters where it counts; everywhere when there is none
+     * @param datacenters the datacenters in which it applies; all of them if null or empty
      */
     public static ACLPolicy policy(PolicyTemplate template, String name, @Nullable List<String> datacenters) {
         String rules = SyntheticPolicies.rules(template, name);

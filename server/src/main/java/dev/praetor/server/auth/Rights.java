@@ -7,28 +7,28 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.route.RpcException;
 
 /**
- * What the token of a request allows, and how a refusal names that token. Services ask it before they write, and give it to the reads that they make. Immutable;
- * any thread.
+ * The permissions of a request's token. RPC methods check them before writing and pass them to their queries. Immutable
+ * and thread-safe.
  *
- * @param authorizer decides
- * @param accessorId of the token; empty for the anonymous one
- * @param atOnce whether these rights took the place of others while the read waited: it is answered without waiting on
+ * @param authorizer makes the access decisions
+ * @param accessorId identifies the token in errors; empty for the anonymous token
+ * @param atOnce whether these permissions replaced others during a blocking query, which then returns immediately
  */
 public record Rights(Authorizer authorizer, String accessorId, boolean atOnce) {
 
-    /** Those of everyone where access control is off. */
+    /** The permissions of every request when ACLs are disabled. */
     public static final Rights UNLIMITED = new Rights(Authorizer.everything(), "", false);
 
     public Rights(Authorizer authorizer, String accessorId) {
         this(authorizer, accessorId, false);
     }
 
-    /** The same for a read that waits no longer. */
+    /** Returns a copy that makes a blocking query return immediately. */
     Rights answeringAtOnce() {
         return new Rights(authorizer, accessorId, true);
     }
 
-    /** Whether whoever asks named a token, so that an answer says when it leaves something out (http-api.md 1.3). */
+    /** Whether the request carried a token. Only then does the response report ACL filtering (http-api.md 1.3). */
     public boolean isNamed() {
         return !accessorId.isEmpty();
     }
@@ -38,9 +38,9 @@ public record Rights(Authorizer authorizer, String accessorId, boolean atOnce) {
     }
 
     /**
-     * Lets a request go on that may do something.
+     * Checks a permission.
      *
-     * @throws RpcException in Consul's words when it may not (http-api.md 1.5)
+     * @throws RpcException with Consul's message if access is denied (http-api.md 1.5)
      */
     public void require(Resource resource, Access access, String name) {
         if (!authorizer.allows(resource, access, name)) {
@@ -48,14 +48,14 @@ public record Rights(Authorizer authorizer, String accessorId, boolean atOnce) {
         }
     }
 
-    /** The same for a key, which need not be UTF-8. */
+    /** Checks a permission on a key, which need not be valid UTF-8. */
     public void require(Access access, Bytes key) {
         if (!authorizer.allows(Resource.KEY, access, key.array())) {
             throw refusal(Resource.KEY, access, key.toString());
         }
     }
 
-    /** The same for a resource without names. */
+    /** Checks a permission on a resource that has no names. */
     public void require(Resource resource, Access access) {
         if (!authorizer.allows(resource, access, "")) {
             throw refusal(resource, access, "");
@@ -63,9 +63,9 @@ public record Rights(Authorizer authorizer, String accessorId, boolean atOnce) {
     }
 
     /**
-     * The refusal of what these rights do not allow.
+     * Returns the permission-denied error.
      *
-     * @param name of what was to be touched; empty for resources without names and for the beginning of all keys
+     * @param name the target; empty for resources without names and for the empty key prefix
      */
     public RpcException refusal(Resource resource, Access access, String name) {
         return denial(resource, access, name.isEmpty() ? "" : " on \"" + name + "\"");

@@ -14,21 +14,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the rights of tokens from the replicated state, always the newest that this server has. What a token came to is kept: as long as its row and the policies
- * and roles are the same, a lookup costs two reads of the state. Any thread.
+ * Resolves token permissions from this server's latest state. Results are cached, so a lookup costs two state reads
+ * while the token, policies and roles are unchanged. Thread-safe.
  */
 public final class StateRights implements TokenRights {
 
-    /** A cache entry without its secret and its authorizer, which is counted where it is made. */
+    /** The size of a cache entry, excluding its secret and its authorizer, which is counted separately. */
     private static final long ENTRY_BYTES = 256;
 
     private final Supplier<StateSnapshot> state;
     private final Clock clock;
     private final GrantedRights granted;
-    private final CacheBudget.Cache<String, Known> tokens;
+    private final CacheBudget.Cache<String, CacheEntry> tokens;
 
-    /** What a token came to, with all that it depends on. The row is held weakly, so that deleting the token frees it. */
-    private record Known(
+    /** A token's resolved permissions and their inputs. The row is held weakly, so that deleting the token frees it. */
+    private record CacheEntry(
             WeakReference<ACLToken> token,
             @Unsigned long policies,
             @Unsigned long roles,
@@ -42,11 +42,9 @@ public final class StateRights implements TokenRights {
     }
 
     /**
-     * Makes it.
-     *
-     * @param state the newest state of this server
-     * @param datacenter of this server; some grants count in named ones only
-     * @param allowByDefault whether that is allowed which no rule is about
+     * @param state supplies this server's latest state
+     * @param datacenter the local datacenter, because grants can be scoped to datacenters
+     * @param allowByDefault whether access is allowed when no rule matches
      */
     public StateRights(Supplier<StateSnapshot> state, Clock clock, String datacenter, boolean allowByDefault) {
         this(state, clock, datacenter, allowByDefault, CacheBudget.ofHeap());
@@ -74,17 +72,17 @@ public final class StateRights implements TokenRights {
         if (GrantedRights.isExpired(row, Instant.ofEpochMilli(clock.wallMillis()))) {
             throw unknown(token, now);
         }
-        Known known = tokens.get(row.secretId());
+        CacheEntry known = tokens.get(row.secretId());
         if (known != null && known.holds(row, now)) {
             return known.rights();
         }
-        Known found = new Known(
+        CacheEntry found = new CacheEntry(
                 new WeakReference<>(row),
                 now.table(AclTables.POLICIES).lastChange(),
                 now.table(AclTables.ROLES).lastChange(),
                 granted.of(AclLookup.in(now), row));
         if (known != null && known.rights().equals(found.rights())) {
-            found = new Known(found.token(), found.policies(), found.roles(), known.rights());
+            found = new CacheEntry(found.token(), found.policies(), found.roles(), known.rights());
         }
         tokens.put(row.secretId(), found, ENTRY_BYTES + row.secretId().length());
         return found.rights();
@@ -100,7 +98,7 @@ public final class StateRights implements TokenRights {
         return row(state, token) != null;
     }
 
-    /** Whether a token is one of this datacenter alone, as far as a state tells. */
+    /** Whether the state holds the token and it is local to this datacenter. */
     public static boolean isLocal(StateSnapshot state, String token) {
         ACLToken row = token.isEmpty() ? null : row(state, token);
         return row != null && row.local();
@@ -110,7 +108,7 @@ public final class StateRights implements TokenRights {
         return state.table(AclTables.TOKENS).rows(AclTables.TOKENS_BY_SECRET).get(AclTables.secretKey(secret));
     }
 
-    /** Nobody can have a token before the first one with all rights was made. */
+    /** No token can exist before the ACL system is bootstrapped, and the error says so. */
     private static RpcException unknown(String token, StateSnapshot now) {
         RpcException refusal = TokenRights.unknown(token);
         return ApplyBootstrap.resetIndex(now) != 0

@@ -4,33 +4,34 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.server.route.RpcException;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what a token allows at this moment. Any thread, event loops included. */
+/** Resolves a token to its current permissions. Thread-safe, and may be called on event loops. */
 @FunctionalInterface
 public interface TokenRights {
 
-    /** Access control is off. */
+    /** ACLs disabled. */
     TokenRights OFF = token -> Rights.UNLIMITED;
 
     /**
-     * The rights of a token; usually the same object for as long as they do not change.
+     * Returns a token's permissions, usually as the same instance while they are unchanged.
      *
      * @param token the secret, empty for the anonymous token
-     * @throws RpcException {@code ACL not found} when there is no such token, or no more
-     * @throws dev.praetor.server.route.TryAgainException when another datacenter has yet to tell
+     * @throws RpcException {@code ACL not found} if the token does not exist or has expired
+     * @throws dev.praetor.server.route.TryAgainException if another datacenter has not responded yet
      */
     Rights of(String token);
 
     /**
-     * The rights of a token for who can wait for them; {@code null} when {@link #of} answers now as well as later. That of the reply fails as {@link #of} does.
+     * Resolves a token asynchronously. Returns {@code null} if {@link #of} is already up to date. The reply fails like
+     * {@link #of}.
      */
     default @Nullable Reply<Rights> ask(String token) {
         return null;
     }
 
     /**
-     * The refusal of a secret that no token has.
+     * Returns the error for an unknown secret.
      *
-     * @param token three words that stood for rights once are refused in other words
+     * @param token the secret; the three legacy root ACL names get a different message
      */
     static RpcException unknown(String token) {
         return new RpcException(

@@ -1,4 +1,4 @@
-/** What the tokens of requests allow, and the enforcement of that for every method. */
+/** Resolves request tokens to permissions and enforces them for every RPC method. */
 @NullMarked
 package dev.praetor.server.auth;
 

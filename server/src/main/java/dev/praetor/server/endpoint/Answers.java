@@ -4,15 +4,15 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Encodings;
 
-/** Small parts of every service. */
+/** Helpers shared by RPC methods. */
 public final class Answers {
 
-    /** What stands in commands where requests carry a token. */
+    /** Replaces the request's token in Raft commands. */
     public static final WriteRequest NO_TOKEN = new WriteRequest("");
 
     private Answers() {}
 
-    /** An answer that nobody shares. */
+    /** Returns a response whose encoding is not shared with other callers. */
     public static <R> Answer<R> own(R reply) {
         return new Answer<>(reply, Encodings.NONE);
     }

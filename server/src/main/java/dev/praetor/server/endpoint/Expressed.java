@@ -4,7 +4,7 @@ import dev.praetor.model.filter.Filter;
 import dev.praetor.server.watch.ViewRule;
 import java.util.List;
 
-/** The rows that a filter expression lets through. */
+/** A view of the rows that match a filter expression. */
 public record Expressed<T>(Filter<T> filter) implements ViewRule<List<T>, List<T>> {
 
     @Override

@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Filters that several services offer. */
+/** Filters shared by several RPC methods. */
 public final class Filters {
 
     private Filters() {}
 
     /**
-     * The same list when every element passes, so that a view that hides nothing shares the bytes of the whole result.
+     * Returns the matching elements. If all match, returns the same list, so that the view shares the full result's
+     * encoding.
      */
     public static <T> List<T> keep(List<T> values, Predicate<? super T> condition) {
         List<T> kept = null;
@@ -36,9 +37,9 @@ public final class Filters {
     }
 
     /**
-     * The filter expression of a read; lets everything through when there is none.
+     * Compiles a query's filter expression. An empty expression matches everything.
      *
-     * @throws RpcException when it is no expression over these fields
+     * @throws RpcException if the expression is invalid for these selectors
      */
     public static <T> Filter<T> expression(QueryOptions options, Selectors<T> selectors) {
         try {
@@ -48,7 +49,7 @@ public final class Filters {
         }
     }
 
-    /** Whether meta holds all wanted pairs; a wanted empty value matches an empty value only (http-api.md 1.2). */
+    /** Whether the metadata contains all wanted pairs. An empty value matches only an empty value (http-api.md 1.2). */
     public static boolean hasMeta(@Nullable Map<String, String> meta, Map<String, String> wanted) {
         for (Map.Entry<String, String> pair : wanted.entrySet()) {
             if (meta == null || !pair.getValue().equals(meta.get(pair.getKey()))) {
@@ -59,8 +60,7 @@ public final class Filters {
     }
 
     /**
-     * Whether all wanted tags are there, whatever their case (http-api.md row 73). The wanted ones come from
-     * {@link #tags}.
+     * Whether all wanted tags are present, ignoring case (http-api.md row 73). The wanted tags come from {@link #tags}.
      */
     public static boolean hasTags(@Nullable List<String> tags, List<String> wanted) {
         for (String tag : wanted) {
@@ -71,7 +71,7 @@ public final class Filters {
         return true;
     }
 
-    /** Wanted tags in the form that makes equal filters equal. */
+    /** Normalizes tags so that equivalent filters are equal. */
     public static List<String> tags(List<String> wanted) {
         return wanted.stream()
                 .map(tag -> tag.toLowerCase(Locale.ROOT))

@@ -3,10 +3,10 @@ package dev.praetor.server.endpoint;
 import dev.praetor.base.Bytes;
 import java.time.Duration;
 
-/** Which keys may not be locked yet because their lock was lost to a session's end (semantics.md 2.9). Any thread. */
+/** Tracks the lock delays that start when a lock holder's session is invalidated (semantics.md 2.9). Thread-safe. */
 @FunctionalInterface
 public interface LockDelays {
 
-    /** How much longer a key may not be locked; zero when it may. */
+    /** Returns the key's remaining lock delay, or zero if it can be locked. */
     Duration remaining(Bytes key);
 }

@@ -18,9 +18,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts results by how far their nodes are from another one, the nearest first (semantics.md 7.3). Nodes without a
- * coordinate come last; those equally far keep their order. A coordinate that changes wakes nobody: the order is that
- * of the moment in which an answer is given. Any thread.
+ * Sorts results by network distance from a node, nearest first (semantics.md 7.3). The sort is stable, and nodes
+ * without a coordinate come last. Coordinate changes do not wake blocking queries; results are sorted when the response
+ * is built. Thread-safe.
  */
 public final class Nearest {
 
@@ -28,20 +28,18 @@ public final class Nearest {
     private final String datacenter;
 
     /**
-     * Sorts by the coordinates of this datacenter.
-     *
-     * @param datacenter this one
+     * @param datacenter the local datacenter
      */
     public Nearest(Consensus consensus, String datacenter) {
         this.consensus = consensus;
         this.datacenter = datacenter;
     }
 
-    /** How rows are sorted that a reply holds. */
+    /** Accessors for the sortable rows of a response. */
     public record Rows<R, T>(
             Function<R, @Nullable List<T>> list, Function<T, String> node, BiFunction<R, List<T>, R> with) {}
 
-    /** The reply with its rows sorted; the same reply when no node is named or it has no coordinate. */
+    /** Sorts a reply's rows. Returns them unchanged if there is no source node or it has no coordinate. */
     public <R, T> Reply<Answer<R>> first(Reply<Answer<R>> reply, QuerySource source, Rows<R, T> rows) {
         if (source.node().isEmpty() || !source.datacenter().equals(datacenter)) {
             return reply;
@@ -49,7 +47,7 @@ public final class Nearest {
         return reply.map(answer -> sorted(answer, source.node(), rows));
     }
 
-    /** Rows in the order of their nodes' distances from another node; the same rows when that has no coordinate. */
+    /** Sorts rows by distance from a node. Returns the same list if that node has no coordinate. */
     public <T> List<T> first(List<T> rows, String from, Function<T, String> nodeOf) {
         StateSnapshot state = consensus.snapshot();
         List<Coordinate> origin = CoordinateTables.of(state, from);
@@ -65,7 +63,7 @@ public final class Nearest {
         return isSame(sorted, list) ? answer : Answers.own(rows.with().apply(answer.value(), sorted));
     }
 
-    @SuppressWarnings("ReferenceEquality") // rows that cannot be sorted are the very same object
+    @SuppressWarnings("ReferenceEquality") // an unsorted list is returned as the same instance
     private static boolean isSame(List<?> sorted, List<?> rows) {
         return sorted == rows;
     }
@@ -85,7 +83,7 @@ public final class Nearest {
         return distant.stream().map(Distant::row).toList();
     }
 
-    /** The distance in the segment of the network in which both are; measured with a real Consul. */
+    /** Returns the distance within the network segment that both nodes share. Matches Consul's observed behavior. */
     private static double distance(List<Coordinate> from, List<Coordinate> to) {
         String segment = "";
         if (from.size() == 1) {

@@ -12,7 +12,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.command.Refusal;
 
-/** Proposes what clients want written, and says in Consul's words why it was not. Any thread. */
+/** Proposes client writes to the Raft log and reports failures in Consul's wording. Thread-safe. */
 public final class Proposals {
 
     private static final String LOST = "leadership lost while committing log";
@@ -23,7 +23,7 @@ public final class Proposals {
         this.consensus = consensus;
     }
 
-    /** The newest state of this server, to check a command against. */
+    /** Returns this server's latest state, for validating a command. */
     public StateSnapshot state() {
         return consensus.snapshot();
     }
@@ -31,11 +31,10 @@ public final class Proposals {
     /**
      * Proposes a command and completes when it is applied.
      *
-     * @param request without any token: the log holds none
-     * @param errorPrefix stands before the text of a refusal
-     * @return fails with {@link RpcException} when the state refused it or nobody knows whether it was applied; with
-     *     {@link NotLeaderException} when it did not enter the log because this server does not lead: it may be sent
-     *     again
+     * @param request must not contain a token, because the log stores none
+     * @param errorPrefix prepended to error messages
+     * @return fails with {@link RpcException} if the state machine rejected the command or the outcome is unknown, or
+     *     with {@link NotLeaderException} if this server is not the leader, in which case retrying is safe
      */
     public Reply<Submission.Applied> propose(MessageType type, Record request, String errorPrefix) {
         try {
@@ -57,7 +56,7 @@ public final class Proposals {
         return applied;
     }
 
-    /** A leader refuses when it is overloaded: trying again would add to it. */
+    /** A leader rejects proposals when it is overloaded, and a retry would add to the load. */
     private RuntimeException refusal(Submission.NotAccepted refused, String errorPrefix) {
         if (consensus.leadership().leading()) {
             return new RpcException(errorPrefix + refused.reason());

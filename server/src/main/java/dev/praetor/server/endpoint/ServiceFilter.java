@@ -6,10 +6,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request for the instances of a service filters by; equal for requests that mean the same.
+ * The filters of a service instance query. Equivalent requests produce equal filters.
  *
- * @param tags all of them must be there, in the form of {@link Filters#tags}
- * @param nodeMeta all pairs must be in the meta of the node
+ * @param tags the required tags, normalized by {@link Filters#tags}
+ * @param nodeMeta the required node metadata
  */
 public record ServiceFilter(List<String> tags, Map<String, String> nodeMeta) {
 
@@ -17,7 +17,7 @@ public record ServiceFilter(List<String> tags, Map<String, String> nodeMeta) {
         return new ServiceFilter(tags(request), Filters.orEmpty(request.nodeMetaFilters()));
     }
 
-    /** Agents before 1.3 name a single tag in a field of its own. */
+    /** Agents before 1.3 send a single tag in a separate field. */
     private static List<String> tags(ServiceSpecificRequest request) {
         if (!request.tagFilter()) {
             return List.of();

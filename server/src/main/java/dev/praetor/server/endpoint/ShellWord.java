@@ -1,13 +1,13 @@
 package dev.praetor.server.endpoint;
 
-/** Texts of users in command lines that people copy. Pure. */
+/** Quotes user input for shell commands that people copy and run. Pure. */
 public final class ShellWord {
 
     private static final String PLAIN = "-_./:@%+=,";
 
     private ShellWord() {}
 
-    /** The text as one word of a shell's command line, whatever it holds. */
+    /** Quotes any string as a single shell word. */
     public static String of(String text) {
         boolean plain = !text.isEmpty()
                 && text.chars()

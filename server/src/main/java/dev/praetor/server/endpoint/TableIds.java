@@ -3,7 +3,7 @@ package dev.praetor.server.endpoint;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** IDs as Consul's tables look them up: hyphens may stand anywhere. */
+/** Validates IDs as Consul's table indexes do, which allow hyphens anywhere. */
 public final class TableIds {
 
     private static final int LENGTH = 36;
@@ -11,7 +11,7 @@ public final class TableIds {
 
     private TableIds() {}
 
-    /** Why a text cannot be an ID, in the words of those tables; {@code null} when it can. */
+    /** Returns Consul's index error for an invalid ID, or {@code null} if the ID is valid. */
     public static @Nullable String fault(String id) {
         if (id.length() != LENGTH) {
             return "index error: UUID must be 36 characters";

@@ -2,14 +2,14 @@ package dev.praetor.server.endpoint;
 
 import org.jspecify.annotations.Nullable;
 
-/** UUIDs as users give them. */
+/** Validates user-supplied UUIDs. */
 public final class Uuids {
 
     private static final int LENGTH = 36;
 
     private Uuids() {}
 
-    /** What is wrong with a text that is to be a UUID, in Go's words; {@code null} when nothing is. */
+    /** Returns Go's error message for an invalid UUID, or {@code null} if it is valid. */
     public static @Nullable String fault(String id) {
         if (id.length() != LENGTH) {
             return "uuid string is wrong length";

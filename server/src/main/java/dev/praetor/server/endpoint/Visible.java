@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** What is left of results for those who may not see everything (semantics.md section B). Rows of a service need the right to read it and its node. */
+/**
+ * The ACL filters for query results (semantics.md section B). A service row requires read access to both the service
+ * and its node.
+ */
 public final class Visible {
 
-    /** Keys with their values. */
     public static final Hiding<List<DirEntry>> KEYS = rows(
             List.of(Resource.KEY),
             (rights, entry) ->
@@ -34,7 +36,6 @@ public final class Visible {
     public static final Hiding<List<Session>> SESSIONS =
             rows(List.of(Resource.SESSION), (rights, session) -> reads(rights, session));
 
-    /** One session, or none. */
     public static final Hiding<@Nullable Session> SESSION = new Hiding<>(
             List.of(Resource.SESSION), (rights, session) -> session == null || reads(rights, session) ? session : null);
 
@@ -46,28 +47,27 @@ public final class Visible {
 
     private static final List<Resource> CATALOG = List.of(Resource.NODE, Resource.SERVICE);
 
-    /** Instances of services. */
     public static final Hiding<List<ServiceNode>> INSTANCES =
             rows(CATALOG, (rights, instance) -> reads(rights, instance.node(), instance.serviceName()));
 
-    /** Instances of services with their nodes and checks. */
+    /** Service instances with their nodes and checks. */
     public static final Hiding<List<CheckServiceNode>> HEALTHY_INSTANCES =
             rows(CATALOG, (rights, instance) -> reads(rights, nodeOf(instance), serviceOf(instance)));
 
     public static final Hiding<List<HealthCheck>> CHECKS =
             rows(CATALOG, (rights, check) -> reads(rights, check.node(), check.serviceName()));
 
-    /** The names of services with their tags. */
+    /** Service names with their tags. */
     public static final Hiding<Map<String, List<String>>> SERVICE_NAMES =
             new Hiding<>(List.of(Resource.SERVICE), Visible::names);
 
-    /** A node with its services, or none. */
+    /** A node with its services by ID, or {@code null}. */
     public static final Hiding<@Nullable NodeServices> NODE_SERVICES = new Hiding<>(CATALOG, Visible::nodeServices);
 
-    /** The same as a list. */
+    /** A node with a list of its services. */
     public static final Hiding<NodeServiceList> NODE_SERVICE_LIST = new Hiding<>(CATALOG, Visible::nodeServiceList);
 
-    /** A node with its services and checks, or none. */
+    /** A node with its services and checks, or {@code null}. */
     public static final Hiding<@Nullable NodeInfo> NODE = new Hiding<>(CATALOG, Visible::node);
 
     /** Nodes with their services and checks. */
@@ -87,7 +87,7 @@ public final class Visible {
         return rights.allows(Resource.NODE, Access.READ, node);
     }
 
-    /** Checks of a node belong to no service. */
+    /** Node checks have an empty service name. */
     private static boolean readsService(Authorizer rights, String service) {
         return service.isEmpty() || rights.allows(Resource.SERVICE, Access.READ, service);
     }
@@ -129,7 +129,7 @@ public final class Visible {
         return new NodeServices(found.node(), visible);
     }
 
-    @SuppressWarnings("ReferenceEquality") // a list of which nothing is hidden is the very same object
+    @SuppressWarnings("ReferenceEquality") // an unfiltered list is the same instance
     private static NodeServiceList nodeServiceList(Authorizer rights, NodeServiceList found) {
         if (found.node() == null) {
             return found;
@@ -150,7 +150,7 @@ public final class Visible {
         return sameObjects(visible, nodes) ? nodes : visible;
     }
 
-    @SuppressWarnings("ReferenceEquality") // a node of which nothing is hidden is the very same object
+    @SuppressWarnings("ReferenceEquality") // an unfiltered node is the same instance
     private static boolean sameObjects(List<NodeInfo> visible, List<NodeInfo> nodes) {
         if (visible.size() != nodes.size()) {
             return false;
@@ -170,7 +170,7 @@ public final class Visible {
         return readsNode(rights, node.node()) ? withVisibleParts(rights, node) : null;
     }
 
-    @SuppressWarnings("ReferenceEquality") // a list of which nothing is hidden is the very same object
+    @SuppressWarnings("ReferenceEquality") // an unfiltered list is the same instance
     private static NodeInfo withVisibleParts(Authorizer rights, NodeInfo node) {
         List<NodeService> services = node.services() == null
                 ? null

@@ -1,4 +1,4 @@
-/** What the services of all families share. */
+/** Code shared by all RPC endpoints. */
 @NullMarked
 package dev.praetor.server.endpoint;
 

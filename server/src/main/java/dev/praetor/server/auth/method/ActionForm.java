@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The body of a request to AWS: a form whose field {@code Action} says what is asked. Only what is known to be harmless may stand in it.
+ * The form body of an AWS request, whose {@code Action} field names the operation. Only fields known to be safe are
+ * allowed.
  *
  * @param fields the values by name
  */
@@ -19,11 +20,11 @@ record ActionForm(Map<String, List<String>> fields) {
     private static final String ACTION = "Action";
 
     /**
-     * Reads a form.
+     * Parses a form.
      *
-     * @param actions what may be asked
-     * @param names of the other fields that there may be
-     * @throws MethodException with Consul's text
+     * @param actions the allowed actions
+     * @param names the other allowed fields
+     * @throws MethodException with Consul's message
      */
     static ActionForm parse(String body, List<String> actions, Set<String> names) throws MethodException {
         Map<String, List<String>> fields = new LinkedHashMap<>();

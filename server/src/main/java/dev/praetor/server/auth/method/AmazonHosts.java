@@ -4,8 +4,8 @@ import dev.praetor.base.go.GoQuote;
 import java.util.regex.Pattern;
 
 /**
- * The servers of AWS that a signed request may be for, where the Config of a method names none. Whoever logs in chooses among them and cannot send this server
- * anywhere else. Pure.
+ * The AWS hosts that a signed request may target when the auth method configures no endpoint. The client picks one of
+ * them and cannot direct this server anywhere else. Pure.
  */
 final class AmazonHosts {
 
@@ -14,11 +14,11 @@ final class AmazonHosts {
     private AmazonHosts() {}
 
     /**
-     * Where a request goes to.
+     * Returns the endpoint for a request.
      *
-     * @param signed the address that it was signed for
+     * @param signed the URL that the request was signed for
      * @param service {@code sts} or {@code iam}
-     * @throws MethodException when that is no server of the service, reached over TLS
+     * @throws MethodException if the URL is not a TLS endpoint of that service
      */
     static Url endpoint(Url signed, String service) throws MethodException {
         String host = signed.host();

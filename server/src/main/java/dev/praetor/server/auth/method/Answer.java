@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * What another server answered.
+ * An HTTP response from an external server.
  *
- * @param status code and words: {@code 404 Not Found}
- * @param headers by name in lower case; of equal ones the first
+ * @param status the code and reason phrase, such as {@code 404 Not Found}
+ * @param headers the first value of each header, by lowercase name
  */
 record Answer(int code, String status, Map<String, String> headers, byte[] body) {
 

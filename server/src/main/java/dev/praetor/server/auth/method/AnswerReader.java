@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/** Reads one HTTP/1 answer from a connection that is closed afterwards. All that is kept is bounded. One thread. */
+/** Reads one HTTP/1 response from a single-use connection, with bounded memory. Not thread-safe. */
 final class AnswerReader {
 
     /** The largest body in bytes, before and after decompression. */
     static final int LARGEST_BODY = 1 << 20;
 
-    private static final int LONGEST_LINE = 16 * 1024;
-    private static final int MOST_HEADERS = 200;
+    private static final int MAX_LINE_BYTES = 16 * 1024;
+    private static final int MAX_HEADERS = 200;
     private static final String BROKEN = "net/http: HTTP/1.x transport connection broken: ";
 
     private final InputStream in;
@@ -30,7 +30,9 @@ final class AnswerReader {
         this.in = new BufferedInputStream(in);
     }
 
-    /** @throws IOException with Go's words when there is no whole answer */
+    /**
+     * @throws IOException with Go's message if the response is incomplete or malformed
+     */
     Answer read() throws IOException {
         while (true) {
             String status = status();
@@ -52,7 +54,7 @@ final class AnswerReader {
 
     private Map<String, String> headers() throws IOException {
         Map<String, String> headers = new HashMap<>();
-        for (int count = 0; count <= MOST_HEADERS; count++) {
+        for (int count = 0; count <= MAX_HEADERS; count++) {
             String line = line();
             if (line.isEmpty()) {
                 return headers;
@@ -64,7 +66,7 @@ final class AnswerReader {
             String name = line.substring(0, colon).toLowerCase(Locale.ROOT);
             headers.putIfAbsent(name, line.substring(colon + 1).strip());
         }
-        throw new IOException("net/http: server response headers exceeded " + MOST_HEADERS + " lines; aborted");
+        throw new IOException("net/http: server response headers exceeded " + MAX_HEADERS + " lines; aborted");
     }
 
     private byte[] decoded(Map<String, String> headers) throws IOException {
@@ -136,8 +138,8 @@ final class AnswerReader {
             if (next < 0) {
                 throw new EOFException(line.size() == 0 ? "EOF" : "unexpected EOF");
             }
-            if (line.size() == LONGEST_LINE) {
-                throw new IOException("net/http: server response line exceeded " + LONGEST_LINE + " bytes; aborted");
+            if (line.size() == MAX_LINE_BYTES) {
+                throw new IOException("net/http: server response line exceeded " + MAX_LINE_BYTES + " bytes; aborted");
             }
             line.write(next);
         }

@@ -4,19 +4,19 @@ import dev.praetor.base.go.GoQuote;
 import java.util.List;
 
 /**
- * The name that AWS gives to a user or a role ({@code arn:aws:iam::ACCOUNT:user/NAME}).
+ * The ARN of an AWS user or role ({@code arn:aws:iam::ACCOUNT:user/NAME}).
  *
- * @param partition the part of the world with an AWS of its own, such as {@code aws-cn}
- * @param account whose user or role it is
- * @param isUser whether it is a user
- * @param name without a path; that of the role for somebody who assumed one
+ * @param partition the AWS partition, such as {@code aws-cn}
+ * @param account the owning account
+ * @param isUser true for a user, false for a role
+ * @param name the name without its path; for an assumed role, the role's name
  */
 public record Arn(String partition, String account, boolean isUser, String name) {
 
     /**
-     * Reads one.
+     * Parses an ARN.
      *
-     * @throws MethodException with Consul's text
+     * @throws MethodException with Consul's message
      */
     public static Arn parse(String arn) throws MethodException {
         String[] parts = arn.split(":", -1);
@@ -51,7 +51,7 @@ public record Arn(String partition, String account, boolean isUser, String name)
         return new Arn(parts[1], parts[4], resource[0].equals("user"), name);
     }
 
-    /** The whole name without a path. */
+    /** Returns the ARN without a path. */
     String canonical() {
         return "arn:" + partition + ":iam::" + account + ":" + (isUser ? "user" : "role") + "/" + name;
     }

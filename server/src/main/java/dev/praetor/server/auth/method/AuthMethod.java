@@ -1,15 +1,15 @@
 package dev.praetor.server.auth.method;
 
 /**
- * An auth method that is ready for logins. It keeps what it learned from other servers, such as keys, so keep it for as long as the method's Config stays the
- * same. Safe for any thread.
+ * An auth method that is ready for logins. It caches remote data such as keys, so reuse the instance while the method's
+ * Config is unchanged. Thread-safe.
  */
 public interface AuthMethod {
 
     /**
-     * Verifies a credential. May ask other servers, so it blocks, for some tens of seconds at most.
+     * Verifies a credential. May block for tens of seconds while calling external servers.
      *
-     * @throws MethodException with Consul's text (http-api.md row 2)
+     * @throws MethodException with Consul's message (http-api.md row 2)
      */
     Identity login(String bearerToken) throws MethodException;
 

@@ -3,17 +3,19 @@ package dev.praetor.server.auth.method;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The types of auth methods. */
+/** Creates auth methods by type. */
 public final class AuthMethods {
 
     private AuthMethods() {}
 
     /**
-     * Makes a method ready for logins. It checks the Config, for which it may ask the servers named there, so it blocks, for some tens of seconds at most.
+     * Validates the Config and creates the auth method. May block for tens of seconds while calling the configured
+     * servers.
      *
      * @param type {@code aws-iam}, {@code jwt} or {@code kubernetes}
-     * @param config as it was sent
-     * @throws MethodException with what stands behind {@code Invalid Auth Method: } in Consul's text (http-api.md row 23)
+     * @param config the Config as submitted
+     * @throws MethodException with the text that follows {@code Invalid Auth Method: } in Consul's message (http-api.md
+     *     row 23)
      */
     public static AuthMethod of(String type, Map<String, @Nullable Object> config, MethodTools tools)
             throws MethodException {

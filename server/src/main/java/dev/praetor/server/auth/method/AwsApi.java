@@ -9,13 +9,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests that others signed to the endpoints that a method's Config names, or else to those of AWS, and nowhere else: no redirects, no proxies. Blocks; safe for any thread.
+ * Sends pre-signed requests to the configured endpoints, or to AWS by default. Never follows redirects or uses proxies.
+ * Blocking and thread-safe.
  */
 final class AwsApi {
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
 
-    /** No further try begins later, however many the Config allows: somebody waits. */
+    /** No retry starts after this, whatever the Config allows, because a client is waiting. */
     private static final Duration LAST_TRY = Duration.ofSeconds(20);
 
     private final WebClient client;
@@ -28,13 +29,15 @@ final class AwsApi {
         this.client = new WebClient(tools.withoutProxies(), null);
     }
 
-    /** Who signed a request. */
+    /** The signer of a request. */
     record Caller(String arn, String userId, String account) {}
 
     /** The role or user behind a caller. */
     record Entity(String arn, String id, String path, Map<String, String> tags) {}
 
-    /** @throws MethodException with Consul's text when AWS does not say */
+    /**
+     * @throws MethodException with Consul's message if AWS does not identify the caller
+     */
     Caller caller(SignedRequest request) throws MethodException {
         String text = send(request, settings.stsEndpoint(), "sts");
         XmlElement answer;
@@ -55,10 +58,10 @@ final class AwsApi {
     }
 
     /**
-     * The role or user that a request asks for.
+     * Fetches the role or user named in a request.
      *
      * @param action {@code GetRole} or {@code GetUser}
-     * @throws MethodException with Consul's text when AWS does not say
+     * @throws MethodException with Consul's message if AWS does not return it
      */
     Entity entity(SignedRequest request, String action) throws MethodException {
         String text = send(request, settings.iamEndpoint(), "iam");
@@ -94,7 +97,9 @@ final class AwsApi {
         return new Entity(entity.text("Arn"), entity.text(kind + "Id"), entity.text("Path"), tags);
     }
 
-    /** @param endpoint that the Config names; {@code null} for that of AWS which the request was signed for */
+    /**
+     * @param endpoint the configured endpoint; {@code null} for the AWS endpoint that the request was signed for
+     */
     private String send(SignedRequest request, @Nullable Url endpoint, String service) throws MethodException {
         Answer answer = answer(request.to(endpoint == null ? AmazonHosts.endpoint(request.url(), service) : endpoint));
         if (!answer.header("content-type").equals("text/xml")) {

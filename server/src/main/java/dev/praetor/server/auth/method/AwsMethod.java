@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logins of users and roles of AWS, type {@code aws-iam} (semantics.md 11.11). They sign a request that asks AWS who they are, and hand it over; AWS gives the
- * answer to whoever sends it.
+ * The {@code aws-iam} auth method (semantics.md 11.11). The client submits a signed identity request, which this server
+ * sends to AWS to learn the client's user or role.
  */
 record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
 
@@ -23,7 +23,7 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
         checkServerId(token.identity());
         AwsApi.Caller caller = api.caller(token.identity());
         Arn arn = Arn.parse(caller.arn());
-        // Who assumed a role has the name of his session behind the colon.
+        // For an assumed role, the session name follows the colon.
         String id = caller.userId().split(":", 2)[0];
         SignedRequest more = token.entity();
         if (more == null) {
@@ -33,7 +33,7 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
         checkServerId(more);
         AwsApi.Entity entity = api.entity(more, token.entityAction());
         if (!entity.id().equals(id)) {
-            // Only the first answer tells who signed; anybody may ask about others.
+            // Only the first response identifies the signer. The second request could name any entity.
             throw new MethodException("unique id mismatch in login token");
         }
         settings.checkTrusted(entity.arn());

@@ -6,16 +6,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Config of a method of type {@code aws-iam}.
+ * The Config of an {@code aws-iam} auth method.
  *
- * @param principals whom it lets in, by their ARNs; with {@code details} one may end in {@code *}
- * @param details whether the role or user is asked for too, for its path and tags
- * @param tags which tags binding rules may use
- * @param serverId what requests have to be signed for; empty for anything
- * @param retries how often a request that failed is sent again
- * @param stsEndpoint where {@code GetCallerIdentity} is sent to; {@code null} for that of AWS
- * @param iamEndpoint the same for {@code GetRole} and {@code GetUser}
- * @param allowedHeaders further {@code X-Amz-…} headers that a request may have
+ * @param principals the ARNs that may log in; with {@code details}, an ARN may end in {@code *}
+ * @param details whether to also fetch the role or user, for its path and tags
+ * @param tags the tags available to binding rules
+ * @param serverId the server ID that requests must be signed with; empty to accept any
+ * @param retries the number of retries for a failed request
+ * @param stsEndpoint the endpoint for {@code GetCallerIdentity}; {@code null} for the AWS default
+ * @param iamEndpoint the endpoint for {@code GetRole} and {@code GetUser}; {@code null} for the AWS default
+ * @param allowedHeaders additional {@code X-Amz-…} headers that a request may carry
  */
 record AwsSettings(
         List<String> principals,
@@ -27,7 +27,9 @@ record AwsSettings(
         @Nullable Url iamEndpoint,
         List<String> allowedHeaders) {
 
-    /** @throws MethodException with Consul's text */
+    /**
+     * @throws MethodException with Consul's message
+     */
     static AwsSettings of(Map<String, @Nullable Object> config) throws MethodException {
         ConfigReader reader = new ConfigReader(config);
         List<String> principals = reader.texts("BoundIAMPrincipalARNs");
@@ -83,7 +85,9 @@ record AwsSettings(
         }
     }
 
-    /** @throws MethodException with Consul's text when the URL does not say how and whom to ask */
+    /**
+     * @throws MethodException with Consul's message if the URL lacks a scheme or host
+     */
     static Url complete(String text) throws MethodException {
         Url url = Url.parse(text);
         if (url.scheme().isEmpty() || url.authority().isEmpty()) {
@@ -92,7 +96,9 @@ record AwsSettings(
         return url;
     }
 
-    /** @throws MethodException with Consul's text when nobody of that name is let in */
+    /**
+     * @throws MethodException with Consul's message if the principal is not trusted
+     */
     void checkTrusted(String arn) throws MethodException {
         for (String principal : principals) {
             boolean begins = details

@@ -10,18 +10,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody logs in with: a request of his to AWS, which tells who he is ({@code sts:GetCallerIdentity}), and in its headers perhaps another one, which tells more
- * ({@code iam:GetRole} or {@code iam:GetUser}).
+ * An AWS login token: a signed {@code sts:GetCallerIdentity} request, whose headers may embed a signed
+ * {@code iam:GetRole} or {@code iam:GetUser} request.
  *
- * @param entity the other one; {@code null} when the method needs none
- * @param entityAction what the other one asks for; empty without it
+ * @param entity the embedded request; {@code null} if the auth method does not need it
+ * @param entityAction the embedded request's action; empty if there is none
  */
 record AwsToken(SignedRequest identity, @Nullable SignedRequest entity, String entityAction) {
 
     private static final String ENTITY = "X-Consul-IAM-GetEntity-";
     private static final String BODY = ENTITY + "Body";
 
-    /** What signed requests have. Any other {@code X-Amz-…} header might change what AWS does. */
+    /** The standard signature headers. Any other {@code X-Amz-…} header might change how AWS handles the request. */
     private static final Set<String> USUAL_HEADERS = Set.of(
             "x-amz-algorithm",
             "x-amz-content-sha256",
@@ -31,7 +31,9 @@ record AwsToken(SignedRequest identity, @Nullable SignedRequest entity, String e
             "x-amz-signature",
             "x-amz-signedheaders");
 
-    /** @throws MethodException with Consul's text when the token asks for anything else */
+    /**
+     * @throws MethodException with Consul's message if the token requests any other action
+     */
     static AwsToken parse(String token, AwsSettings settings) throws MethodException {
         SignedRequest identity = identity(token);
         try {

@@ -1,29 +1,29 @@
 package dev.praetor.server.auth.method;
 
-/** Which names service identities, node identities, roles and policies may have. Pure. */
+/** Validates the names of service identities, node identities, roles and policies. Pure. */
 final class BindName {
 
-    private static final int LONGEST = 256;
-    private static final int LONGEST_OF_POLICY = 128;
+    private static final int MAX_LENGTH = 256;
+    private static final int MAX_POLICY_LENGTH = 128;
 
     private BindName() {}
 
-    /** Lower-case letters and digits, between them also {@code -} and {@code _}. */
+    /** Lowercase letters and digits, with {@code -} and {@code _} allowed between them. */
     static boolean isIdentity(String name) {
-        return hasLength(name, LONGEST)
-                && name.chars().allMatch(character -> isSmall(character) || isJoining(character))
-                && !isJoining(name.charAt(0))
-                && !isJoining(name.charAt(name.length() - 1));
+        return hasLength(name, MAX_LENGTH)
+                && name.chars().allMatch(character -> isLowerAlphanumeric(character) || isSeparator(character))
+                && !isSeparator(name.charAt(0))
+                && !isSeparator(name.charAt(name.length() - 1));
     }
 
     static boolean isRole(String name) {
-        return hasLength(name, LONGEST) && name.chars().allMatch(BindName::isPlain);
+        return hasLength(name, MAX_LENGTH) && name.chars().allMatch(BindName::isPlain);
     }
 
-    /** As a role, with one slash that does not stand in front. */
+    /** Like a role name, but allows one slash after the first character. */
     static boolean isPolicy(String name) {
         int slash = name.indexOf('/');
-        return hasLength(name, LONGEST_OF_POLICY)
+        return hasLength(name, MAX_POLICY_LENGTH)
                 && slash != 0
                 && slash == name.lastIndexOf('/')
                 && !name.startsWith("builtin/")
@@ -35,14 +35,14 @@ final class BindName {
     }
 
     private static boolean isPlain(int character) {
-        return isSmall(character) || character >= 'A' && character <= 'Z' || isJoining(character);
+        return isLowerAlphanumeric(character) || character >= 'A' && character <= 'Z' || isSeparator(character);
     }
 
-    private static boolean isSmall(int character) {
+    private static boolean isLowerAlphanumeric(int character) {
         return character >= 'a' && character <= 'z' || character >= '0' && character <= '9';
     }
 
-    private static boolean isJoining(int character) {
+    private static boolean isSeparator(int character) {
         return character == '-' || character == '_';
     }
 }

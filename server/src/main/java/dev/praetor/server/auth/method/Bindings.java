@@ -11,21 +11,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Binding rules held against an identity: whether a rule makes sense, and what a login is given (semantics.md 11.11). Pure. */
+/** Validates binding rules and evaluates them against an identity (semantics.md 11.11). Pure. */
 public final class Bindings {
 
     private static final String TEMPLATED_POLICY = "templated-policy";
 
-    /** Stands for each value when a rule is checked. */
+    /** The placeholder for every variable during validation. */
     private static final String ANY_VALUE = "fake";
 
     private Bindings() {}
 
     /**
-     * Checks a rule that is written.
+     * Validates a rule before it is stored.
      *
-     * @param blank the names that the rule's auth method knows ({@link AuthMethod#blank})
-     * @throws MethodException with Consul's whole text (http-api.md row 18)
+     * @param blank the fields of the rule's auth method ({@link AuthMethod#blank})
+     * @throws MethodException with Consul's complete message (http-api.md row 18)
      */
     public static void check(BindingRule rule, Identity blank, Templates templates) throws MethodException {
         try {
@@ -60,9 +60,10 @@ public final class Bindings {
     }
 
     /**
-     * What the rules of an auth method give to somebody who logged in by it.
+     * Returns the grants that an auth method's rules give to an identity.
      *
-     * @throws MethodException with Consul's text when a rule makes a name that cannot be: then nothing is given
+     * @throws MethodException with Consul's message if a rule produces an invalid name, in which case nothing is
+     *     granted
      */
     public static Grants of(List<BindingRule> rules, Identity identity, Templates templates) throws MethodException {
         Selectors<Identity> selectors = SelectorNames.of(identity);
@@ -75,7 +76,7 @@ public final class Bindings {
         return collected.grants();
     }
 
-    /** A selector that no longer fits the auth method selects nobody. */
+    /** A selector that is no longer valid for the auth method matches nothing. */
     private static boolean selects(String selector, Selectors<Identity> selectors, Identity identity) {
         try {
             return Filter.compile(selector, selectors).test(identity);
@@ -84,7 +85,7 @@ public final class Bindings {
         }
     }
 
-    /** What has been given so far. One thread. */
+    /** Accumulates grants. Not thread-safe. */
     private static final class Collected {
 
         private final Map<String, String> values;

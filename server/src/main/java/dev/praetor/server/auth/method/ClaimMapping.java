@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes identities of claims: which claims become {@code value.…} and {@code list.…}. Immutable.
+ * Maps claims to an identity's {@code value.…} and {@code list.…} fields. Immutable.
  *
- * @param values names of values by claim; a claim that begins with a slash is a JSON pointer (RFC 6901)
- * @param lists names of lists by claim
+ * @param values value names by claim; a claim that begins with a slash is a JSON pointer (RFC 6901)
+ * @param lists list names by claim
  */
 record ClaimMapping(Map<String, String> values, Map<String, String> lists) {
 
@@ -96,7 +96,7 @@ record ClaimMapping(Map<String, String> values, Map<String, String> lists) {
         return texts;
     }
 
-    /** Numbers lose their fraction. {@code null} for what is no single value. */
+    /** Truncates numbers to integers. Returns {@code null} if the value is not a scalar. */
     private static @Nullable String text(@Nullable Object value) {
         return switch (value) {
             case String text -> text;

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a token says (RFC 7519). Times are in seconds since 1970, 0 for none.
+ * The claims of a JWT (RFC 7519). Times are Unix seconds, or 0 if absent.
  *
  * @param all every claim by name
- * @param issuer empty for none
+ * @param issuer empty if absent
  */
 record Claims(
         Map<String, @Nullable Object> all,
@@ -23,15 +23,15 @@ record Claims(
         long notBefore,
         long expiry) {
 
-    /** Times beyond are the same as this one, so that sums of them stay numbers. */
-    private static final long FARTHEST = 1L << 53;
+    /** Times are clamped to this value so that adding them cannot overflow. */
+    private static final long MAX_TIME = 1L << 53;
 
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
 
     /**
-     * Reads what was signed.
+     * Parses a JWT payload.
      *
-     * @throws MethodException with Go's text when it is no set of claims
+     * @throws MethodException with Go's message if it is not a claims set
      */
     static Claims parse(byte[] payload) throws MethodException {
         JsonObject all = JsonObject.parse(payload, "jwt.Claims");
@@ -86,7 +86,7 @@ record Claims(
     private static long time(JsonObject all, String name) throws MethodException {
         Object value = all.get(name);
         if (value == null || value instanceof JsonNumber) {
-            return value == null ? 0 : Math.clamp(Whole.of(((JsonNumber) value).doubleValue()), -FARTHEST, FARTHEST);
+            return value == null ? 0 : Math.clamp(Whole.of(((JsonNumber) value).doubleValue()), -MAX_TIME, MAX_TIME);
         }
         throw new MethodException("go-jose/go-jose/jwt: expected number value to unmarshal NumericDate");
     }

@@ -12,36 +12,38 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the Config of an auth method as leniently as Consul does: names in any case, a number or {@code true} for a text and the other way round, one value for
- * a list. It collects faults, which {@link #finish} throws. One thread.
+ * Reads an auth method's Config as leniently as Consul does: names are case-insensitive, scalars convert to and from
+ * strings, and a single value counts as a list. Collects errors for {@link #finish} to throw. Not thread-safe.
  */
 final class ConfigReader {
 
     private final Map<String, @Nullable Object> unread;
-    private final List<String> faults = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
     ConfigReader(Map<String, @Nullable Object> config) {
         unread = new TreeMap<>(config);
     }
 
-    /** @throws MethodException when something was not what it should be, or was not asked for */
+    /**
+     * @throws MethodException if a value was invalid or a key was never read
+     */
     void finish() throws MethodException {
         if (!unread.isEmpty()) {
-            faults.add("'' has invalid keys: " + String.join(", ", new TreeSet<>(unread.keySet())));
+            errors.add("'' has invalid keys: " + String.join(", ", new TreeSet<>(unread.keySet())));
         }
-        if (!faults.isEmpty()) {
-            faults.sort(null);
-            throw new MethodException("error decoding config: " + faults.size() + " error(s) decoding:\n\n* "
-                    + String.join("\n* ", faults));
+        if (!errors.isEmpty()) {
+            errors.sort(null);
+            throw new MethodException("error decoding config: " + errors.size() + " error(s) decoding:\n\n* "
+                    + String.join("\n* ", errors));
         }
     }
 
-    /** Empty when there is none. */
+    /** Returns an empty string if absent. */
     String text(String name) {
         return text(name, take(name));
     }
 
-    /** Empty when there is none. */
+    /** Returns an empty list if absent. */
     List<String> texts(String name) {
         Object value = take(name);
         if (value == null || value instanceof Map<?, ?> map && map.isEmpty()) {
@@ -55,7 +57,7 @@ final class ConfigReader {
         return texts;
     }
 
-    /** Empty when there is none. Sorted by key. */
+    /** Returns a map sorted by key, empty if absent. */
     Map<String, String> textMap(String name) {
         Map<String, String> texts = new TreeMap<>();
         Object value = take(name);
@@ -73,14 +75,14 @@ final class ConfigReader {
         if (value instanceof Map<?, ?> map) {
             map.forEach((key, each) -> texts.put(String.valueOf(key), text(name + "[" + key + "]", each)));
         } else if (value != null) {
-            faults.add("'" + name + "' expected a map, got '" + kind(value) + "'");
+            errors.add("'" + name + "' expected a map, got '" + kind(value) + "'");
         }
     }
 
     /**
-     * A whole number; 0 when there is none.
+     * Returns an integer, or 0 if absent.
      *
-     * @param type what Go calls its type
+     * @param type the Go type name, for error messages
      */
     long whole(String name, String type) {
         Object value = take(name);
@@ -94,7 +96,7 @@ final class ConfigReader {
                 try {
                     yield text.isEmpty() ? 0 : GoNumbers.parseIntOfAnyBase(text, Long.SIZE);
                 } catch (GoParseException wrong) {
-                    faults.add("cannot parse '" + name + "' as int: " + wrong.getMessage());
+                    errors.add("cannot parse '" + name + "' as int: " + wrong.getMessage());
                     yield 0;
                 }
             }
@@ -105,7 +107,7 @@ final class ConfigReader {
         };
     }
 
-    /** {@code false} when there is none. */
+    /** Returns {@code false} if absent. */
     boolean flag(String name) {
         Object value = take(name);
         return switch (value) {
@@ -117,7 +119,7 @@ final class ConfigReader {
                 try {
                     yield !text.isEmpty() && GoNumbers.parseBool(text);
                 } catch (GoParseException wrong) {
-                    faults.add("cannot parse '" + name + "' as bool: " + wrong.getMessage());
+                    errors.add("cannot parse '" + name + "' as bool: " + wrong.getMessage());
                     yield false;
                 }
             }
@@ -155,7 +157,7 @@ final class ConfigReader {
         };
     }
 
-    /** Without an exponent. */
+    /** Formats a number without an exponent. */
     private static String plain(double number) {
         if (number == 0 || Double.isInfinite(number)) {
             return GoNumbers.general(number);
@@ -164,7 +166,7 @@ final class ConfigReader {
     }
 
     private void unexpected(String name, String wanted, Object value) {
-        faults.add("'" + name + "' expected type '" + wanted + "', got unconvertible type '" + GoText.type(value)
+        errors.add("'" + name + "' expected type '" + wanted + "', got unconvertible type '" + GoText.type(value)
                 + "', value: '" + GoText.of(value) + "'");
     }
 

@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Values out of JSON as Go prints them and their types in error texts. Pure. */
+/** Formats JSON values and their types as Go does in error messages. Pure. */
 final class GoText {
 
     private GoText() {}
 
-    /** As {@code %v} prints a value: {@code map[a:1 b:[x]]}. */
+    /** Formats a value like {@code %v}: {@code map[a:1 b:[x]]}. */
     static String of(@Nullable Object value) {
         return switch (value) {
             case null -> "<nil>";
@@ -31,7 +31,7 @@ final class GoText {
         };
     }
 
-    /** As {@code %T} names the type of a value. */
+    /** Formats a value's type like {@code %T}. */
     static String type(@Nullable Object value) {
         return switch (value) {
             case null -> "<nil>";

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What binding rules give to a login, by name and each once. Whether roles and policies exist is for the caller to see: those that do not are not given.
+ * The distinct names that binding rules grant to a login. The caller must skip roles and policies that do not exist.
  *
  * @param services names of service identities
  * @param nodes names of node identities
@@ -17,9 +17,9 @@ public record Grants(
         List<TemplatedPolicy> templatedPolicies) {
 
     /**
-     * A policy made of a template.
+     * A templated policy.
      *
-     * @param variable what stands for {@code name} in it; {@code null} for nothing
+     * @param variable the value of the template's {@code name} variable; {@code null} if there is none
      */
     public record TemplatedPolicy(String template, @Nullable String variable) {}
 }

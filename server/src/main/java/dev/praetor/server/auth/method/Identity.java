@@ -4,9 +4,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who logs in, as far as binding rules are concerned.
+ * A verified identity, as binding rules see it.
  *
- * @param selectable what selectors may ask, by its first name ({@link SelectorNames}): texts, lists and maps of such
- * @param projected what stands for {@code ${name}} in bind names, by the whole name
+ * @param selectable the fields available to selectors, by top-level name ({@link SelectorNames}): strings, lists and
+ *     maps
+ * @param projected the values for {@code ${name}} in bind names, by full name
  */
 public record Identity(Map<String, @Nullable Object> selectable, Map<String, String> projected) {}

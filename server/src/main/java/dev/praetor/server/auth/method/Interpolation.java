@@ -5,8 +5,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Puts values into a text where it names them as {@code ${name}}. Two dollars before a brace stand for one and begin no name. Of Consul's template language
- * these are the only expressions. Values go in in lower case, as in Consul. One text, one thread.
+ * Substitutes {@code ${name}} variables in a string, lowercasing their values as Consul does. A doubled dollar sign
+ * before the brace escapes it. No other expression of Consul's template language is supported. Single-use and not
+ * thread-safe.
  */
 final class Interpolation {
 
@@ -21,7 +22,9 @@ final class Interpolation {
         this.values = values;
     }
 
-    /** @throws MethodException with the place of what is no expression or names nothing */
+    /**
+     * @throws MethodException with the position of a syntax error or unknown variable
+     */
     static String of(String text, Map<String, String> values) throws MethodException {
         return text.contains(OPEN) ? new Interpolation(text, values).run() : text;
     }
@@ -43,7 +46,7 @@ final class Interpolation {
     }
 
     private String value() throws MethodException {
-        blanks();
+        skipWhitespace();
         int start = at;
         while (at < text.length() && isPartOfName(text.charAt(at))) {
             at++;
@@ -52,19 +55,19 @@ final class Interpolation {
         if (name.isEmpty()) {
             throw unexpected("expression");
         }
-        blanks();
+        skipWhitespace();
         if (!text.startsWith("}", at)) {
             throw unexpected("\"}\"");
         }
         at++;
         String value = values.get(name);
         if (value == null) {
-            throw new MethodException(place(start) + ": unknown variable accessed: " + name);
+            throw new MethodException(position(start) + ": unknown variable accessed: " + name);
         }
         return value;
     }
 
-    private void blanks() {
+    private void skipWhitespace() {
         while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
             at++;
         }
@@ -83,11 +86,11 @@ final class Interpolation {
         String found = at == text.length()
                 ? "end of string"
                 : GoQuote.quote(text.substring(at, text.offsetByCodePoints(at, 1)));
-        return new MethodException("parse error at " + place(at) + ": expected " + wanted + " but found " + found);
+        return new MethodException("parse error at " + position(at) + ": expected " + wanted + " but found " + found);
     }
 
-    /** Line and column, from 1. */
-    private String place(int offset) {
+    /** Returns the 1-based line and column. */
+    private String position(int offset) {
         String before = text.substring(0, offset);
         long line = before.chars().filter(character -> character == '\n').count() + 1;
         int column = before.codePointCount(before.lastIndexOf('\n') + 1, offset) + 1;

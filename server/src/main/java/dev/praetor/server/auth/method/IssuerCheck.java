@@ -11,9 +11,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Verifies tokens of an issuer that tells about itself (OpenID Connect Discovery 1.0). Its clock may be up to five minutes ahead.
+ * Verifies tokens from an issuer that supports OpenID Connect Discovery 1.0. The issuer's clock may be up to five
+ * minutes ahead.
  *
- * @param algorithms what signatures may be made with
+ * @param algorithms the allowed signature algorithms
  */
 record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource source) implements TokenCheck {
 
@@ -24,7 +25,9 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
                     "yyyy-MM-dd HH:mm:ss '+0000 UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    /** @throws MethodException with Consul's text when the issuer does not tell about itself */
+    /**
+     * @throws MethodException with Consul's message if discovery fails
+     */
     static IssuerCheck of(JwtSettings settings, KeyDocuments documents, Clock clock) throws MethodException {
         Answer answer;
         try {
@@ -55,7 +58,7 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
         return new IssuerCheck(settings, algorithms(settings, document), new KeySource(documents, keys, clock));
     }
 
-    /** Those of the Config, else those of the issuer that are known here, else the usual one. */
+    /** Returns the configured algorithms, or else the issuer's supported ones, or else RS256. */
     private static List<String> algorithms(JwtSettings settings, JsonObject document) {
         if (!settings.algorithms().isEmpty()) {
             return settings.algorithms();

@@ -7,18 +7,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON object with the error texts of Go's decoder.
+ * A JSON object that reports errors in the wording of Go's decoder.
  *
- * @param type what Go calls the type that it is read into
+ * @param type the name of the Go target type
  */
 record JsonObject(String type, Map<String, @Nullable Object> members) {
 
     /**
-     * Reads a whole text; {@code null} has no members.
+     * Parses a document. JSON {@code null} yields an empty object.
      *
-     * @throws MethodException with Go's text when it is no object
+     * @throws MethodException with Go's message if the document is not an object
      */
-    @SuppressWarnings("unchecked") // the names in an object are texts
+    @SuppressWarnings("unchecked") // JSON object keys are strings
     static JsonObject parse(byte[] json, String type) throws MethodException {
         Object parsed;
         try {
@@ -35,7 +35,7 @@ record JsonObject(String type, Map<String, @Nullable Object> members) {
         throw unfit(parsed, "value of type " + type);
     }
 
-    /** That a value cannot be what Go wants there. */
+    /** Returns Go's type mismatch error. */
     static MethodException unfit(@Nullable Object value, String wanted) {
         String kind = switch (value) {
             case null -> "null";
@@ -54,9 +54,9 @@ record JsonObject(String type, Map<String, @Nullable Object> members) {
     }
 
     /**
-     * A text; empty when there is none.
+     * Returns a string member, or an empty string if absent.
      *
-     * @throws MethodException with Go's text when it is something else
+     * @throws MethodException with Go's message if the member has another type
      */
     String text(String name) throws MethodException {
         Object value = members.get(name);
@@ -66,7 +66,7 @@ record JsonObject(String type, Map<String, @Nullable Object> members) {
         throw unfit(value, "struct field " + field(name) + " of type string");
     }
 
-    /** What Go calls a field: types without a name have none here either. */
+    /** Returns Go's name for a field. Anonymous types have an empty type name. */
     private String field(String name) {
         int dot = type.indexOf('.');
         return (dot < 0 ? "" : type.substring(dot + 1)) + "." + name;

@@ -4,10 +4,10 @@ import dev.praetor.base.time.Clock;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Logins with tokens that an issuer signed, type {@code jwt} (semantics.md 11.11). */
+/** The {@code jwt} auth method (semantics.md 11.11). */
 record JwtMethod(TokenCheck check, ClaimMapping mapping, Clock clock) implements AuthMethod {
 
-    /** Asks the servers that the Config names whether they have keys. Blocks. */
+    /** Blocks while checking that the configured servers publish keys. */
     static JwtMethod of(Map<String, @Nullable Object> config, MethodTools tools) throws MethodException {
         JwtSettings settings = JwtSettings.of(config);
         return new JwtMethod(

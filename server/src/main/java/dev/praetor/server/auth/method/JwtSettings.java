@@ -12,17 +12,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Config of a method of type {@code jwt}. Of the three ways to know the keys of the issuer one is set. Times are in nanoseconds, 0 for the usual and less for
- * none.
+ * The Config of a {@code jwt} auth method. Exactly one of the three key sources is set. Leeways are in nanoseconds: 0
+ * selects the default, and a negative value disables the leeway.
  *
- * @param publicKeys the keys themselves
- * @param keysUrl where they are published; empty otherwise
- * @param discoveryUrl the issuer's address, which tells where they are published; empty otherwise
- * @param trusted whose certificates that server may have; {@code null} for those of the system and the JDK
- * @param algorithms of signatures, for {@code discoveryUrl} only; empty for what the issuer names
- * @param boundIssuer empty for any
- * @param values names of values by claim
- * @param lists names of lists by claim
+ * @param publicKeys static keys
+ * @param keysUrl the JWKS URL, or empty
+ * @param discoveryUrl the OIDC discovery URL, or empty
+ * @param trusted the CAs to trust for that URL; {@code null} for those of the system and the JDK
+ * @param algorithms signature algorithms, for {@code discoveryUrl} only; empty to use the issuer's list
+ * @param boundIssuer empty to accept any issuer
+ * @param values value names by claim
+ * @param lists list names by claim
  */
 record JwtSettings(
         List<PublicKey> publicKeys,
@@ -38,13 +38,15 @@ record JwtSettings(
         long notBeforeLeeway,
         long clockSkewLeeway) {
 
-    /** What signatures may be made with. */
+    /** The supported signature algorithms. */
     static final Set<String> ALGORITHMS =
             Set.of("RS256", "RS384", "RS512", "ES256", "ES384", "ES512", "PS256", "PS384", "PS512");
 
     private static final String DURATION = "time.Duration";
 
-    /** @throws MethodException with Consul's text, as far as the fault shows without asking a server */
+    /**
+     * @throws MethodException with Consul's message for errors that can be found without a network request
+     */
     static JwtSettings of(Map<String, @Nullable Object> config) throws MethodException {
         ConfigReader reader = new ConfigReader(config);
         List<String> pems = reader.texts("JWTValidationPubKeys");
@@ -67,11 +69,11 @@ record JwtSettings(
         }
         List<X509Certificate> trusted = null;
         if (!keysAuthority.isEmpty()) {
-            trusted = authorities("JWKSCACert", keysAuthority, "JWKSURL", keysUrl);
+            trusted = parseCas("JWKSCACert", keysAuthority, "JWKSURL", keysUrl);
         }
         List<PublicKey> keys = keys(pems);
         if (!discoveryAuthority.isEmpty()) {
-            trusted = authorities("OIDCDiscoveryCACert", discoveryAuthority, "OIDCDiscoveryURL", discoveryUrl);
+            trusted = parseCas("OIDCDiscoveryCACert", discoveryAuthority, "OIDCDiscoveryURL", discoveryUrl);
         }
         checkAlgorithms(algorithms);
         checkNamesDiffer("ClaimMappings", values.values());
@@ -104,7 +106,7 @@ record JwtSettings(
         return keys;
     }
 
-    private static List<X509Certificate> authorities(String name, String pem, String urlName, String url)
+    private static List<X509Certificate> parseCas(String name, String pem, String urlName, String url)
             throws MethodException {
         if (url.isEmpty()) {
             throw new MethodException("'" + name + "' should not be set unless '" + urlName + "' is set");
@@ -113,7 +115,7 @@ record JwtSettings(
         try {
             certificates = Pem.certificates(pem);
         } catch (MethodException malformed) {
-            // Said below.
+            // Reported below.
         }
         if (certificates.isEmpty()) {
             throw new MethodException("error checking " + name + ": could not parse CA PEM value successfully");
@@ -138,7 +140,9 @@ record JwtSettings(
         }
     }
 
-    /** @throws MethodException with Consul's text when the token is for others */
+    /**
+     * @throws MethodException with Consul's message if the token is for another audience
+     */
     void checkAudience(Claims claims) throws MethodException {
         if (!boundAudiences.isEmpty() && boundAudiences.stream().noneMatch(claims.audience()::contains)) {
             throw new MethodException("aud claim does not match any bound audience");

@@ -3,9 +3,9 @@ package dev.praetor.server.auth.method;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies tokens by keys that the Config holds or names.
+ * Verifies tokens with static keys or a JWKS URL.
  *
- * @param source where the keys are published; {@code null} when they stand in the Config
+ * @param source the published keys; {@code null} if the Config holds static keys
  */
 record KeyCheck(JwtSettings settings, @Nullable KeySource source) implements TokenCheck {
 
@@ -43,7 +43,7 @@ record KeyCheck(JwtSettings settings, @Nullable KeySource source) implements Tok
             try {
                 return Claims.parse(signed.payload());
             } catch (MethodException malformed) {
-                // Consul calls this a signature of nobody, too.
+                // Consul also reports this as a signature failure.
             }
         }
         throw new MethodException("no known key successfully validated the token signature");

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Fetches the documents by which servers publish their keys; follows redirects. Blocks; safe for any thread. */
+/** Fetches discovery documents and key sets, following redirects. Blocking and thread-safe. */
 final class KeyDocuments {
 
     private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(5);
@@ -45,7 +45,7 @@ final class KeyDocuments {
         return lifetime;
     }
 
-    /** What Consul says of an answer that is not the JSON it should be. */
+    /** Returns Consul's message for a response that is not valid JSON. */
     static String unreadable(Answer answer, String reason) {
         String type = answer.header("content-type");
         return type.split(";", 2)[0].strip().equals("application/json")

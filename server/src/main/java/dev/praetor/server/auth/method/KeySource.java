@@ -42,7 +42,10 @@ final class KeySource {
         this.clock = clock;
     }
 
-    /** @throws MethodException with Consul's text when no key of the server signed the token, or the server cannot be asked */
+    /**
+     * @throws MethodException with Consul's message if none of the issuer's keys signed the token, or the keys cannot
+     *     be fetched
+     */
     void verify(SignedToken token) throws MethodException {
         Fetched cached = last;
         if (!needsRefresh(cached) && token.isSignedByAny(cached.keys())) {
@@ -61,9 +64,9 @@ final class KeySource {
     }
 
     /**
-     * Asks for the keys.
+     * Fetches the keys.
      *
-     * @throws MethodException with Consul's text when the server has none
+     * @throws MethodException with Consul's message if the fetch fails
      */
     void fetch() throws MethodException {
         String failure = newerThan(last).failure();

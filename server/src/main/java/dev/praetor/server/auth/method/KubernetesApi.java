@@ -9,16 +9,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two things that are asked of the API server of Kubernetes, with its own words when it refuses. Blocks; safe for any thread.
+ * A client for the two Kubernetes API calls that a login needs. Passes on the API server's error messages. Blocking and
+ * thread-safe.
  *
- * @param base the server's address
- * @param token what it knows us by
+ * @param base the API server's URL
+ * @param token the bearer token for the API server
  */
 record KubernetesApi(RetryAfter client, Url base, String token) {
 
     private static final String REVIEWS = "tokenreviews.authentication.k8s.io";
 
-    /** Sends nothing yet. */
+    /** Creates the client without sending a request. */
     static KubernetesApi of(Map<String, @Nullable Object> config, MethodTools tools) throws MethodException {
         ConfigReader reader = new ConfigReader(config);
         String host = reader.text("Host");
@@ -57,7 +58,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
                 "error parsing kubernetes ca cert: data does not contain any valid RSA or ECDSA certificates");
     }
 
-    /** A URL, or a host with or without a port, which is asked over TLS. */
+    /** Accepts a URL, or a host with an optional port, which implies HTTPS. */
     private static Url base(String host) throws MethodException {
         boolean whole = host.contains("://");
         Url url = Url.parse(whole ? host : "https://" + host);
@@ -67,7 +68,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
         return url;
     }
 
-    /** What the server thinks of a token: a {@code TokenReview}. */
+    /** Submits a {@code TokenReview} and returns the result. */
     Map<?, ?> review(String reviewed) throws MethodException {
         StringBuilder body = new StringBuilder(
                 "{\"kind\":\"TokenReview\",\"apiVersion\":\"authentication.k8s.io/v1\",\"spec\":{\"token\":");
@@ -76,7 +77,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
         return ask(Question.post(url, headers(), body.append("}}").toString()), "post " + REVIEWS);
     }
 
-    /** A {@code ServiceAccount}. */
+    /** Fetches a {@code ServiceAccount}. */
     Map<?, ?> serviceAccount(String namespace, String name) throws MethodException {
         checkPart("namespace", namespace);
         checkPart("resource name", name);
@@ -84,7 +85,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
         return ask(Question.get(url, headers()), "get serviceaccounts " + name);
     }
 
-    /** Names become parts of a path. Those of Kubernetes are letters, digits, hyphens and dots. */
+    /** Validates a name that becomes a path segment. Kubernetes names consist of letters, digits, hyphens and dots. */
     private static void checkPart(String kind, String name) throws MethodException {
         if (name.isEmpty()) {
             throw new MethodException("resource name may not be empty");
@@ -134,7 +135,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
         return object.members();
     }
 
-    /** What Consul's client of Kubernetes says of an answer without a reason. */
+    /** Returns the message that Consul's Kubernetes client uses for a response without a reason. */
     private static String reason(int code) {
         return switch (code) {
             case 401 -> "the server has asked for the client to provide credentials";
@@ -149,7 +150,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
         };
     }
 
-    /** Never shows the secret. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "KubernetesApi[]";

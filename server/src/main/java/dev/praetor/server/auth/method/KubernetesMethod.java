@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logins with the tokens of Kubernetes' service accounts, type {@code kubernetes} (semantics.md 11.11). The API server of Kubernetes says whose token it is; an
- * annotation of the service account may name the service otherwise than the account.
+ * The {@code kubernetes} auth method (semantics.md 11.11). The API server identifies the service account that owns a
+ * token. An annotation on the account can override the service name.
  */
 record KubernetesMethod(KubernetesApi api) implements AuthMethod {
 

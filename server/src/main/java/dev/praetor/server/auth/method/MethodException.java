@@ -1,6 +1,6 @@
 package dev.praetor.server.auth.method;
 
-/** An auth method, a binding rule or a login is refused; the message says why, in Consul's words where it has some. */
+/** Rejects an auth method, a binding rule or a login. Uses Consul's message where there is one. */
 public final class MethodException extends Exception {
 
     private static final long serialVersionUID = 1;

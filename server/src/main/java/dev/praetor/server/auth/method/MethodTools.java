@@ -6,11 +6,11 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.SystemAuthorities;
 
 /**
- * What auth methods work with and a test replaces.
+ * The dependencies of auth methods, replaceable in tests.
  *
- * @param clock tells whether a token is valid yet and still
- * @param timers end requests to servers that do not answer
- * @param proxies which requests for keys and to Kubernetes go through a proxy; those to AWS never do
+ * @param clock checks the validity period of tokens
+ * @param timers enforce request timeouts
+ * @param proxies the proxy settings for key and Kubernetes requests; AWS requests never use a proxy
  * @param authorities the CAs to trust when a method's Config names none
  */
 public record MethodTools(Clock clock, Timers timers, ProxySettings proxies, SystemAuthorities authorities) {

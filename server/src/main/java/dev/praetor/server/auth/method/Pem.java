@@ -19,7 +19,7 @@ import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
 import org.jspecify.annotations.Nullable;
 
-/** Public keys and certificates in the PEM texts of a Config. Pure. */
+/** Parses PEM public keys and certificates from a Config. Pure. */
 final class Pem {
 
     private static final List<String> KEY_TYPES = List.of("RSA", "EC", "Ed25519");
@@ -27,9 +27,9 @@ final class Pem {
     private Pem() {}
 
     /**
-     * The key that the first block of a text holds, or the certificate in it.
+     * Returns the public key from the first PEM block, which may be a certificate.
      *
-     * @throws MethodException with Consul's text
+     * @throws MethodException with Consul's message
      */
     static PublicKey key(String text) throws MethodException {
         List<PemObject> blocks = blocks(text);
@@ -40,7 +40,9 @@ final class Pem {
         return key;
     }
 
-    /** @return {@code null} when it is a key of another type */
+    /**
+     * @return {@code null} if the key type is unsupported
+     */
     private static @Nullable PublicKey key(byte[] content) throws MethodException {
         byte[] encoded = content;
         try {
@@ -52,7 +54,7 @@ final class Pem {
             try {
                 return KeyFactory.getInstance(type).generatePublic(new X509EncodedKeySpec(encoded));
             } catch (InvalidKeySpecException otherType) {
-                // The next one may fit.
+                // Try the next type.
             } catch (GeneralSecurityException missing) {
                 throw new IllegalStateException("every JDK knows " + type, missing);
             }
@@ -61,9 +63,9 @@ final class Pem {
     }
 
     /**
-     * All certificates of a text.
+     * Returns all certificates in a PEM string.
      *
-     * @throws MethodException with Go's text when one is malformed
+     * @throws MethodException with Go's message if one is malformed
      */
     static List<X509Certificate> certificates(String text) throws MethodException {
         List<X509Certificate> certificates = new ArrayList<>();
@@ -92,7 +94,7 @@ final class Pem {
         }
     }
 
-    /** As Go does, without what is malformed and all behind it. */
+    /** Like Go, stops at the first malformed block. */
     private static List<PemObject> blocks(String text) {
         List<PemObject> blocks = new ArrayList<>();
         try (PemReader reader = new PemReader(new StringReader(text))) {

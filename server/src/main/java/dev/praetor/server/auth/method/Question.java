@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A request to another server.
+ * An HTTP request to an external server.
  *
- * @param host what the header {@code Host} says: usually the URL's
- * @param headers further ones by name; what concerns the connection or the length of the body is left out
+ * @param host the {@code Host} header, usually the URL's authority
+ * @param headers additional headers; connection and framing headers are ignored
  */
 record Question(String method, Url url, String host, Map<String, List<String>> headers, String body) {
 
-    private static final Set<String> OWN = Set.of(
+    private static final Set<String> MANAGED_HEADERS = Set.of(
             "host",
             "connection",
             "content-length",
@@ -39,10 +39,10 @@ record Question(String method, Url url, String host, Map<String, List<String>> h
     }
 
     /**
-     * The bytes to send.
+     * Encodes the request.
      *
-     * @param resource what is asked for: the URL's path, or all of it when a proxy reads it
-     * @throws IOException with Go's text when a header cannot be sent
+     * @param resource the request target: the URL's path, or the whole URL for a proxy
+     * @throws IOException with Go's message if a header is invalid
      */
     byte[] encoded(String resource, Map<String, String> proxyHeaders) throws IOException {
         Map<String, List<String>> sent = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -66,7 +66,7 @@ record Question(String method, Url url, String host, Map<String, List<String>> h
         return bytes.toByteArray();
     }
 
-    /** Method and URL as Go's errors show them; never the headers, the body or a password. */
+    /** Returns the method and URL as in Go's errors. Never includes headers, the body or a password. */
     @Override
     public String toString() {
         return method.charAt(0) + method.substring(1).toLowerCase(Locale.ROOT) + " " + GoQuote.quote(url.toString());
@@ -76,7 +76,7 @@ record Question(String method, Url url, String host, Map<String, List<String>> h
         if (name.isEmpty() || !name.chars().allMatch(Question::isPartOfName)) {
             throw new IOException("net/http: invalid header field name " + GoQuote.quote(name));
         }
-        if (OWN.contains(name.toLowerCase(Locale.ROOT))) {
+        if (MANAGED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
             return;
         }
         for (String value : values) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the selectors of binding rules may ask: all that any method knows, by its first name, and its shape. Stateless. */
+/** The top-level fields that binding rule selectors can use, and their shapes, across all auth methods. Stateless. */
 final class SelectorNames {
 
     static final String VALUE = "value";
@@ -44,7 +44,7 @@ final class SelectorNames {
                 .forEach(name -> fields.add(name, Shapes.TEXT, account -> account.get(name))));
     }
 
-    /** The selectors for identities that know the same names. */
+    /** Returns the selectors for identities with the same fields as the given one. */
     static Selectors<Identity> of(Identity identity) {
         Set<String> names = identity.selectable().keySet();
         return Selectors.of(fields -> {
@@ -57,7 +57,7 @@ final class SelectorNames {
         });
     }
 
-    @SuppressWarnings("unchecked") // the methods put values of these shapes under these names
+    @SuppressWarnings("unchecked") // auth methods store values of these shapes under these names
     private static <V> void add(Selectors.Builder<Identity> selectors, String name, Shape<V> shape) {
         selectors.add(name, shape, identity -> (V) identity.selectable().get(name));
     }

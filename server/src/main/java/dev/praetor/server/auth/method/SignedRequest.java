@@ -10,17 +10,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to AWS that somebody signed and handed over, to be sent in his name.
+ * An AWS request that a client signed for this server to send.
  *
- * @param url for whom it was signed: its host, path and query; where it is sent to is not the signer's to say
- * @param headers by name in any case
+ * @param url the signed host, path and query; the signer does not choose the actual endpoint
+ * @param headers by case-insensitive name
  */
 record SignedRequest(Url url, Map<String, List<String>> headers, String body) {
 
     /**
-     * The headers of a JSON object: lists of texts by name.
+     * Parses headers from a JSON object of string lists.
      *
-     * @throws MethodException with Go's text when it is none
+     * @throws MethodException with Go's message if the JSON has another shape
      */
     static Map<String, List<String>> headers(String json) throws MethodException {
         JsonObject given = JsonObject.parse(json.getBytes(StandardCharsets.UTF_8), "http.Header");
@@ -45,7 +45,9 @@ record SignedRequest(Url url, Map<String, List<String>> headers, String body) {
         return texts;
     }
 
-    /** @throws MethodException with Consul's text unless there is exactly one such header */
+    /**
+     * @throws MethodException with Consul's message unless the header has exactly one value
+     */
     String onlyHeader(String name) throws MethodException {
         List<String> values = headers.getOrDefault(name, List.of());
         if (values.isEmpty()) {
@@ -58,9 +60,10 @@ record SignedRequest(Url url, Map<String, List<String>> headers, String body) {
     }
 
     /**
-     * Checks that it was signed for one server: a request that was handed to another one is of no use here.
+     * Checks that a header has the expected value and is signed, so that a request meant for another server cannot be
+     * replayed here.
      *
-     * @throws MethodException with Consul's text
+     * @throws MethodException with Consul's message
      */
     void checkSignedHeader(String name, String wanted) throws MethodException {
         String given = String.join(",", headers.getOrDefault(name, List.of()));
@@ -85,7 +88,7 @@ record SignedRequest(Url url, Map<String, List<String>> headers, String body) {
         }
     }
 
-    /** The request as it is sent. The host that it was signed for stands in its header only. */
+    /** Returns the request to send. The signed host appears only in the {@code Host} header. */
     Question to(Url endpoint) {
         return new Question("POST", endpoint.with(url.path(), url.query()), url.authority(), headers, body);
     }

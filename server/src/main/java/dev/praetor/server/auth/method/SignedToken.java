@@ -11,16 +11,16 @@ import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
 
 /**
- * A signed token in three parts (RFC 7515), taken apart but not believed yet.
+ * A compact JWS (RFC 7515), parsed but not yet verified.
  *
- * @param text the token without white space
- * @param algorithm how it says it was signed; empty when it does not say
- * @param keyId which key it names; empty for none
- * @param payload what was signed
+ * @param text the token without whitespace
+ * @param algorithm the claimed signature algorithm, or empty
+ * @param keyId the claimed key ID, or empty
+ * @param payload the signed content
  */
 record SignedToken(String text, String algorithm, String keyId, byte[] payload) {
 
-    /** Those with a public key. A token signed with a secret, or not at all, proves nothing here. */
+    /** Public-key algorithms only. Unsigned and HMAC tokens prove nothing here. */
     private static final AlgorithmConstraints PUBLIC = new AlgorithmConstraints(
             ConstraintType.PERMIT,
             AlgorithmIdentifiers.RSA_USING_SHA256,
@@ -36,7 +36,9 @@ record SignedToken(String text, String algorithm, String keyId, byte[] payload) 
 
     private static final byte[] NO_HEADER = {'{', '}'};
 
-    /** @throws MethodException with Go's text when the token has another form */
+    /**
+     * @throws MethodException with Go's message if the token is malformed
+     */
     static SignedToken parse(String token) throws MethodException {
         String text = token.replaceAll("\\s", "");
         String[] parts = text.split("\\.", -1);
@@ -68,18 +70,18 @@ record SignedToken(String text, String algorithm, String keyId, byte[] payload) 
         }
     }
 
-    /** Whether the owner of a key signed it. */
+    /** Verifies the signature with a key. */
     boolean isSignedBy(PublicKey key) {
         try {
             JsonWebSignature signature = new JsonWebSignature();
             signature.setAlgorithmConstraints(PUBLIC);
             signature.setCompactSerialization(text);
             if (signature.getHeaders().getObjectHeaderValue("b64") != null) {
-                // The library knows payloads that are not encoded (RFC 7797), Consul does not.
+                // The library supports unencoded payloads (RFC 7797), but Consul does not.
                 return false;
             }
             signature.setKey(key);
-            // Consul takes RSA keys below 2,048 bits, which the library's check refuses.
+            // Consul accepts RSA keys under 2,048 bits, which the library's validation rejects.
             signature.setDoKeyValidation(!(key instanceof RSAPublicKey));
             return signature.verifySignature();
         } catch (JoseException unusable) {
@@ -87,7 +89,7 @@ record SignedToken(String text, String algorithm, String keyId, byte[] payload) 
         }
     }
 
-    /** Whether it is signed by one of these keys, of which it may name one. */
+    /** Whether any of the keys verifies the signature. If the token has a key ID, only matching keys are tried. */
     boolean isSignedByAny(List<TrustedKey> keys) {
         return keys.stream()
                 .filter(key -> keyId.isEmpty() || keyId.equals(key.id()))

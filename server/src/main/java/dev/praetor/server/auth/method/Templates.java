@@ -2,16 +2,16 @@ package dev.praetor.server.auth.method;
 
 import org.jspecify.annotations.Nullable;
 
-/** The templates of policies that binding rules may name. */
+/** The policy templates available to binding rules. */
 public interface Templates {
 
     boolean exist(String name);
 
     /**
-     * What is wrong with the variable of a template that exists, in Consul's words.
+     * Validates the variable of an existing template.
      *
-     * @param variable its name; {@code null} when none was given
-     * @return {@code null} when nothing is
+     * @param variable the value of {@code name}; {@code null} if none was given
+     * @return Consul's error message, or {@code null} if the variable is valid
      */
     @Nullable
     String fault(String template, @Nullable String variable);

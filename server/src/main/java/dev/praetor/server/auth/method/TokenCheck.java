@@ -1,13 +1,13 @@
 package dev.praetor.server.auth.method;
 
-/** One of the ways in which methods of type {@code jwt} verify tokens. Safe for any thread. */
+/** A token verification strategy of the {@code jwt} auth method. Thread-safe. */
 interface TokenCheck {
 
     /**
-     * What a token says, when it is to be believed. May block.
+     * Verifies a token and returns its claims. May block.
      *
-     * @param now in milliseconds since 1970
-     * @throws MethodException with Consul's text otherwise
+     * @param now Unix time in milliseconds
+     * @throws MethodException with Consul's message if the token is invalid
      */
     Claims verified(String token, long now) throws MethodException;
 }

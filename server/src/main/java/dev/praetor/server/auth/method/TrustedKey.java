@@ -13,18 +13,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A key whose owner's tokens are believed.
+ * A trusted signing key.
  *
- * @param id the name by which tokens call it; empty for none
+ * @param id the key ID that tokens refer to, or empty
  */
 record TrustedKey(String id, PublicKey key) {
 
     private static final Logger log = LoggerFactory.getLogger("server.authmethod");
 
     /**
-     * The public keys of a key set (RFC 7517); keys of other kinds are passed over, as that standard asks.
+     * Returns the public keys of a key set, skipping other key types as RFC 7517 recommends.
      *
-     * @throws MethodException with Go's text when it is none
+     * @throws MethodException with Go's message if the JSON is not a key set
      */
     static List<TrustedKey> ofSet(byte[] json) throws MethodException {
         Object keys = JsonObject.parse(json, "jose.JSONWebKeySet").get("keys");

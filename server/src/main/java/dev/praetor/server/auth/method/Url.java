@@ -13,21 +13,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An address on the web, taken apart as Go takes it.
+ * A URL, parsed as Go parses it.
  *
- * @param scheme in lower case; empty when there is none
- * @param userInfo {@code user:password}, escaped; empty when there is none. A secret: {@link #toString} omits it
- * @param authority host and port as they were written, without a user; empty when there is none
+ * @param scheme lowercase, or empty
+ * @param userInfo the escaped {@code user:password}, or empty. It is secret, so {@link #toString} omits it
+ * @param authority the host and port as written, without user info; may be empty
  * @param path escaped; may be empty
- * @param query with its question mark; may be empty
+ * @param query including the question mark; may be empty
  */
 record Url(String scheme, String userInfo, String authority, String path, String query) {
 
-    private static final String BEYOND_URLS = "\"<>\\^`{|}";
+    private static final String UNSAFE_CHARACTERS = "\"<>\\^`{|}";
     private static final Pattern ESCAPE = Pattern.compile("%([0-9a-fA-F]{2})");
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
-    /** @throws MethodException with Go's text, but never a password, when the text is no URL */
+    /**
+     * @throws MethodException with Go's message, minus any password, if the URL is invalid
+     */
     static Url parse(String text) throws MethodException {
         try {
             return split(text);
@@ -38,7 +40,7 @@ record Url(String scheme, String userInfo, String authority, String path, String
             }
             // The reason may quote part of the password. Report what is wrong with the rest, if anything.
             split(redacted);
-            throw fault(redacted, "invalid userinfo; percent-encode special characters in the user and password");
+            throw parseError(redacted, "invalid userinfo; percent-encode special characters in the user and password");
         }
     }
 
@@ -54,10 +56,10 @@ record Url(String scheme, String userInfo, String authority, String path, String
         int fragment = text.indexOf('#');
         String whole = fragment < 0 ? text : text.substring(0, fragment);
         if (whole.chars().anyMatch(character -> character < ' ' || character == 0x7f)) {
-            throw fault(text, "net/url: invalid control character in URL");
+            throw parseError(text, "net/url: invalid control character in URL");
         }
         if (whole.startsWith(":")) {
-            throw fault(text, "missing protocol scheme");
+            throw parseError(text, "missing protocol scheme");
         }
         int colon = schemeLength(whole);
         String scheme = whole.substring(0, Math.max(0, colon)).toLowerCase(Locale.ROOT);
@@ -67,7 +69,7 @@ record Url(String scheme, String userInfo, String authority, String path, String
         rest = question < 0 ? rest : rest.substring(0, question);
         if (!rest.startsWith("//")) {
             if (scheme.isEmpty() && rest.split("/", 2)[0].contains(":")) {
-                throw fault(text, "first path segment in URL cannot contain colon");
+                throw parseError(text, "first path segment in URL cannot contain colon");
             }
             return new Url(scheme, "", "", escaped(text, rest), escaped(query));
         }
@@ -98,14 +100,15 @@ record Url(String scheme, String userInfo, String authority, String path, String
     private static void checkHost(String url, String host) throws MethodException {
         for (int at = 0; at < host.length(); at++) {
             char character = host.charAt(at);
-            if (character == ' ' || character == '%' || BEYOND_URLS.indexOf(character) >= 0) {
-                throw fault(url, "invalid character " + GoQuote.quote(String.valueOf(character)) + " in host name");
+            if (character == ' ' || character == '%' || UNSAFE_CHARACTERS.indexOf(character) >= 0) {
+                throw parseError(
+                        url, "invalid character " + GoQuote.quote(String.valueOf(character)) + " in host name");
             }
         }
         String port = host.substring(host.lastIndexOf(']') + 1);
         port = port.substring(Math.max(0, port.lastIndexOf(':')));
         if (port.startsWith(":") && !port.matches(":[0-9]{0,5}")) {
-            throw fault(url, "invalid port " + GoQuote.quote(port) + " after host");
+            throw parseError(url, "invalid port " + GoQuote.quote(port) + " after host");
         }
     }
 
@@ -113,17 +116,17 @@ record Url(String scheme, String userInfo, String authority, String path, String
         for (int at = path.indexOf('%'); at >= 0; at = path.indexOf('%', at + 1)) {
             String escape = path.substring(at, Math.min(path.length(), at + 3));
             if (!escape.matches("%[0-9a-fA-F]{2}")) {
-                throw fault(url, "invalid URL escape " + GoQuote.quote(escape));
+                throw parseError(url, "invalid URL escape " + GoQuote.quote(escape));
             }
         }
         return escaped(path);
     }
 
-    /** What has no place in a URL becomes {@code %…}. */
+    /** Percent-encodes characters that are not allowed in a URL. */
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         for (byte next : text.getBytes(StandardCharsets.UTF_8)) {
-            if (next <= ' ' || next == 0x7f || BEYOND_URLS.indexOf(next) >= 0) {
+            if (next <= ' ' || next == 0x7f || UNSAFE_CHARACTERS.indexOf(next) >= 0) {
                 escaped.append('%').append(HEX.toHexDigits(next));
             } else {
                 escaped.append((char) next);
@@ -132,7 +135,7 @@ record Url(String scheme, String userInfo, String authority, String path, String
         return escaped.toString();
     }
 
-    private static MethodException fault(String url, String reason) {
+    private static MethodException parseError(String url, String reason) {
         return new MethodException("parse " + GoQuote.quote(url) + ": " + reason);
     }
 
@@ -140,7 +143,7 @@ record Url(String scheme, String userInfo, String authority, String path, String
         return scheme.equals("https");
     }
 
-    /** What is asked of the host: path and query. */
+    /** Returns the request target: path and query. */
     String resource() {
         return (path.startsWith("/") ? path : "/" + path) + query;
     }
@@ -164,7 +167,7 @@ record Url(String scheme, String userInfo, String authority, String path, String
         }
     }
 
-    /** This address with more path behind it. */
+    /** Returns this URL with a path appended and the query replaced. */
     Url with(String furtherPath, String otherQuery) {
         String base = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         return new Url(scheme, userInfo, authority, base + furtherPath, otherQuery);

@@ -31,8 +31,8 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other servers over HTTP/1.1, each time on a connection of its own, and follows no redirects. An answer has {@link #TIME} and
- * {@link AnswerReader#LARGEST_BODY}. Failures are told in Go's words. Blocks; safe for any thread.
+ * An HTTP/1.1 client that opens a connection per request and follows no redirects. Responses are limited by
+ * {@link #TIME} and {@link AnswerReader#LARGEST_BODY}. Errors use Go's wording. Blocking and thread-safe.
  */
 final class WebClient {
 
@@ -45,8 +45,6 @@ final class WebClient {
     private @Nullable SSLSocketFactory tls;
 
     /**
-     * Makes a client.
-     *
      * @param trusted the CAs to trust; {@code null} for those of the system and the JDK
      */
     WebClient(MethodTools tools, @Nullable List<X509Certificate> trusted) {
@@ -56,7 +54,9 @@ final class WebClient {
         this.trusted = trusted;
     }
 
-    /** @throws IOException without an answer; the text names method, URL and reason */
+    /**
+     * @throws IOException if there is no response; the message includes the method, URL and cause
+     */
     Answer ask(Question question) throws IOException {
         try (Deadline deadline = new Deadline(timers, TIME)) {
             return ask(question, deadline);
@@ -90,7 +90,7 @@ final class WebClient {
         }
     }
 
-    /** A proxy that no tunnel goes through gets the whole URL. */
+    /** Uses the absolute URL when the request goes through a proxy without a tunnel. */
     private static byte[] encoded(Question question, @Nullable ProxyAddress proxy) throws IOException {
         Url url = question.url();
         if (proxy == null || Tunnel.isNeeded(proxy, url.isSecure())) {

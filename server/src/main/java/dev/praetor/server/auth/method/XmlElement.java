@@ -15,13 +15,13 @@ import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** An element of an answer in XML. Names count without their namespaces. */
+/** An element of an XML response. Namespaces are ignored when matching names. */
 record XmlElement(Element element) {
 
     /**
-     * The outermost element of a text. Texts with a document type are refused: that could name files and other servers.
+     * Returns the root element. Rejects DOCTYPE declarations, which could refer to files and other servers.
      *
-     * @throws MethodException when it is no XML
+     * @throws MethodException if the XML is malformed
      */
     static XmlElement parse(String text) throws MethodException {
         try {
@@ -29,7 +29,7 @@ record XmlElement(Element element) {
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
             DocumentBuilder builder = factory.newDocumentBuilder();
-            // The one that is set at first prints to standard error.
+            // The default handler prints to standard error.
             builder.setErrorHandler(new DefaultHandler());
             return new XmlElement(
                     builder.parse(new InputSource(new StringReader(text))).getDocumentElement());
@@ -57,7 +57,7 @@ record XmlElement(Element element) {
         return children;
     }
 
-    /** The text of a child; empty without one. */
+    /** Returns a child's text, or an empty string if there is no such child. */
     String text(String name) {
         List<XmlElement> children = children(name);
         return children.isEmpty() ? "" : children.getLast().element().getTextContent();

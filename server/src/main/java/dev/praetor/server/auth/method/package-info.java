@@ -1,6 +1,6 @@
 /**
- * The auth methods of access control: they check who logs in with a credential of another system (JWT, Kubernetes, AWS), and binding rules say what such
- * a login is given. Nothing here is stored; tokens, methods and rules as objects are the caller's.
+ * ACL auth methods, which verify credentials from other systems (JWT, Kubernetes, AWS), and binding rules, which decide
+ * what a login is granted. The caller stores the tokens, auth methods and rules.
  */
 @NullMarked
 package dev.praetor.server.auth.method;

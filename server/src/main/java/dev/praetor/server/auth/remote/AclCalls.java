@@ -23,16 +23,17 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The questions about one token for servers that know it (wire-rpc.md section 5, ACL). Each is asked with the very token. They fail with
- * {@link RpcException} when a server refuses that, with {@link UnansweredException} when none answers.
+ * The RPCs that resolve a token on remote servers (wire-rpc.md section 5, ACL). Each call authenticates with the token
+ * being resolved. Calls fail with {@link RpcException} if a server rejects the token, and with
+ * {@link UnansweredException} if no server responds.
  *
- * @param datacenter of whoever asks
- * @param asked the datacenter whose servers answer: the same for client agents, the primary one for other servers
- * @param executor goes on with answers, so that the network's threads do not
+ * @param datacenter the caller's datacenter
+ * @param asked the datacenter to query: the local one for client agents, the primary for servers
+ * @param executor handles responses, keeping that work off the network threads
  */
 public record AclCalls(Router router, String datacenter, String asked, Executor executor) {
 
-    /** What a refusal contains that is about missing rights. */
+    /** The substring that identifies a permission error. */
     public static final String DENIED = "Permission denied";
 
     private static final String NOT_FOUND = "ACL not found";

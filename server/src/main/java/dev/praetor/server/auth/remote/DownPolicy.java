@@ -2,15 +2,15 @@ package dev.praetor.server.auth.remote;
 
 import dev.praetor.model.acl.rule.Authorizer;
 
-/** What counts while no server answers; {@code acl.down_policy} (semantics.md 11.7). */
+/** How tokens are resolved while no server responds: {@code acl.down_policy} (semantics.md 11.7). */
 enum DownPolicy {
-    /** Everything but access control is allowed. */
+    /** Allows everything except ACL management. */
     ALLOW,
-    /** Nothing is. */
+    /** Denies everything. */
     DENY,
-    /** What is known of a token counts on. */
+    /** Keeps using cached entries after they expire. */
     EXTEND_CACHE,
-    /** The same, and servers are asked only after the answer was given from what is known. */
+    /** Like {@link #EXTEND_CACHE}, but refreshes expired entries in the background. */
     ASYNC_CACHE;
 
     static DownPolicy of(String text) {
@@ -22,17 +22,17 @@ enum DownPolicy {
         };
     }
 
-    /** Whether what is too old counts when no server answers. */
+    /** Whether expired entries are used when no server responds. */
     boolean keepsOld() {
         return this == EXTEND_CACHE || this == ASYNC_CACHE;
     }
 
-    /** Whether what is too old is answered with while a server is asked. */
+    /** Whether expired entries are used while they are being refreshed. */
     boolean answersFirst() {
         return this == ASYNC_CACHE;
     }
 
-    /** What tokens allow of which nothing is known. */
+    /** Returns the authorizer for tokens that are not cached. */
     Authorizer authorizer(boolean allowByDefault) {
         return switch (this) {
             case ALLOW -> Authorizer.byDefault();

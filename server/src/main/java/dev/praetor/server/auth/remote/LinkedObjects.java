@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the policies, or the roles, that a token names: what servers told lately, and the rest by one question. Any thread. */
+/** Resolves a token's policies or roles from the cache, and fetches the rest in one request. Thread-safe. */
 final class LinkedObjects<T> {
 
     private final Remembered<T> remembered;
@@ -24,15 +24,13 @@ final class LinkedObjects<T> {
     private final Function<T, String> id;
     private final Question<T> question;
 
-    /** Asks a server for those of a token's objects that have one of the IDs. */
+    /** Fetches a token's linked objects by ID. */
     interface Question<T> {
         Reply<List<T>> ask(ACLToken token, List<String> ids);
     }
 
     /**
-     * Knows none yet.
-     *
-     * @param ttl how long an answer is believed
+     * @param ttl how long a response is cached
      */
     LinkedObjects(
             Duration ttl, DownPolicy down, Clock clock, Codec<T> codec, Function<T, String> id, Question<T> question) {
@@ -44,7 +42,10 @@ final class LinkedObjects<T> {
         this.question = question;
     }
 
-    /** Those that exist, by their IDs. Fails as {@link AclCalls} do, when too little is known to do without an answer. */
+    /**
+     * Returns the objects that exist, by ID. Fails like {@link AclCalls} if a fetch fails and the cache cannot stand
+     * in.
+     */
     Reply<Map<String, T>> find(ACLToken token, Collection<String> ids) {
         long now = clock.nanoTime();
         Map<String, T> found = new HashMap<>();
@@ -66,7 +67,7 @@ final class LinkedObjects<T> {
         }
         boolean suffices = old.size() == asked.size();
         if (suffices && down.answersFirst()) {
-            // Who asks meanwhile takes them for new, and asks no server.
+            // Mark the entries as fresh so that concurrent callers do not fetch them too.
             remember(old);
             ask(token, asked, old).whenDone(outcome -> {});
             old.forEach((each, value) -> add(found, each, value));
@@ -85,9 +86,9 @@ final class LinkedObjects<T> {
     }
 
     /**
-     * Asks a server.
+     * Fetches objects from a server.
      *
-     * @param otherwise counts when none answers; {@code null} when nothing does
+     * @param otherwise the fallback if no server responds; {@code null} for none
      */
     private Reply<Map<String, @Nullable T>> ask(
             ACLToken token, List<String> ids, @Nullable Map<String, @Nullable T> otherwise) {

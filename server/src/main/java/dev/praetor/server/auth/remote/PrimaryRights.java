@@ -13,12 +13,16 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rights of tokens in a datacenter that is not the primary one: from its own copies where there are some, else from the primary (semantics.md 11.13). Any thread.
+ * Resolves tokens in a secondary datacenter: from replicated tokens if available, otherwise from the primary datacenter
+ * (semantics.md 11.13). Thread-safe.
  */
 public final class PrimaryRights implements TokenRights {
 
-    /** How long requests are held after the start until the primary answers. It is shorter than they can be held, so that then acl.down_policy counts. */
-    private static final Duration FIRST_ANSWER = Duration.ofSeconds(5);
+    /**
+     * How long after startup requests wait for the primary's first response. It is shorter than the RPC hold timeout,
+     * so that {@code acl.down_policy} applies before requests time out.
+     */
+    private static final Duration STARTUP_WAIT = Duration.ofSeconds(5);
 
     private final BooleanSupplier copied;
     private final TokenRights copies;
@@ -26,14 +30,12 @@ public final class PrimaryRights implements TokenRights {
     private final Clock clock;
     private final long startNanos;
 
-    /** What the primary told last of each token, for who cannot wait for another answer. */
+    /** The primary's latest result for each token, for callers that cannot wait. */
     private final Remembered<Outcome<Rights>> told = new Remembered<>(_ -> 0);
 
     /**
-     * Knows nothing of the primary yet.
-     *
-     * @param copied whether tokens were copied to this datacenter, so that a token which is not among them does not exist
-     * @param copies the rights of those
+     * @param copied whether tokens have been replicated to this datacenter, so that a missing token does not exist
+     * @param copies resolves replicated tokens
      */
     public PrimaryRights(BooleanSupplier copied, TokenRights copies, RemoteRights primary, Clock clock) {
         this.copied = copied;
@@ -43,9 +45,9 @@ public final class PrimaryRights implements TokenRights {
         this.startNanos = clock.nanoTime();
     }
 
-    /** Whether what tokens allow is known as well as it can be. A server that has just started may not have found the primary yet. */
+    /** Whether tokens can be resolved reliably. A server that has just started may not have found the primary yet. */
     public boolean isPrepared() {
-        return copied.getAsBoolean() || primary.hasAnswer() || clock.nanoTime() - startNanos >= FIRST_ANSWER.toNanos();
+        return copied.getAsBoolean() || primary.hasAnswer() || clock.nanoTime() - startNanos >= STARTUP_WAIT.toNanos();
     }
 
     @Override
@@ -73,8 +75,7 @@ public final class PrimaryRights implements TokenRights {
         if (token.length() > RemoteRights.MAX_TOKEN_LENGTH) {
             throw RemoteRights.tooLong(token);
         }
-        // Has its answer at once if the primary told of the token lately; if not, the one before counts until there is
-        // another.
+        // Completes immediately if the token is cached. Otherwise the previous result applies until a new one arrives.
         asked(token).whenDone(outcome -> {});
         Remembered.Told<Outcome<Rights>> last = told.get(token);
         Outcome<Rights> outcome = last == null ? null : last.value();

@@ -1,17 +1,17 @@
 package dev.praetor.server.auth.remote;
 
-/** Learns for figures how it becomes known what tokens allow. Any thread; must be quick. */
+/** Receives token resolution events for metrics. Called from any thread, and must return quickly. */
 public interface RemoteObserver {
 
-    /** Wants to know nothing. */
+    /** Ignores all events. */
     RemoteObserver NONE = new RemoteObserver() {};
 
-    /** It became known what a token allows, since a reading of {@link System#nanoTime}. */
+    /** A token was resolved. The start time is from {@link System#nanoTime}. */
     default void resolved(long startNanos) {}
 
-    /** A token was known from before. */
+    /** A token was found in the cache. */
     default void remembered() {}
 
-    /** A server has to be asked about a token. */
+    /** A token must be fetched from a server. */
     default void asked() {}
 }

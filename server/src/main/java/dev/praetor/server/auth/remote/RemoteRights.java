@@ -29,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks servers what tokens allow, and believes their answers for the times of the configuration. When no server answers, {@code acl.down_policy} says what counts
- * (semantics.md 11.7). Client agents ask the servers of their datacenter, and servers without copies of tokens those of the primary one. Any thread.
+ * Resolves tokens on remote servers and caches the responses for the configured TTLs. If no server responds,
+ * {@code acl.down_policy} applies (semantics.md 11.7). Client agents query their own datacenter, and servers without
+ * replicated tokens query the primary. Thread-safe.
  */
 public final class RemoteRights {
 
@@ -39,15 +40,15 @@ public final class RemoteRights {
     /** Longer tokens are rejected without a request to a server. A secret ID has 36 characters. */
     static final int MAX_TOKEN_LENGTH = 4096;
 
-    /** The accessor of a token that no server told of. */
+    /** The accessor ID of a token that could not be resolved. */
     private static final String UNREACHABLE = "primary-dc-down";
 
-    /** What servers without access control answer. */
+    /** The error returned by servers with ACLs disabled. */
     private static final String DISABLED = "ACL support disabled";
 
-    private static final Duration UNTIL_ASKED_AGAIN = Duration.ofSeconds(30);
+    private static final Duration DISABLED_TTL = Duration.ofSeconds(30);
 
-    /** So often a token is read again when its policies or roles turn out to be no longer its own. */
+    /** The maximum number of attempts when a token's links change during resolution. */
     private static final int ATTEMPTS = 5;
 
     private final Duration tokenTtl;
@@ -62,18 +63,17 @@ public final class RemoteRights {
             new Remembered<>(token -> MsgpackWriter.sizeOf(token, ACLTokenCodec.INSTANCE));
     private final LinkedObjects<ACLRole> roles;
     private final LinkedObjects<ACLPolicy> policies;
-    private final Together<Rights> questions = new Together<>();
+    private final Together<Rights> inFlight = new Together<>();
 
     private volatile boolean answered;
 
-    /** When servers said that they have no access control, in monotonic time; {@code null} for never. */
+    /** The monotonic time at which a server reported that ACLs are disabled; {@code null} if none has. */
     private volatile @Nullable Long disabledNanos;
 
     /**
-     * Knows nothing yet.
-     *
-     * @param calls ask a server and do not wait for one that is not there
-     * @param copies the policies and roles that are known here, so that a server is asked for others only; {@link AclLookup#NOTHING} where none are kept
+     * @param calls the RPCs, which fail fast if no server is available
+     * @param copies the locally replicated policies and roles, which need not be fetched; {@link AclLookup#NOTHING} if
+     *     there are none
      */
     public RemoteRights(
             RemoteSettings settings, AclCalls calls, Supplier<AclLookup> copies, RemoteObserver observer, Clock clock) {
@@ -92,13 +92,14 @@ public final class RemoteRights {
     }
 
     /**
-     * The rights of a token at this moment. Fails with {@link RpcException} when there is no such token, or no more.
+     * Returns a token's current permissions. Fails with {@link RpcException} if the token does not exist or has
+     * expired.
      *
      * @param token the secret, empty for the anonymous token
      */
     public Reply<Rights> of(String token) {
         Long disabled = disabledNanos;
-        if (disabled != null && clock.nanoTime() - disabled < UNTIL_ASKED_AGAIN.toNanos()) {
+        if (disabled != null && clock.nanoTime() - disabled < DISABLED_TTL.toNanos()) {
             return Reply.of(Rights.UNLIMITED);
         }
         if (token.length() > MAX_TOKEN_LENGTH) {
@@ -106,7 +107,7 @@ public final class RemoteRights {
         }
         String secret = token.isEmpty() ? Builtin.ANONYMOUS_SECRET : token;
         long start = System.nanoTime();
-        return questions.ask(secret, () -> resolve(secret, ATTEMPTS)).map(rights -> {
+        return inFlight.ask(secret, () -> resolve(secret, ATTEMPTS)).map(rights -> {
             observer.resolved(start);
             return rights;
         });
@@ -122,7 +123,7 @@ public final class RemoteRights {
         return rights.accessorId().equals(UNREACHABLE);
     }
 
-    /** Whether a server ever told of a token. */
+    /** Whether any server has responded to a token lookup. */
     boolean hasAnswer() {
         return answered;
     }
@@ -138,7 +139,7 @@ public final class RemoteRights {
         });
     }
 
-    /** Whether a server refused a token what belonged to it a moment ago. */
+    /** Whether a server denied access to a policy or role that the token linked to a moment ago. */
     private static boolean isOutdated(RpcException refusal) {
         return AclCalls.DENIED.equals(refusal.getMessage());
     }
@@ -162,7 +163,7 @@ public final class RemoteRights {
         }
         observer.asked();
         if (old != null && down.answersFirst()) {
-            // Who asks meanwhile takes it for new, and asks no server.
+            // Mark the entry as fresh so that concurrent callers do not fetch it too.
             tokens.put(secret, old, clock.nanoTime());
             ask(secret, old).whenDone(outcome -> {});
             return Reply.of(old);
@@ -171,9 +172,9 @@ public final class RemoteRights {
     }
 
     /**
-     * Asks a server for a token.
+     * Fetches a token from a server.
      *
-     * @param otherwise counts when none answers; {@code null} when nothing does
+     * @param otherwise the fallback if no server responds; {@code null} for none
      */
     private Reply<ACLToken> ask(String secret, @Nullable ACLToken otherwise) {
         Reply<ACLToken> told = calls.token(secret).otherwise(cause -> {
@@ -191,7 +192,7 @@ public final class RemoteRights {
         });
     }
 
-    @SuppressWarnings("ReferenceEquality") // there is one object NOTHING
+    @SuppressWarnings("ReferenceEquality") // NOTHING is a singleton
     private Reply<Rights> rights(ACLToken token) {
         if (GrantedRights.isExpired(token, Instant.ofEpochMilli(clock.wallMillis()))) {
             return Reply.failed(TokenRights.unknown(token.secretId()));
@@ -206,7 +207,7 @@ public final class RemoteRights {
         return here == AclLookup.NOTHING
                 ? told
                 : told.otherwise(cause -> cause instanceof UnansweredException
-                        ? Reply.of(granted.of(here, token)) // What is missing here may as well have been removed.
+                        ? Reply.of(granted.of(here, token)) // Objects missing locally may have been deleted.
                         : Reply.failed(cause));
     }
 
@@ -220,7 +221,7 @@ public final class RemoteRights {
         return links == null ? List.of() : links.stream().map(ACLLink::id).toList();
     }
 
-    /** What was found for one token. */
+    /** The objects resolved for one token. */
     private record Found(Map<String, ACLPolicy> policies, Map<String, ACLRole> roles) implements AclLookup {
 
         @Override

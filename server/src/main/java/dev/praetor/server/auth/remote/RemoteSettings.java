@@ -1,10 +1,10 @@
 package dev.praetor.server.auth.remote;
 
 /**
- * What counts for tokens that other servers know.
+ * Settings for resolving tokens on remote servers.
  *
- * @param allowByDefault whether that is allowed which no rule is about
- * @param downPolicy what counts while none answers: {@code allow}, {@code deny}, {@code extend-cache} or {@code async-cache}
- * @param times how long answers are believed
+ * @param allowByDefault whether access is allowed when no rule matches
+ * @param downPolicy {@code allow}, {@code deny}, {@code extend-cache} or {@code async-cache}
+ * @param times the cache TTLs
  */
 public record RemoteSettings(boolean allowByDefault, String downPolicy, AnswerTimes times) {}

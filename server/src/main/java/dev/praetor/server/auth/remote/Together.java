@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Asks once for all who want to know the same at the same time. A question goes on when who waits for it leaves. This object's lock guards its state and is not held
- * while others' code runs.
+ * Coalesces concurrent calls with the same key into one. The call continues even if its callers cancel. This object's
+ * lock guards its state and is not held during callbacks.
  */
 final class Together<T> {
 
     private final Map<String, List<PendingReply<T>>> waiting = new HashMap<>();
 
     /**
-     * The answer to a question.
+     * Starts a call, or joins the one in flight.
      *
-     * @param key the same for the same question
-     * @param question asks; not called while it is asked already
+     * @param key identifies equivalent calls
+     * @param question starts the call; not invoked if one is in flight
      */
     Reply<T> ask(String key, Supplier<Reply<T>> question) {
         PendingReply<T> mine = new PendingReply<>();
@@ -33,7 +33,7 @@ final class Together<T> {
             }
             waiting.put(key, new ArrayList<>(List.of(mine)));
         }
-        asked(question).whenDone(outcome -> tell(key, outcome));
+        asked(question).whenDone(outcome -> completeAll(key, outcome));
         return mine;
     }
 
@@ -45,7 +45,7 @@ final class Together<T> {
         }
     }
 
-    private void tell(String key, Outcome<T> outcome) {
+    private void completeAll(String key, Outcome<T> outcome) {
         List<PendingReply<T>> all;
         synchronized (this) {
             all = waiting.remove(key);

@@ -1,6 +1,6 @@
 package dev.praetor.server.auth.remote;
 
-/** No server told what a token allows. */
+/** No server could resolve a token. */
 final class UnansweredException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -1,4 +1,4 @@
-/** What tokens allow that only other servers know. */
+/** Resolves tokens that are stored only on other servers. */
 @NullMarked
 package dev.praetor.server.auth.remote;
 

@@ -27,7 +27,7 @@ import dev.praetor.state.acl.ListAclRows;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/** Registers the methods of access control; all refuse while it is off. */
+/** Registers the ACL RPC methods. They all fail while ACLs are disabled. */
 public final class AclEndpoints {
 
     private final Services.Builder services;
@@ -43,13 +43,13 @@ public final class AclEndpoints {
     }
 
     /**
-     * Registers them.
+     * Registers the methods.
      *
-     * @param status of copying from the primary datacenter
-     * @param resetFile what allows another first token
-     * @param methods what auth methods work with
-     * @param blocking runs each task on a thread of its own, which may block for long
-     * @param datacenter of this server
+     * @param status the status of replication from the primary datacenter
+     * @param resetFile allows bootstrapping again
+     * @param methods the dependencies of auth methods
+     * @param blocking runs each task on its own thread, which may block for a long time
+     * @param datacenter the local datacenter
      */
     public static void register(
             Services.Builder services,
@@ -84,13 +84,16 @@ public final class AclEndpoints {
         services.add(method, (_, _) -> Reply.failed(new RpcException("ACL support disabled")));
     }
 
-    /** Answers go out without the bytes that equal reads share: what a token shows depends on who asks. */
+    /** Responses do not share their encoding, because a token's visible fields depend on the caller. */
     private <Q, R> void add(Method<Q, R> method, ServiceMethod<Q, R> service) {
         services.add(
                 method, (request, rights) -> service.call(request, rights).map(answer -> Answers.own(answer.value())));
     }
 
-    /** The same for auth methods and what belongs to them: logins make local tokens as a rule. */
+    /**
+     * Adds a method related to auth methods. These require token replication, because logins usually create local
+     * tokens.
+     */
     private <Q, R> void addOfLogins(Method<Q, R> method, ServiceMethod<Q, R> service) {
         add(method, (request, rights) -> {
             tools.requireTokens("Token replication is required for auth methods to function");
@@ -199,7 +202,7 @@ public final class AclEndpoints {
         rights.require(Resource.ACL, Access.READ);
     }
 
-    /** The binding rules of an auth method; all when it is empty. */
+    /** Selects the binding rules of an auth method, or all rules if the name is empty. */
     private record OfMethod(String method) implements ViewRule<List<ACLBindingRule>, List<ACLBindingRule>> {
 
         @Override

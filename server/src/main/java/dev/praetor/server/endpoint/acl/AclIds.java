@@ -3,7 +3,7 @@ package dev.praetor.server.endpoint.acl;
 import dev.praetor.server.endpoint.Uuids;
 import dev.praetor.server.route.RpcException;
 
-/** The IDs by which objects of access control are looked up. */
+/** Validates the IDs of ACL objects. */
 final class AclIds {
 
     private static final int LENGTH = 36;
@@ -11,10 +11,10 @@ final class AclIds {
     private AclIds() {}
 
     /**
-     * Lets a lookup go on.
+     * Validates an ID before a lookup.
      *
-     * @param kind how the refusal names what is looked up
-     * @throws RpcException in Consul's words when the ID is none
+     * @param kind the object kind, for the error message
+     * @throws RpcException with Consul's message if the ID is invalid
      */
     static void require(String id, String kind) {
         if (id.length() != LENGTH) {

@@ -24,13 +24,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the services of access control work with. Any thread.
+ * The dependencies and shared helpers of the ACL RPC methods. Thread-safe.
  *
- * @param proposals writes to the log
- * @param tokens tells the rights of tokens
- * @param nodeName of this server
- * @param primary where policies, roles and global tokens are written
- * @param primaryServers answer what has to be written there
+ * @param proposals writes to the Raft log
+ * @param tokens resolves tokens
+ * @param nodeName this server's node name
+ * @param primary the datacenter that stores policies, roles and global tokens
+ * @param primaryServers forwards writes to that datacenter
  */
 public record AclTools(
         Proposals proposals,
@@ -41,20 +41,23 @@ public record AclTools(
         PrimarySettings primary,
         Primary primaryServers) {
 
-    /** Whether a token is written in the primary datacenter, and this is another one; {@code null} stands for a token that is unknown here. */
+    /**
+     * Whether a write to the token must be forwarded to the primary datacenter. Pass {@code null} for a token that is
+     * unknown locally.
+     */
     boolean isWrittenInPrimary(@Nullable ACLToken token) {
         return !primary.isHere() && (token == null || !token.local());
     }
 
-    /** Has the primary datacenter answer a request that names it. */
+    /** Forwards a request that is addressed to the primary datacenter. */
     <Q, R> Reply<Answer<R>> atPrimary(Method<Q, R> method, Q request) {
         return primaryServers.call(method, request).map(Answers::own);
     }
 
     /**
-     * Lets a request go on that needs tokens of this very datacenter.
+     * Requires that this datacenter stores tokens.
      *
-     * @throws RpcException with a refusal when there are none
+     * @throws RpcException with the given message if it does not
      */
     void requireTokens(String refusal) {
         if (!primary.hasTokens()) {
@@ -70,22 +73,22 @@ public record AclTools(
         return proposals.state();
     }
 
-    /** A row by its ID or name, with the present names of what it links to; {@code null} when there is none. */
+    /** Returns a row by ID or name, with its link names up to date, or {@code null} if it does not exist. */
     <R> @Nullable R find(Table<R> table, String id) {
         return find(table, null, id);
     }
 
-    /** A row by the key of another order; {@code null} when there is none. */
+    /** Returns a row from a secondary index, or {@code null} if it does not exist. */
     <R> @Nullable R find(Table<R> table, @Nullable Index<R> order, String name) {
         Indexed<@Nullable R> found = new GetAclRow<>(table, order, name).run(state());
         return found.value();
     }
 
     /**
-     * A row that a request is about.
+     * Returns a row that must exist.
      *
-     * @param kind of object, for the refusal
-     * @throws RpcException when there is none
+     * @param kind the object kind, for the error message
+     * @throws RpcException if the row does not exist
      */
     <R> R existing(Table<R> table, String id, String kind) {
         R row = find(table, id);
@@ -96,21 +99,20 @@ public record AclTools(
     }
 
     /**
-     * Writes a row and answers it as it is then.
+     * Writes a row and returns the stored version.
      *
-     * @param what is done, for the refusal: {@code policy upsert}
-     * @param id of the row
+     * @param what the operation, for the error message, such as {@code policy upsert}
+     * @param id the row's ID
      */
     <R> Reply<Answer<R>> write(MessageType type, Record command, String what, Table<R> table, String id) {
         return propose(type, command, what).map(_ -> Answers.own(written(table, id)));
     }
 
-    /** Has a command applied. */
     Reply<?> propose(MessageType type, Record command, String what) {
         return proposals.propose(type, command, "Failed to apply " + what + " request: ");
     }
 
-    /** A row that was just written. */
+    /** Returns a row that was just written. */
     <R> R written(Table<R> table, String id) {
         R row = find(table, id);
         if (row == null) {
@@ -119,7 +121,7 @@ public record AclTools(
         return row;
     }
 
-    /** An ID that nothing has yet. */
+    /** Generates an unused ID. */
     String newId() {
         String id = UUID.randomUUID().toString();
         while (isTaken(id)) {
@@ -128,7 +130,7 @@ public record AclTools(
         return id;
     }
 
-    /** Whether a token has an ID as its accessor or secret, or another object as its ID. */
+    /** Whether the ID is in use as a token's accessor or secret, or as another ACL object's ID. */
     boolean isTaken(String id) {
         return find(AclTables.TOKENS, id) != null
                 || find(AclTables.TOKENS, AclTables.TOKENS_BY_SECRET, id) != null

@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Creates, replaces and removes auth methods (http-api.md rows 23, 25 and 26). Any thread. */
+/** Creates, updates and deletes auth methods (http-api.md rows 23, 25 and 26). Thread-safe. */
 final class AuthMethodWriter {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,128}");
@@ -91,7 +91,7 @@ final class AuthMethodWriter {
                 method.name());
     }
 
-    /** Its tokens and binding rules go with it. */
+    /** Also deletes the auth method's tokens and binding rules. */
     Reply<Answer<Boolean>> delete(ACLAuthMethodDeleteRequest request, Rights rights) {
         rights.require(Resource.ACL, Access.WRITE);
         tools.existing(AclTables.AUTH_METHODS, request.authMethodName(), "auth method");

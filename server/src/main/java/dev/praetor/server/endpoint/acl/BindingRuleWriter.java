@@ -20,7 +20,7 @@ import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.MessageType;
 import java.util.List;
 
-/** Creates, replaces and removes binding rules (http-api.md rows 18, 20 and 21). Any thread. */
+/** Creates, updates and deletes binding rules (http-api.md rows 18, 20 and 21). Thread-safe. */
 final class BindingRuleWriter {
 
     private final AclTools tools;
@@ -65,7 +65,7 @@ final class BindingRuleWriter {
         }
     }
 
-    /** What a rule says, without its place in the state. */
+    /** Extracts the fields needed to evaluate a stored rule. */
     static BindingRule content(ACLBindingRule rule) {
         return new BindingRule(
                 rule.selector(),

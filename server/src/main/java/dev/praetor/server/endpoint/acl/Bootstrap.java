@@ -22,7 +22,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the first token with all rights (semantics.md 11.5); again only after a file of the leader allowed it. Any thread. */
+/**
+ * Creates the initial management token (semantics.md 11.5). Bootstrapping again requires a reset file on the leader.
+ * Thread-safe.
+ */
 final class Bootstrap {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.acl");
@@ -37,7 +40,7 @@ final class Bootstrap {
 
     Reply<Answer<ACLToken>> call(ACLInitialTokenBootstrapRequest request) {
         if (!tools.primary().isHere()) {
-            // Consul's words; what is meant is that tokens are made in the primary datacenter.
+            // Consul's message. The real reason is that only the primary datacenter can bootstrap.
             throw new RpcException("ACL support disabled");
         }
         long done = ApplyBootstrap.resetIndex(tools.state());
@@ -67,7 +70,7 @@ final class Bootstrap {
                 });
     }
 
-    /** A new leader makes the built-in policies, but the token that refers to them may be asked for before that. */
+    /** A bootstrap request can arrive before a new leader has created the built-in policies that the token links to. */
     private Reply<?> withPolicies() {
         List<ACLPolicy> missing = BuiltinPolicies.missing(tools.state());
         return missing.isEmpty()

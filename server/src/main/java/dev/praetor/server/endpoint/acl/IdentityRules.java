@@ -16,14 +16,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the identities and templated policies of a token or role (http-api.md row 28), and joins those that are there more than once.
+ * Validates and deduplicates the identities and templated policies of a token or role (http-api.md row 28).
  *
- * @param owner what they belong to
- * @param local whether it counts in one datacenter only, so that its identities cannot name others
+ * @param owner the kind of object that they belong to
+ * @param local whether it is a local token, whose identities cannot list datacenters
  */
 record IdentityRules(Owner owner, boolean local) {
 
-    /** Consul refuses templated policies in other words for each. */
+    /** Consul words templated policy errors differently for tokens and roles. */
     enum Owner {
         TOKEN,
         ROLE;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what users link to by ID or by name; the ID wins. */
+/** Resolves links by ID or name. The ID takes precedence. */
 final class Links {
 
     private final AclTools tools;
@@ -21,9 +21,9 @@ final class Links {
     }
 
     /**
-     * Links to policies by their IDs, each once.
+     * Resolves and deduplicates policy links.
      *
-     * @param mustExist whether one that is named by its ID must exist; one that is named by its name always does
+     * @param mustExist whether a policy linked by ID must exist; a policy linked by name always must
      */
     @Nullable
     List<ACLLink> policies(@Nullable List<ACLLink> links, boolean mustExist) {
@@ -33,7 +33,7 @@ final class Links {
         });
     }
 
-    /** Likewise for roles, which must exist. */
+    /** Resolves and deduplicates role links. Every role must exist. */
     @Nullable
     List<ACLLink> roles(@Nullable List<ACLLink> links) {
         return resolve(links, true, "role", (byName, value) -> {

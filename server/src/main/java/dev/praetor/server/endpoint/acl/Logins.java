@@ -36,7 +36,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Gives tokens for the credentials of other systems, and takes them back (semantics.md 11.11). Any thread. */
+/** Exchanges external credentials for tokens, and deletes those tokens on logout (semantics.md 11.11). Thread-safe. */
 final class Logins {
 
     /** In characters. A bearer token is parsed before its signature is verified, and anyone may send one. */
@@ -50,7 +50,9 @@ final class Logins {
     private final TokenWriter tokens;
     private final String datacenter;
 
-    /** @param datacenter where the nodes are that a login may speak for */
+    /**
+     * @param datacenter the datacenter of the node identities that logins grant
+     */
     Logins(AclTools tools, Validators validators, TokenWriter tokens, String datacenter) {
         this.tools = tools;
         this.validators = validators;
@@ -112,7 +114,7 @@ final class Logins {
                 .build();
     }
 
-    /** Links to those objects that exist; a rule may name what comes later. */
+    /** Links only to objects that exist, because a rule may name an object that has not been created yet. */
     private <R> List<ACLLink> existing(List<String> names, Table<R> table, Index<R> byName, Function<R, String> id) {
         List<ACLLink> links = new ArrayList<>();
         for (String name : names) {
@@ -133,7 +135,7 @@ final class Logins {
         return DESCRIPTION + ": " + new String(out.toByteArray(), StandardCharsets.UTF_8);
     }
 
-    /** A login that gives nothing is told no more than that it is denied. */
+    /** A login that grants nothing gets a plain permission error. */
     private static <T> Reply<T> denied(Throwable cause) {
         return Reply.failed(
                 String.valueOf(cause.getMessage()).contains(ApplyTokens.NO_PRIVILEGES)
@@ -141,7 +143,7 @@ final class Logins {
                         : cause);
     }
 
-    /** Removes the token that asks; only one that a login made. */
+    /** Deletes the request's token, which must have been created by a login. */
     Reply<Answer<Boolean>> logout(ACLLogoutRequest request) {
         String secret = request.writeRequest().token();
         if (secret.isEmpty()) {

@@ -30,7 +30,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whoever asks what their own token may do: client agents by its policies and roles, users by single questions (http-api.md row 37). Any thread. */
+/**
+ * Reports the permissions of the caller's own token: its policies and roles for client agents, and individual decisions
+ * for users (http-api.md row 37). Thread-safe.
+ */
 final class OwnRights {
 
     private final AclTools tools;
@@ -70,7 +73,10 @@ final class OwnRights {
         return token;
     }
 
-    /** What exists of the wanted objects; a wanted one that is not the token's own refuses the whole request, as in Consul. */
+    /**
+     * Returns the requested objects that exist. As in Consul, the whole request is denied if the token does not link to
+     * one of them.
+     */
     private <R> List<R> chosen(@Nullable List<String> ids, Map<String, R> own) {
         List<R> chosen = new ArrayList<>();
         // Each ID counts once: repeating one would multiply a large policy in the response.

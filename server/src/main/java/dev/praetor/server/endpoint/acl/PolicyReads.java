@@ -20,7 +20,7 @@ import dev.praetor.state.acl.GetAclRow;
 import dev.praetor.state.acl.ListAclRows;
 import java.util.Set;
 
-/** Reads policies (http-api.md rows 5, 7 and 10). Any thread. */
+/** Reads policies (http-api.md rows 5, 7 and 10). Thread-safe. */
 record PolicyReads(Watches watches) {
 
     Reply<Answer<ACLPolicyResponse>> one(ACLPolicyGetRequest request, Rights rights) {
@@ -61,7 +61,7 @@ record PolicyReads(Watches watches) {
                 policy.raftIndex());
     }
 
-    /** Policies as another datacenter copies them. */
+    /** Returns policies for replication to another datacenter. */
     Reply<Answer<ACLPolicyBatchResponse>> batch(ACLPolicyBatchGetRequest request, Rights rights) {
         rights.require(Resource.ACL, Access.READ);
         Set<String> wanted = request.policyIds() == null ? Set.of() : Set.copyOf(request.policyIds());

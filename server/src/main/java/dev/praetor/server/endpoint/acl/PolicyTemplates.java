@@ -5,7 +5,7 @@ import dev.praetor.model.acl.rule.SyntheticPolicies;
 import dev.praetor.server.auth.method.Templates;
 import org.jspecify.annotations.Nullable;
 
-/** The templated policies, as binding rules ask for them. */
+/** Exposes the policy templates to binding rules. */
 enum PolicyTemplates implements Templates {
     INSTANCE;
 

@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates, replaces and removes policies (http-api.md rows 6, 8 and 9). Any thread. */
+/** Creates, updates and deletes policies (http-api.md rows 6, 8 and 9). Thread-safe. */
 final class PolicyWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.acl");
-    private static final int LONGEST_NAME = 128;
+    private static final int MAX_NAME_LENGTH = 128;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+(/[A-Za-z0-9_-]*)?|/[A-Za-z0-9_-]*");
 
     private final AclTools tools;
@@ -45,16 +45,16 @@ final class PolicyWriter {
         rights.require(Resource.ACL, Access.WRITE);
         ACLPolicy policy = request.policy();
         requireName(policy.name());
-        ACLPolicy namesake = tools.find(AclTables.POLICIES, AclTables.POLICIES_BY_NAME, policy.name());
+        ACLPolicy sameName = tools.find(AclTables.POLICIES, AclTables.POLICIES_BY_NAME, policy.name());
         if (policy.id().isEmpty()) {
-            if (namesake != null) {
+            if (sameName != null) {
                 throw new RpcException(
                         "Invalid Policy: A Policy with Name " + GoQuote.quote(policy.name()) + " already exists");
             }
             policy = ACLPolicyBuilder.from(policy).id(tools.newId()).build();
         } else {
             requireReplaceable(policy);
-            if (namesake != null && !namesake.id().equals(policy.id())) {
+            if (sameName != null && !sameName.id().equals(policy.id())) {
                 throw new RpcException(
                         "Invalid Policy: A policy with name " + GoQuote.quote(policy.name()) + " already exists");
             }
@@ -82,8 +82,8 @@ final class PolicyWriter {
         if (name.isEmpty()) {
             throw new RpcException("Invalid Policy: no Name is set");
         }
-        if (name.length() > LONGEST_NAME) {
-            throw invalidName("Length must be greater than 0 and less than " + LONGEST_NAME);
+        if (name.length() > MAX_NAME_LENGTH) {
+            throw invalidName("Length must be greater than 0 and less than " + MAX_NAME_LENGTH);
         }
         if (name.startsWith("/") || name.startsWith("builtin/")) {
             throw invalidName("Names cannot be prefixed with '/' or 'builtin/'");
@@ -129,7 +129,7 @@ final class PolicyWriter {
         }
     }
 
-    /** Tokens and roles keep their links to it, which lead nowhere from then on. */
+    /** Tokens and roles keep their now dangling links to the policy. */
     Reply<Answer<String>> delete(ACLPolicyDeleteRequest request, Rights rights) {
         rights.require(Resource.ACL, Access.WRITE);
         AclIds.require(request.policyId(), "policy");

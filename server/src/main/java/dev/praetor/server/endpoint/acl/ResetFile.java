@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code acl-bootstrap-reset} in the leader's data directory: whoever can write there may allow another first token, by the index that the refusal
- * names.
+ * The file {@code acl-bootstrap-reset} in the leader's data directory. Writing the reset index from the bootstrap error
+ * to it allows bootstrapping again.
  *
- * @param directory the data directory; {@code null} for a server without one
+ * @param directory the data directory; {@code null} if the server has none
  */
 public record ResetFile(@Nullable Path directory) {
 
@@ -45,7 +45,7 @@ public record ResetFile(@Nullable Path directory) {
         }
     }
 
-    /** It counts once. */
+    /** Deletes the file, which is valid for one use. */
     void delete() {
         if (directory == null) {
             return;

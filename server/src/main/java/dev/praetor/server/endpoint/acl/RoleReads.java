@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads roles (http-api.md rows 11, 13 and 16). Any thread. */
+/** Reads roles (http-api.md rows 11, 13 and 16). Thread-safe. */
 record RoleReads(Watches watches) {
 
     Reply<Answer<ACLRoleResponse>> one(ACLRoleGetRequest request, Rights rights) {
@@ -57,7 +57,7 @@ record RoleReads(Watches watches) {
                 request.options());
     }
 
-    /** Roles as another datacenter copies them. */
+    /** Returns roles for replication to another datacenter. */
     Reply<Answer<ACLRoleBatchResponse>> batch(ACLRoleBatchGetRequest request, Rights rights) {
         rights.require(Resource.ACL, Access.READ);
         Set<String> wanted = request.roleIds() == null ? Set.of() : Set.copyOf(request.roleIds());
@@ -73,7 +73,7 @@ record RoleReads(Watches watches) {
                 request.options());
     }
 
-    /** Roles with a policy; all when it is empty. */
+    /** Selects the roles that link to a policy, or all roles if the ID is empty. */
     private record WithPolicy(String policy) implements ViewRule<List<ACLRole>, List<ACLRole>> {
 
         @Override
@@ -86,7 +86,7 @@ record RoleReads(Watches watches) {
         }
     }
 
-    /** Whether one of the links leads to an ID. */
+    /** Whether any link has the ID. */
     static boolean links(@Nullable List<ACLLink> links, String id) {
         return links != null && links.stream().anyMatch(link -> link.id().equalsIgnoreCase(id));
     }

@@ -21,7 +21,7 @@ import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.MessageType;
 import java.util.List;
 
-/** Creates, replaces and removes roles (http-api.md rows 12, 14 and 15). Any thread. */
+/** Creates, updates and deletes roles (http-api.md rows 12, 14 and 15). Thread-safe. */
 final class RoleWriter {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,256}");
@@ -47,8 +47,8 @@ final class RoleWriter {
         if (!role.id().isEmpty()) {
             requireReplaceable(role.id());
         }
-        ACLRole namesake = tools.find(AclTables.ROLES, AclTables.ROLES_BY_NAME, role.name());
-        if (namesake != null && !namesake.id().equals(role.id())) {
+        ACLRole sameName = tools.find(AclTables.ROLES, AclTables.ROLES_BY_NAME, role.name());
+        if (sameName != null && !sameName.id().equals(role.id())) {
             throw new RpcException("Invalid Role: A Role with Name " + GoQuote.quote(role.name()) + " already exists");
         }
         ACLRole written = ContentHash.with(ACLRoleBuilder.from(role)
@@ -75,7 +75,7 @@ final class RoleWriter {
         }
     }
 
-    /** Tokens keep their links to it, which lead nowhere from then on. */
+    /** Tokens keep their now dangling links to the role. */
     Reply<Answer<String>> delete(ACLRoleDeleteRequest request, Rights rights) {
         rights.require(Resource.ACL, Access.WRITE);
         AclIds.require(request.roleId(), "role");

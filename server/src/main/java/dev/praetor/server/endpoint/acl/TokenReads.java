@@ -38,7 +38,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads tokens (http-api.md rows 27, 29 and 33). Who may read and not write sees them without their secrets. Any thread. */
+/**
+ * Reads tokens (http-api.md rows 27, 29 and 33). Secrets are redacted unless the caller has {@code acl:write}.
+ * Thread-safe.
+ */
 final class TokenReads {
 
     private static final String HIDDEN = "<hidden>";
@@ -51,7 +54,7 @@ final class TokenReads {
         this.watches = watches;
     }
 
-    /** One token: by its secret for whoever knows that, by its accessor for who may read access control. */
+    /** Reads a token by secret, which requires no permission, or by accessor ID, which requires {@code acl:read}. */
     Reply<Answer<ACLTokenResponse>> one(ACLTokenGetRequest request, Rights rights) {
         boolean bySecret = !request.tokenIdType().equals(ACLTokenGetRequest.ACCESSOR);
         // Client agents resolve tokens with stale reads, which can reach a follower before a new token does.
@@ -76,16 +79,16 @@ final class TokenReads {
                                         bySecret ? AclTables.TOKENS_BY_SECRET : null,
                                         request.tokenId()),
                                 (token, meta) -> new ACLTokenResponse(
-                                        shown(living(token), whole),
+                                        shown(unexpired(token), whole),
                                         !whole,
                                         request.datacenter(),
-                                        request.expanded() ? expanded(living(token)) : ExpandedTokenInfoCodec.ZERO,
+                                        request.expanded() ? expanded(unexpired(token)) : ExpandedTokenInfoCodec.ZERO,
                                         meta))
                         .allowedBy(rights),
                 request.options());
     }
 
-    private ACLToken living(@Nullable ACLToken token) {
+    private ACLToken unexpired(@Nullable ACLToken token) {
         if (token == null) {
             throw new RpcException("token does not exist: ACL not found");
         }
@@ -129,7 +132,7 @@ final class TokenReads {
         if (filters > 1) {
             throw new RpcException("can only filter by one of policy, role, serviceName, or methodName at a time");
         }
-        Wanted wanted = new Wanted(
+        TokenFilter wanted = new TokenFilter(
                 request.includeLocal() == request.includeGlobal() ? null : request.includeLocal(),
                 request.policy(),
                 request.role(),
@@ -172,13 +175,13 @@ final class TokenReads {
     }
 
     /**
-     * Which tokens a list shows.
+     * The filters of a token listing. An empty string matches any token.
      *
-     * @param local only those of this datacenter, or only others; {@code null} for both
-     * @param policy and what follows: empty for any
-     * @param secrets whether the asker gets their secrets; not a matter of which ones, but of whose bytes are shared
+     * @param local true for local tokens only, false for global tokens only, {@code null} for both
+     * @param secrets whether the caller may see secrets. It filters nothing, but keeps redacted and unredacted
+     *     responses from sharing an encoding.
      */
-    private record Wanted(
+    private record TokenFilter(
             @Nullable Boolean local, String policy, String role, String authMethod, String service, boolean secrets)
             implements ViewRule<List<ACLToken>, List<ACLToken>> {
 
@@ -212,7 +215,7 @@ final class TokenReads {
         }
     }
 
-    /** Tokens as another datacenter copies them. */
+    /** Returns tokens for replication to another datacenter. */
     Reply<Answer<ACLTokenBatchResponse>> batch(ACLTokenBatchGetRequest request, Rights rights) {
         rights.require(Resource.ACL, Access.READ);
         boolean whole = rights.allows(Resource.ACL, Access.WRITE, "");

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, replaces, clones and removes tokens (http-api.md rows 28 and 30 to 32). Any thread. */
+/** Creates, updates, clones and deletes tokens (http-api.md rows 28 and 30 to 32). Thread-safe. */
 final class TokenWriter {
 
     private final AclTools tools;
@@ -51,9 +51,10 @@ final class TokenWriter {
     }
 
     /**
-     * Makes a token, with IDs of its own unless some were given.
+     * Creates a token, generating any IDs that were not given.
      *
-     * @param login whether an auth method vouches for it: then it may name one, and must come with some right
+     * @param login whether the token comes from a login, in which case it may name an auth method and must grant
+     *     something
      */
     Reply<Answer<ACLToken>> create(ACLToken token, boolean login) {
         String accessor = unused(token.accessorId(), "AccessorID");
@@ -115,12 +116,12 @@ final class TokenWriter {
         return end;
     }
 
-    /** A token as it is to take the place of the present one, which keeps what nobody may change. */
+    /** Validates an update and copies the immutable fields from the stored token. */
     private ACLToken replacing(ACLToken token) {
         if (!Uuids.isValid(token.accessorId())) {
             throw new RpcException("AccessorID is not a valid UUID");
         }
-        ACLToken present = living(token.accessorId());
+        ACLToken present = unexpired(token.accessorId());
         if (present == null) {
             throw new RpcException("Cannot find token \"" + token.accessorId() + "\"");
         }
@@ -146,7 +147,7 @@ final class TokenWriter {
                 .build();
     }
 
-    private @Nullable ACLToken living(String accessor) {
+    private @Nullable ACLToken unexpired(String accessor) {
         ACLToken token = tools.find(AclTables.TOKENS, accessor);
         return token == null || GrantedRights.isExpired(token, tools.now()) ? null : token;
     }
@@ -168,10 +169,10 @@ final class TokenWriter {
                 written.accessorId());
     }
 
-    /** Makes a token with the links of another one. */
+    /** Creates a token with the same links as another token. */
     Reply<Answer<ACLToken>> clone(ACLTokenSetRequest request, Rights rights) {
         rights.require(Resource.ACL, Access.WRITE);
-        ACLToken source = living(request.aclToken().accessorId());
+        ACLToken source = unexpired(request.aclToken().accessorId());
         if (source == null) {
             throw new RpcException("token does not exist: ACL not found");
         }

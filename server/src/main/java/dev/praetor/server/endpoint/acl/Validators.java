@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * The auth methods of the state, ready for logins. One is made when it is first needed, as that may ask other servers for keys, and again after it was written. Any
- * thread.
+ * Caches auth methods that are ready for logins. Each is created on first use, which may fetch keys from external
+ * servers, and again after it is updated. Thread-safe.
  */
 final class Validators {
 
@@ -23,20 +23,22 @@ final class Validators {
 
     private record Ready(ACLAuthMethod row, AuthMethod method) {}
 
-    /** A piece of work that may wait for other servers. */
+    /** A task that may block on external servers. */
     @FunctionalInterface
     interface Work<T> {
 
         T run() throws MethodException;
     }
 
-    /** @param blocking runs each task on a thread of its own, which may block for long */
+    /**
+     * @param blocking runs each task on its own thread, which may block for a long time
+     */
     Validators(MethodTools tools, Executor blocking) {
         this.tools = tools;
         this.blocking = blocking;
     }
 
-    /** Does work elsewhere, so that nobody's event loop waits for it. Fails with the text of what was refused. */
+    /** Runs a task off the event loop. If it throws, the reply fails with the same message. */
     <T> Reply<T> work(Work<T> work) {
         return Reply.by(blocking, () -> {
             try {
@@ -47,8 +49,8 @@ final class Validators {
         });
     }
 
-    /** A method of the state. Blocks. */
-    @SuppressWarnings("ReferenceEquality") // a row that was written again is another object
+    /** Returns the cached instance for a stored auth method. Blocks. */
+    @SuppressWarnings("ReferenceEquality") // an updated row is a new instance
     AuthMethod of(ACLAuthMethod row) throws MethodException {
         Ready known = ready.get(row.name());
         if (known != null && known.row() == row) {
@@ -59,7 +61,7 @@ final class Validators {
         return made;
     }
 
-    /** A method that is not in the state yet. Blocks. */
+    /** Creates an uncached instance, for an auth method that is not stored yet. Blocks. */
     AuthMethod make(ACLAuthMethod row) throws MethodException {
         return AuthMethods.of(row.type(), row.config() == null ? Map.of() : row.config(), tools);
     }

@@ -13,7 +13,7 @@ import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.command.MessageType;
 
-/** Removes a service, a check or a whole node; what is absent already is removed all the same. */
+/** Deregisters a service, a check or a whole node. Succeeds even if it does not exist. */
 public final class CatalogDeregister implements ServiceMethod<DeregisterRequest, Nothing> {
 
     private final Proposals proposals;

@@ -20,15 +20,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Names the datacenters whose servers are in this server's wide pool and have not left, its own always: the nearest first, by the median of the distances of their
- * servers, then by name (semantics.md 7.6).
+ * Lists the local datacenter and those with servers in the WAN pool that have not left. Sorted by median server
+ * distance, then by name (semantics.md 7.6).
  */
 public final class CatalogListDatacenters implements ServiceMethod<DatacentersRequest, List<String>> {
 
     private final Pools pools;
     private final String datacenter;
 
-    /** @param datacenter of this server */
+    /**
+     * @param datacenter the local datacenter
+     */
     public CatalogListDatacenters(Pools pools, String datacenter) {
         this.pools = pools;
         this.datacenter = datacenter;
@@ -39,7 +41,7 @@ public final class CatalogListDatacenters implements ServiceMethod<DatacentersRe
         return Reply.of(Answers.own(nearestFirst()));
     }
 
-    /** Their names in that order. */
+    /** Returns the datacenter names, nearest first. */
     public List<String> nearestFirst() {
         SortedMap<String, List<Double>> distances = new TreeMap<>();
         distances.put(datacenter, List.of(0.0));

@@ -19,7 +19,7 @@ import dev.praetor.state.catalog.ListNodes;
 import java.util.List;
 import java.util.Map;
 
-/** Reads all nodes, filtered by their meta. */
+/** Lists nodes, filtered by metadata. */
 public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, IndexedNodes> {
 
     private static final Nearest.Rows<IndexedNodes, Node> ROWS = new Nearest.Rows<>(
@@ -50,7 +50,7 @@ public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, 
                 ROWS);
     }
 
-    /** The nodes whose meta holds all pairs and that the expression lets through. */
+    /** Selects the nodes that match the metadata and the filter expression. */
     record Matching(Map<String, String> meta, Filter<Node> expression) implements ViewRule<List<Node>, List<Node>> {
 
         @Override

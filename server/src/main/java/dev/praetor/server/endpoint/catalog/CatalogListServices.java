@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Reads the names of all services, each with the tags of its instances. */
+/** Lists service names, each with the tags of its instances. */
 public final class CatalogListServices implements ServiceMethod<DCSpecificRequest, IndexedServices> {
 
     private final Watches watches;
@@ -36,7 +36,7 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
     @Override
     public Reply<Answer<IndexedServices>> call(DCSpecificRequest request, Rights rights) {
         Filter<ServiceNode> expression = Filters.expression(request.options(), ServiceNodeSelectors.ALL);
-        // A name is visible with an instance that is, and that takes the right to read its node too.
+        // A name is visible only if one of its instances is, which also requires read access to the node.
         if (!expression.isEmpty() || !rights.authorizer().allowsAll(Resource.NODE, Access.READ)) {
             return watches.read(
                     Read.listing(
@@ -55,7 +55,7 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
                 request.options());
     }
 
-    /** The names of the instances that an expression lets through, each with the union of their tags, sorted. */
+    /** Groups the matching instances by service name, with the sorted union of their tags. */
     record ByName(Filter<ServiceNode> expression) implements ViewRule<List<ServiceNode>, Map<String, List<String>>> {
 
         @Override

@@ -25,7 +25,10 @@ import dev.praetor.state.catalog.ListNodeServices;
 import java.time.Instant;
 import java.util.List;
 
-/** Reads a node, by name or ID, with its services as a list; neither when it is unknown. Whoever may write the node, as its agent, hears what was removed. */
+/**
+ * Reads a node, by name or ID, and the list of its services. Both are absent if the node is unknown. A caller with
+ * write access to the node, such as its agent, also gets the pending removals.
+ */
 public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificRequest, IndexedNodeServiceList> {
 
     private final Watches watches;
@@ -57,7 +60,7 @@ public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificR
                 : services;
     }
 
-    /** The removals are read after the services: whoever finds a service missing finds the mark that says why. */
+    /** Reads removals after services, so that an agent that finds a service missing also finds its removal mark. */
     private Answer<IndexedNodeServiceList> withRemovals(Answer<IndexedNodeServiceList> answer, String node) {
         List<PendingRemoval> removals =
                 Marks.pending(proposals.state(), node, Instant.ofEpochMilli(clock.wallMillis()));
@@ -69,7 +72,7 @@ public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificR
                 new IndexedNodeServiceList(found.nodeServices(), removals, found.meta()), answer.encodings());
     }
 
-    /** The services that an expression lets through. With one there is always a list. */
+    /** Selects the services that match a filter expression. With an expression, the list is never null. */
     record Matching(Filter<NodeService> expression) implements ViewRule<NodeServiceList, NodeServiceList> {
 
         @Override

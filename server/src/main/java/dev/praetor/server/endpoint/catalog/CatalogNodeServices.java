@@ -21,7 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a node, by name or ID, with its services by ID; nothing when it is unknown. */
+/** Reads a node, by name or ID, and its services keyed by ID. Returns nothing if the node is unknown. */
 public final class CatalogNodeServices implements ServiceMethod<NodeSpecificRequest, IndexedNodeServices> {
 
     private final Watches watches;
@@ -45,13 +45,12 @@ public final class CatalogNodeServices implements ServiceMethod<NodeSpecificRequ
                 request.options());
     }
 
-    /** The node with those of its services that the expression lets through. */
+    /** Keeps only the node's services that match the filter expression. */
     record Matching(Filter<NodeService> expression)
             implements ViewRule<@Nullable NodeServices, @Nullable NodeServices> {
 
         @Override
-        @SuppressWarnings(
-                "NullAway") // The type argument says that there may be none; the checker reads the method only.
+        @SuppressWarnings("NullAway") // The type argument is nullable, but the checker looks only at the method.
         public @Nullable NodeServices see(@Nullable NodeServices found) {
             if (expression.isEmpty() || found == null || found.services() == null) {
                 return found;

@@ -34,9 +34,9 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
     }
 
     /**
-     * A registration as it is to be written: checks in one list, defaults filled in, no token.
+     * Normalizes a registration for the log: merges the checks into one list, fills in defaults and drops the token.
      *
-     * @throws RpcException with the first fault that can be told without the state
+     * @throws RpcException with the first error that can be found without reading the state
      */
     static RegisterRequest prepare(RegisterRequest request) {
         if (!request.peerName().isEmpty()) {

@@ -17,17 +17,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which changes of the catalog a set of rights allows: nodes and their own checks by {@code node}, services and their checks by {@code service}, of what is written
- * and of what it replaces.
+ * Authorizes catalog changes. Nodes and node checks require {@code node} permission; services and their checks require
+ * {@code service} permission. Both the new object and the one it replaces are checked.
  */
 final class CatalogRights {
 
     private CatalogRights() {}
 
     /**
-     * Lets a registration go on; it was prepared by {@link CatalogRegister}.
+     * Authorizes a registration that {@link CatalogRegister} has normalized.
      *
-     * @throws RpcException when something in it is not allowed, or belongs to a service that does not exist
+     * @throws RpcException if any part is denied or refers to an unknown service
      */
     static void require(Rights rights, RegisterRequest request, StateReader state) {
         StoredPermissions stored = new StoredPermissions(rights, state);
@@ -86,9 +86,10 @@ final class CatalogRights {
     }
 
     /**
-     * Lets something be removed. Who may write a node may remove everything on it, so that an agent can clean up after services whose tokens are gone.
+     * Authorizes a deregistration. Write access to a node allows removing everything on it, so that an agent can clean
+     * up services whose tokens were deleted.
      *
-     * @throws RpcException when it is not allowed, or does not exist and so may be anyone's
+     * @throws RpcException if access is denied, or the object does not exist and its owner is therefore unknown
      */
     static void require(Rights rights, DeregisterRequest request, StateReader state) {
         StoredPermissions stored = new StoredPermissions(rights, state);

@@ -24,8 +24,8 @@ import dev.praetor.state.catalog.ListServiceInstances;
 import java.util.List;
 
 /**
- * Reads the instances of a service, or of what connects to it in the mesh, with their nodes; without a service those
- * at an address.
+ * Lists the instances of a service, or its mesh endpoints, with their nodes. Without a service name, lists the
+ * instances at an address.
  */
 public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificRequest, IndexedServiceNodes> {
 
@@ -81,7 +81,10 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
                 ROWS);
     }
 
-    /** For who may not know what connects to a service. Consul answers them with an empty list and as if there were no leader. */
+    /**
+     * The view for callers who cannot read the service's mesh endpoints. Consul returns an empty list and reports no
+     * known leader.
+     */
     record Nothing() implements ViewRule<List<ServiceNode>, List<ServiceNode>> {
 
         @Override
@@ -90,7 +93,7 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
         }
     }
 
-    /** The instances that a filter lets through. */
+    /** Selects the instances that match the filters. */
     record Matching(ServiceFilter filter, Filter<ServiceNode> expression)
             implements ViewRule<List<ServiceNode>, List<ServiceNode>> {
 

@@ -2,7 +2,9 @@ package dev.praetor.server.endpoint.catalog;
 
 import dev.praetor.model.catalog.HealthCheckDefinition;
 
-/** The kind of check that a definition describes; the first match counts (http-api.md 3.5, held against 1.21.4). */
+/**
+ * Derives a check's type from its definition. The first match wins (http-api.md 3.5, verified against Consul 1.21.4).
+ */
 final class CheckTypes {
 
     private CheckTypes() {}

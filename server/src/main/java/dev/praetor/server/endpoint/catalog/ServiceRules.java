@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of a service registration that need no state (http-api.md 2.3.1, held against 1.21.4). */
+/** Stateless validation of service registrations (http-api.md 2.3.1, verified against Consul 1.21.4). */
 public final class ServiceRules {
 
     private static final String CONNECT_PROXY = "connect-proxy";
@@ -21,9 +21,9 @@ public final class ServiceRules {
     private ServiceRules() {}
 
     /**
-     * A service as it is to be written: the ID is its name unless given.
+     * Validates a service and defaults its ID to its name.
      *
-     * @throws RpcException with all that is wrong with its mesh part, or the first other fault
+     * @throws RpcException with all errors in its mesh configuration, or with the first other error
      */
     public static NodeService prepare(NodeService service) {
         if (service.service().isEmpty()) {
@@ -43,42 +43,42 @@ public final class ServiceRules {
     }
 
     private static void requireValid(NodeService service) {
-        List<String> faults = new ArrayList<>(0);
+        List<String> errors = new ArrayList<>(0);
         switch (service.kind()) {
-            case CONNECT_PROXY -> proxyFaults(service, faults);
+            case CONNECT_PROXY -> validateProxy(service, errors);
             case "mesh-gateway", "terminating-gateway", "ingress-gateway", "api-gateway" ->
-                gatewayFaults(service, faults);
+                validateGateway(service, errors);
             default -> {}
         }
         if (service.connect().connectNative()
                 && service.port() == 0
                 && service.socketPath().isEmpty()) {
-            faults.add("Port or SocketPath must be set for a Connect native service.");
+            errors.add("Port or SocketPath must be set for a Connect native service.");
         }
-        pathFaults(service.proxy().expose().paths(), faults);
-        if (!faults.isEmpty()) {
-            throw new RpcException(GoErrors.together(faults));
+        validatePaths(service.proxy().expose().paths(), errors);
+        if (!errors.isEmpty()) {
+            throw new RpcException(GoErrors.together(errors));
         }
     }
 
-    private static void proxyFaults(NodeService service, List<String> faults) {
+    private static void validateProxy(NodeService service, List<String> errors) {
         ConnectProxyConfig proxy = service.proxy();
         if (service.port() == 0 && service.socketPath().isEmpty()) {
-            faults.add("Port or SocketPath must be set for a connect-proxy");
+            errors.add("Port or SocketPath must be set for a connect-proxy");
         }
         if (proxy.destinationServiceName().isBlank()) {
-            faults.add("Proxy.DestinationServiceName must be non-empty for Connect proxy services");
+            errors.add("Proxy.DestinationServiceName must be non-empty for Connect proxy services");
         }
         if (proxy.destinationServiceName().equals("*")) {
-            faults.add("Proxy.DestinationServiceName must not be a wildcard for Connect proxy services");
+            errors.add("Proxy.DestinationServiceName must not be a wildcard for Connect proxy services");
         }
         if (service.connect().connectNative()) {
-            faults.add("A Proxy cannot also be Connect Native, only typical services");
+            errors.add("A Proxy cannot also be Connect Native, only typical services");
         }
-        upstreamFaults(proxy.upstreams(), faults);
+        validateUpstreams(proxy.upstreams(), errors);
     }
 
-    private static void upstreamFaults(@Nullable List<Upstream> upstreams, List<String> faults) {
+    private static void validateUpstreams(@Nullable List<Upstream> upstreams, List<String> errors) {
         if (upstreams == null) {
             return;
         }
@@ -86,7 +86,7 @@ public final class ServiceRules {
         for (Upstream upstream : upstreams) {
             String fault = fault(upstream);
             if (fault != null) {
-                faults.add(fault);
+                errors.add(fault);
                 continue;
             }
             String key = String.format(
@@ -98,7 +98,7 @@ public final class ServiceRules {
                     upstream.destinationPeer(),
                     upstream.datacenter());
             if (!known.add(key)) {
-                faults.add("upstreams cannot contain duplicates of [" + key + "]");
+                errors.add("upstreams cannot contain duplicates of [" + key + "]");
             }
         }
     }
@@ -121,37 +121,37 @@ public final class ServiceRules {
         return null;
     }
 
-    private static void gatewayFaults(NodeService service, List<String> faults) {
+    private static void validateGateway(NodeService service, List<String> errors) {
         String kind = service.kind();
         ConnectProxyConfig proxy = service.proxy();
         boolean needsPort = kind.equals("mesh-gateway") || kind.equals("terminating-gateway");
         if (needsPort && service.port() == 0) {
-            faults.add("Port must be non-zero for a " + kind);
+            errors.add("Port must be non-zero for a " + kind);
         }
-        meaningless(!proxy.destinationServiceName().isEmpty(), "DestinationServiceName", kind, faults);
-        meaningless(!proxy.destinationServiceId().isEmpty(), "DestinationServiceID", kind, faults);
-        meaningless(!proxy.localServiceAddress().isEmpty(), "LocalServiceAddress", kind, faults);
-        meaningless(proxy.localServicePort() != 0, "LocalServicePort", kind, faults);
-        meaningless(!proxy.localServiceSocketPath().isEmpty(), "LocalServiceSocketPath", kind, faults);
-        meaningless(proxy.upstreams() != null && !proxy.upstreams().isEmpty(), "Upstreams", kind, faults);
+        rejectIfSet(!proxy.destinationServiceName().isEmpty(), "DestinationServiceName", kind, errors);
+        rejectIfSet(!proxy.destinationServiceId().isEmpty(), "DestinationServiceID", kind, errors);
+        rejectIfSet(!proxy.localServiceAddress().isEmpty(), "LocalServiceAddress", kind, errors);
+        rejectIfSet(proxy.localServicePort() != 0, "LocalServicePort", kind, errors);
+        rejectIfSet(!proxy.localServiceSocketPath().isEmpty(), "LocalServiceSocketPath", kind, errors);
+        rejectIfSet(proxy.upstreams() != null && !proxy.upstreams().isEmpty(), "Upstreams", kind, errors);
     }
 
-    private static void meaningless(boolean given, String field, String kind, List<String> faults) {
+    private static void rejectIfSet(boolean given, String field, String kind, List<String> errors) {
         if (given) {
-            faults.add("The Proxy." + field + " configuration is invalid for a " + kind);
+            errors.add("The Proxy." + field + " configuration is invalid for a " + kind);
         }
     }
 
-    private static void pathFaults(@Nullable List<ExposePath> paths, List<String> faults) {
+    private static void validatePaths(@Nullable List<ExposePath> paths, List<String> errors) {
         if (paths == null) {
             return;
         }
         for (ExposePath path : paths) {
             if (path.path().isEmpty()) {
-                faults.add("expose.paths: empty path exposed");
+                errors.add("expose.paths: empty path exposed");
             }
             if (path.listenerPort() <= 0 || path.listenerPort() > 65535) {
-                faults.add("expose.paths: invalid listener port: " + path.listenerPort());
+                errors.add("expose.paths: invalid listener port: " + path.listenerPort());
             }
         }
     }

@@ -13,7 +13,7 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
 
-/** Writes a configuration entry. Answers whether it did, and {@code true} too when the entry is there already just so. */
+/** Writes a config entry. Returns true if it was written or an identical entry already exists. */
 public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest, Boolean> {
 
     private final CheckedWrites writes;

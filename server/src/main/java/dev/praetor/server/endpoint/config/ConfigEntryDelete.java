@@ -11,7 +11,7 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
 
-/** Deletes a configuration entry. One that does not exist counts as deleted. */
+/** Deletes a config entry. Succeeds even if it does not exist. */
 public final class ConfigEntryDelete implements ServiceMethod<ConfigEntryRequest, ConfigEntryDeleteResponse> {
 
     private final CheckedWrites writes;

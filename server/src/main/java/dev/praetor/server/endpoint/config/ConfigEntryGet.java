@@ -11,7 +11,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.GetConfigEntry;
 
-/** Reads one configuration entry. */
+/** Reads one config entry. */
 public final class ConfigEntryGet implements ServiceMethod<ConfigEntryQuery, ConfigEntryResponse> {
 
     private final Watches watches;

@@ -18,7 +18,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.ListConfigEntries;
 import java.util.List;
 
-/** Reads the configuration entries of a kind, or of all kinds. Only {@code service-defaults} can be filtered. */
+/** Lists the config entries of one kind or of all kinds. Only {@code service-defaults} supports filtering. */
 public final class ConfigEntryList implements ServiceMethod<ConfigEntryQuery, IndexedConfigEntries> {
 
     private final Watches watches;
@@ -45,7 +45,7 @@ public final class ConfigEntryList implements ServiceMethod<ConfigEntryQuery, In
                 request.options());
     }
 
-    /** The entries that an expression about defaults of services lets through. */
+    /** Selects the {@code service-defaults} entries that match a filter expression. */
     record Matching(Filter<ServiceConfigEntry> expression) implements ViewRule<List<ConfigEntry>, List<ConfigEntry>> {
 
         @Override

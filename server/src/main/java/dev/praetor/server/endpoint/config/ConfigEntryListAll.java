@@ -13,10 +13,10 @@ import dev.praetor.state.config.ListEntriesOfKinds;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Reads the configuration entries of several kinds: other datacenters copy them from here. */
+/** Lists the config entries of several kinds, for replication to other datacenters. */
 public final class ConfigEntryListAll implements ServiceMethod<ConfigEntryListAllRequest, IndexedGenericConfigEntries> {
 
-    /** Consul's oldest servers name no kinds and know only these. */
+    /** Old Consul servers send no kinds and support only these. */
     private static final List<String> OLDEST = List.of(
             EntryKind.SERVICE_DEFAULTS.text(),
             EntryKind.PROXY_DEFAULTS.text(),

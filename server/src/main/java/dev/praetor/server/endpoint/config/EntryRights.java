@@ -15,10 +15,10 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Who may read and write entries of which kind (http-api.md section 2.8.1). */
+/** The permissions required to read and write each kind of config entry (http-api.md section 2.8.1). */
 final class EntryRights {
 
-    /** What is left of a list for who may not read all of it. */
+    /** Filters out the entries that the caller cannot read. */
     static final Hiding<List<ConfigEntry>> VISIBLE = new Hiding<>(
             List.of(Resource.SERVICE, Resource.INTENTION, Resource.MESH),
             (rights, entries) -> Filters.keep(entries, entry -> mayRead(rights, EntryKind.of(entry), entry.name())));
@@ -35,7 +35,9 @@ final class EntryRights {
         };
     }
 
-    /** @throws RpcException when an entry may not be read */
+    /**
+     * @throws RpcException if the token cannot read the entry
+     */
     static void requireRead(Rights rights, EntryKind kind, String name) {
         Resource resource = reading(kind);
         if (resource != null && !mayRead(rights.authorizer(), kind, name)) {
@@ -56,7 +58,7 @@ final class EntryRights {
         }
     }
 
-    /** What reading needs; null when everyone may. */
+    /** Returns the resource that requires read access, or {@code null} if anyone can read this kind. */
     private static @Nullable Resource reading(EntryKind kind) {
         return switch (kind) {
             case SERVICE_DEFAULTS,
@@ -74,7 +76,9 @@ final class EntryRights {
         };
     }
 
-    /** @throws RpcException when an entry may not be written or deleted */
+    /**
+     * @throws RpcException if the token cannot write or delete the entry
+     */
     static void requireWrite(Rights rights, ConfigEntry entry) {
         EntryKind kind = EntryKind.of(entry);
         if (kind == EntryKind.BOUND_API_GATEWAY) {

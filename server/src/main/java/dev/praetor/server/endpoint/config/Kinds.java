@@ -3,12 +3,14 @@ package dev.praetor.server.endpoint.config;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.server.route.RpcException;
 
-/** Kinds that requests name. */
+/** Parses the config entry kind of a request. */
 final class Kinds {
 
     private Kinds() {}
 
-    /** @throws RpcException when there is none of that name */
+    /**
+     * @throws RpcException if the kind is unknown
+     */
     static EntryKind require(String name) {
         EntryKind kind = EntryKind.of(name);
         if (kind == null) {

@@ -1,4 +1,4 @@
-/** The service for configuration entries: rights, checks and answers (http-api.md section 2.8). */
+/** The ConfigEntry RPC methods and their permission checks (http-api.md section 2.8). */
 @NullMarked
 package dev.praetor.server.endpoint.config;
 

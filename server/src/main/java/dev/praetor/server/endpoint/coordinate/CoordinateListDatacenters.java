@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Tells where the servers of all datacenters are, as this server's wide pool knows it; nothing without one. */
+/** Lists the WAN coordinates of the servers in all datacenters. The list is empty without a WAN pool. */
 public final class CoordinateListDatacenters implements ServiceMethod<Nothing, List<DatacenterMap>> {
 
     private final Pools pools;

@@ -12,7 +12,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.coordinate.ListNodeCoordinates;
 
-/** Reads the coordinates of a node, one for each segment of the network that it told one for. */
+/** Reads a node's coordinates, one per network segment. */
 public final class CoordinateNode implements ServiceMethod<NodeSpecificRequest, IndexedCoordinates> {
 
     private final Watches watches;

@@ -14,7 +14,7 @@ import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
 
-/** Takes over the coordinate of a node; it is written a while later, and dropped then when there is no such node. */
+/** Queues a node's coordinate for a batched write. It is dropped at that point if the node does not exist. */
 public final class CoordinateUpdate implements ServiceMethod<CoordinateUpdateRequest, Nothing> {
 
     private final CoordinateUpdates updates;

@@ -20,18 +20,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Coordinates that nodes told and that are to be written: the newest of each node and segment, written together after a
- * while, as every node tells its own again and again (semantics.md 7.2). What did not change is not written; what is
- * lost, for this server leads no more, comes again. State is guarded by this object's lock. Any thread.
+ * Batches coordinate updates, keeping the latest per node and segment (semantics.md 7.2). Unchanged coordinates are
+ * skipped. Updates lost in a leader change are not retried, because nodes resend them periodically. Thread-safe;
+ * guarded by this object's lock.
  */
 public final class CoordinateUpdates {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.coordinate");
 
-    /** The most coordinates in one entry of the log. */
+    /** The maximum number of coordinates per log entry. */
     private static final int BATCH = 128;
 
-    /** The most entries at a time; coordinates beyond them are dropped. */
+    /** The maximum number of log entries per period. Further updates are dropped. */
     private static final int BATCHES = 5;
 
     private final Consensus consensus;
@@ -44,9 +44,7 @@ public final class CoordinateUpdates {
     private record Place(String node, String segment) {}
 
     /**
-     * Nothing is pending.
-     *
-     * @param period how long the first one waits for others
+     * @param period the delay between the first pending update and the write
      */
     public CoordinateUpdates(Consensus consensus, Timers timers, Duration period) {
         this.consensus = consensus;
@@ -54,12 +52,12 @@ public final class CoordinateUpdates {
         this.period = period;
     }
 
-    /** The newest state of this server. */
+    /** Returns this server's latest state. */
     StateReader state() {
         return consensus.snapshot();
     }
 
-    /** Takes a coordinate over, to be written later. */
+    /** Queues a coordinate for the next write. */
     public void add(Coordinate coordinate) {
         Place place = new Place(Names.lower(coordinate.node()), coordinate.segment());
         boolean changed = isNew(coordinate);
@@ -82,11 +80,11 @@ public final class CoordinateUpdates {
     }
 
     private void write() {
-        List<Coordinate> told;
+        List<Coordinate> updates;
         long lost;
         synchronized (this) {
             scheduled = false;
-            told = new ArrayList<>(pending.values());
+            updates = new ArrayList<>(pending.values());
             pending.clear();
             lost = discarded;
             discarded = 0;
@@ -94,8 +92,8 @@ public final class CoordinateUpdates {
         if (lost > 0) {
             LOG.atWarn().addKeyValue("number_discarded", lost).log("Discarded coordinate updates");
         }
-        for (int from = 0; from < told.size(); from += BATCH) {
-            write(told.subList(from, Math.min(from + BATCH, told.size())));
+        for (int from = 0; from < updates.size(); from += BATCH) {
+            write(updates.subList(from, Math.min(from + BATCH, updates.size())));
         }
     }
 

@@ -15,7 +15,7 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
 
-/** Tells a user event to all agents of this datacenter. No leader is needed (http-api.md row 94). */
+/** Broadcasts a user event to all agents in this datacenter. Does not require a leader (http-api.md row 94). */
 public final class InternalEventFire implements ServiceMethod<EventFireRequest, EventFireResponse> {
 
     private final EventBroadcast broadcast;

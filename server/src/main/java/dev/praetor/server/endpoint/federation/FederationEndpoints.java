@@ -31,7 +31,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What datacenters know of each other: reads of any, writes in the primary one (http-api.md rows 148 to 150). Any thread. */
+/**
+ * The federation state RPC methods. Any datacenter serves reads, and the primary handles writes (http-api.md rows 148
+ * to 150). Thread-safe.
+ */
 public final class FederationEndpoints {
 
     private final Proposals proposals;
@@ -47,7 +50,7 @@ public final class FederationEndpoints {
     }
 
     /**
-     * Registers them.
+     * Registers the methods.
      *
      * @param inPrimary whether this server is in the primary datacenter
      */
@@ -127,7 +130,10 @@ public final class FederationEndpoints {
         return new DatacenterIndexedCheckServiceNodes(gateways, all.meta().filteredByAcls(hidden && rights.isNamed()));
     }
 
-    /** A datacenter that never heard of the primary one has nothing to tell; Consul's words are about its own reason for that. */
+    /**
+     * A secondary datacenter has no states until it has replicated from the primary. The message is Consul's, although
+     * it names a different cause.
+     */
     private void requireContact() {
         if (!inPrimary && proposals.state().table(FederationTables.STATES).lastChange() == 0) {
             throw new RpcException(

@@ -1,4 +1,4 @@
-/** The services about what datacenters know of each other. */
+/** The FederationState RPC methods. */
 @NullMarked
 package dev.praetor.server.endpoint.federation;
 

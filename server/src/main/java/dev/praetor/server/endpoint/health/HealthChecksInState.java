@@ -16,7 +16,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListChecksInState;
 
-/** Reads the checks in a state, or in any. */
+/** Lists the checks with a given status, or all checks. */
 public final class HealthChecksInState implements ServiceMethod<ChecksInStateRequest, IndexedHealthChecks> {
 
     private static final Nearest.Rows<IndexedHealthChecks, HealthCheck> ROWS = new Nearest.Rows<>(

@@ -4,19 +4,19 @@ import dev.praetor.model.catalog.HealthCheck;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which instances a reader wants, by their checks (semantics.md 4.14). On the wire a number. */
+/** Selects instances by the status of their checks (semantics.md 4.14). Encoded as a number. */
 public enum HealthFilter {
     /** Every instance (0). */
     ALL,
-    /** Those without a critical check (1). */
+    /** Instances without a critical check (1). */
     NOT_CRITICAL,
-    /** Those whose checks are all passing (2). */
+    /** Instances whose checks are all passing (2). */
     PASSING;
 
     private static final String PASSING_STATUS = "passing";
     private static final String CRITICAL_STATUS = "critical";
 
-    /** What a number from the wire means; unknown ones filter nothing. */
+    /** Decodes the wire value. Unknown values disable filtering. */
     static HealthFilter of(int number) {
         return switch (number) {
             case 1 -> NOT_CRITICAL;

@@ -22,7 +22,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListCheckServiceNodes;
 import java.util.List;
 
-/** Reads the instances of a service, or of what connects to it in the mesh, with nodes and checks. */
+/** Lists the instances of a service, or its mesh endpoints, with their nodes and checks. */
 public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRequest, IndexedCheckServiceNodes> {
 
     private static final Nearest.Rows<IndexedCheckServiceNodes, CheckServiceNode> ROWS = new Nearest.Rows<>(
@@ -74,7 +74,7 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
         return instance.node() == null ? "" : instance.node().node();
     }
 
-    /** The ingress gateways before a service: there are none yet. */
+    /** The ingress gateways of a service. Always empty, because they are not supported yet. */
     record NoGateways() implements ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> {
 
         @Override
@@ -83,14 +83,14 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
         }
     }
 
-    /** The instances that the filters let through. */
+    /** Selects the instances that match the filters. */
     public record Matching(ServiceFilter filter, HealthFilter health, Filter<CheckServiceNode> expression)
             implements ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> {
 
         /**
-         * Those of a request.
+         * Returns the filters of a request.
          *
-         * @throws RpcException when its filter is no expression over instances
+         * @throws RpcException if the filter expression is invalid
          */
         public static Matching of(ServiceSpecificRequest request) {
             return new Matching(

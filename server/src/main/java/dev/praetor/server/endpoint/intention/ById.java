@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and deletes intentions by IDs, as clients did before Consul 1.9. An entry that was written any other way has no IDs, and what it holds cannot be changed by
- * them any more.
+ * Writes and deletes intentions by ID, the API used before Consul 1.9. Once an entry is written any other way it has no
+ * IDs, and this API can no longer change it.
  */
 final class ById {
 
@@ -31,7 +31,9 @@ final class ById {
     private final Supplier<String> newId;
     private final Clock clock;
 
-    /** @param newId makes random UUIDs */
+    /**
+     * @param newId generates random UUIDs
+     */
     ById(Proposals proposals, EntryWrites writes, Supplier<String> newId, Clock clock) {
         this.proposals = proposals;
         this.writes = writes;
@@ -39,7 +41,7 @@ final class ById {
         this.clock = clock;
     }
 
-    /** Writes a new one and answers its ID. */
+    /** Creates an intention and returns its ID. */
     Reply<String> create(Intention given, Rights rights) {
         IntentionRights.requireWrite(rights, given.destinationName());
         if (!given.id().isEmpty()) {
@@ -57,7 +59,7 @@ final class ById {
                 .map(_ -> intention.id());
     }
 
-    /** Replaces the one with the ID. It stays about the same destination. */
+    /** Updates an intention. Its destination cannot change. */
     Reply<Void> update(Intention given, Rights rights) {
         String missing = "Cannot modify non-existent intention: '" + given.id() + "'";
         Intention before = find(given.id(), missing);
@@ -132,7 +134,7 @@ final class ById {
                 .build();
     }
 
-    /** The entry that still holds the ID; somebody may have removed it in the meantime. */
+    /** Checks that the entry still contains the ID, which may have been deleted concurrently. */
     private static ServiceIntentionsConfigEntry holding(
             @Nullable ServiceIntentionsConfigEntry present, String id, String missing) {
         if (present == null

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and deletes intentions that the names of their services tell apart. Those of services of other clusters are not touched. */
+/** Writes and deletes intentions by source and destination name. Intentions with a peered source are left alone. */
 final class ByNames {
 
     private final EntryWrites writes;
@@ -24,7 +24,7 @@ final class ByNames {
         this.writes = writes;
     }
 
-    /** Writes the one between two services. */
+    /** Creates or replaces the intention between two services. */
     Reply<Void> write(Intention intention, Rights rights) {
         if (!intention.id().isEmpty()) {
             throw new RpcException("ID must not be specified");
@@ -45,7 +45,7 @@ final class ByNames {
         });
     }
 
-    /** Meta belongs to the whole entry. Who sends back what they read may have it with them. */
+    /** Meta belongs to the whole entry. It is accepted if unchanged, so that clients can write back what they read. */
     private static void requireSameMeta(@Nullable ServiceIntentionsConfigEntry present, Map<String, String> meta) {
         if (meta.isEmpty()) {
             return;
@@ -58,7 +58,7 @@ final class ByNames {
         }
     }
 
-    /** Deletes the one between two services. One that does not exist counts as deleted. */
+    /** Deletes the intention between two services. Succeeds even if it does not exist. */
     Reply<Void> delete(Intention names, Rights rights) {
         IntentionRights.requireWrite(rights, names.destinationName());
         if (names.sourceName().isEmpty()) {

@@ -21,8 +21,8 @@ import dev.praetor.state.config.FindIntentions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the entry that holds the intentions of a service with one of them changed. The log gets the whole entry, which is compared with the one that the change was
- * made from: when somebody else changed that meanwhile, the change is made again. So servers that know configuration entries need not know of intentions.
+ * Changes one intention by rewriting its destination's config entry. The whole entry is proposed with check-and-set,
+ * and the change is retried on a conflict. The state machine therefore needs to know only about config entries.
  */
 final class EntryWrites {
 
@@ -32,27 +32,27 @@ final class EntryWrites {
         this.proposals = proposals;
     }
 
-    /** Makes the entry that is to be of the one that is. */
+    /** Computes the new entry from the current one. */
     @FunctionalInterface
     interface Change {
 
         /**
-         * The entry that is to be. It is checked afterwards.
+         * Returns the new entry, which is validated afterwards.
          *
-         * @param present {@code null} when there is none
-         * @return without any source when the entry is to go; {@code null} to leave everything as it is
-         * @throws RpcException when the change cannot be made
+         * @param present {@code null} if there is no entry
+         * @return an entry without sources to delete it, or {@code null} to change nothing
+         * @throws RpcException if the change is invalid
          */
         @Nullable
         ServiceIntentionsConfigEntry of(@Nullable ServiceIntentionsConfigEntry present);
     }
 
     /**
-     * Changes the entry of a service.
+     * Changes a service's entry.
      *
-     * @param withIds whether its intentions keep their IDs; all of them lose them with a change by somebody who knows none
+     * @param withIds whether the intentions keep their legacy IDs; a write by name removes all of them
      * @param rights checked against the stored name on every attempt
-     * @return answers nothing; fails with {@link RpcException} when the change is refused
+     * @return fails with {@link RpcException} if the change is rejected
      */
     Reply<Void> change(String destination, boolean withIds, Rights rights, Change change) {
         StateSnapshot state = proposals.state();

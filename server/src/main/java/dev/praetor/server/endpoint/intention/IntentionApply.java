@@ -10,7 +10,7 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
 
-/** Writes or deletes an intention. Answers the ID of one that has one, else an empty text. */
+/** Writes or deletes an intention. Returns its ID, or an empty string if it has none. */
 public final class IntentionApply implements ServiceMethod<IntentionRequest, String> {
 
     private final ByNames byNames;

@@ -18,13 +18,18 @@ import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.config.FindIntentions;
 import java.util.List;
 
-/** Tells whether a service may connect to another. It takes only the right to read that one, as the answer says nothing of the intentions behind it. */
+/**
+ * Checks whether one service may connect to another. Requires only read access to the destination service, because the
+ * response does not reveal the intentions.
+ */
 public final class IntentionCheck implements ServiceMethod<IntentionQueryRequest, IntentionQueryCheckResponse> {
 
     private final Consensus consensus;
     private final boolean byDefault;
 
-    /** @param byDefault whether services may connect when no intention is about them: what access control says where no rule is */
+    /**
+     * @param byDefault whether to allow a connection that matches no intention; this is the ACL default policy
+     */
     public IntentionCheck(Consensus consensus, boolean byDefault) {
         this.consensus = consensus;
         this.byDefault = byDefault;

@@ -9,7 +9,7 @@ import dev.praetor.server.route.Services;
 import dev.praetor.server.watch.Watches;
 import java.util.UUID;
 
-/** The methods {@code Intention.*} of the RPC. */
+/** Registers the {@code Intention.*} RPC methods. */
 public final class IntentionEndpoints {
 
     private IntentionEndpoints() {}

@@ -20,7 +20,7 @@ import dev.praetor.state.table.StateReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one intention, by its ID or by the names of its services. */
+/** Reads one intention, by ID or by source and destination name. */
 public final class IntentionGet implements ServiceMethod<IntentionQueryRequest, IndexedIntentions> {
 
     private static final String NOT_FOUND = "Intention not found";
@@ -56,7 +56,7 @@ public final class IntentionGet implements ServiceMethod<IntentionQueryRequest, 
         return id.isEmpty() ? null : Lookup.byId(state, id);
     }
 
-    /** Nobody waits for an intention that does not exist. */
+    /** A query for a missing intention does not block. */
     private static QueryOptions atOnce(QueryOptions options) {
         return QueryOptionsBuilder.from(options).minQueryIndex(0).build();
     }

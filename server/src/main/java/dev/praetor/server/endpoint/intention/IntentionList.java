@@ -16,7 +16,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.ListIntentions;
 import java.util.List;
 
-/** Reads all intentions, in the order in which they decide. */
+/** Lists all intentions in order of precedence. */
 public final class IntentionList implements ServiceMethod<IntentionListRequest, IndexedIntentions> {
 
     private final Watches watches;
@@ -39,7 +39,10 @@ public final class IntentionList implements ServiceMethod<IntentionListRequest, 
                 request.options());
     }
 
-    /** The intentions that an expression lets through; none of a table that there is no longer. */
+    /**
+     * Selects the intentions that match a filter expression. Requests for the legacy table, which no longer exists,
+     * match nothing.
+     */
     record Matching(Filter<Intention> expression, boolean legacy)
             implements ViewRule<List<Intention>, List<Intention>> {
 

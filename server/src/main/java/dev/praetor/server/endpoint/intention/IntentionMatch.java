@@ -20,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the intentions that are about services. Who may read those of a service sees all of them, whatever the other services are. */
+/**
+ * Lists the intentions that match the given services. Read access to a service's intentions shows all of them,
+ * regardless of the service on the other side.
+ */
 public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest, IndexedIntentionMatches> {
 
     private final Watches watches;

@@ -12,20 +12,22 @@ import dev.praetor.server.route.RpcException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Who may see and write which intentions. */
+/** The permissions required to read and write intentions. */
 final class IntentionRights {
 
-    /** A refusal that does not say what is lacking. */
+    /** A permission error that does not name the missing permission. */
     static final String DENIED = "Permission denied";
 
-    /** What is left of a list for who may not read all of it. */
+    /** Filters out the intentions that the caller cannot read. */
     static final Hiding<List<Intention>> VISIBLE = new Hiding<>(
             List.of(Resource.INTENTION),
             (rights, intentions) -> Filters.keep(intentions, intention -> mayRead(rights, intention)));
 
     private IntentionRights() {}
 
-    /** Who may read those of either service may know why they can or cannot connect. A service of another cluster is no name here. */
+    /**
+     * Read access to the intentions of either the source or the destination is enough. A peered source does not count.
+     */
     static boolean mayRead(Authorizer rights, Intention intention) {
         return intention.sourcePeer().isEmpty() && mayRead(rights, intention.sourceName())
                 || mayRead(rights, intention.destinationName());
@@ -52,7 +54,9 @@ final class IntentionRights {
         }
     }
 
-    /** @throws RpcException when connections to a service may not be changed; nobody may without its name */
+    /**
+     * @throws RpcException if the token cannot write the destination's intentions, or the destination is empty
+     */
     static void requireWrite(Rights rights, String destination) {
         if (destination.isEmpty() || !rights.allows(Resource.INTENTION, Access.WRITE, destination)) {
             throw new RpcException(DENIED);

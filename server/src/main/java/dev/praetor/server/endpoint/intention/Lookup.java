@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Looks single intentions up as clients name them. */
+/** Looks up a single intention by ID or by service names. */
 final class Lookup {
 
     static final String NO_SOURCE = "SourceName is missing";
@@ -19,9 +19,9 @@ final class Lookup {
     private Lookup() {}
 
     /**
-     * The one with an ID; {@code null} when there is none.
+     * Returns the intention with an ID, or {@code null}.
      *
-     * @throws RpcException when the text cannot be an ID
+     * @throws RpcException if the ID is malformed
      */
     static @Nullable Intention byId(StateReader state, String id) {
         String fault = TableIds.fault(id);
@@ -32,9 +32,9 @@ final class Lookup {
     }
 
     /**
-     * The one between two services; {@code null} when there is none.
+     * Returns the intention between two services, or {@code null}.
      *
-     * @throws RpcException when one of them has no name
+     * @throws RpcException if either name is empty
      */
     static @Nullable Intention between(StateReader state, IntentionQueryExact names) {
         List<String> missing = new ArrayList<>();

@@ -4,21 +4,21 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.server.route.RpcException;
 
-/** Refuses namespaces and partitions, which only Consul Enterprise has. An empty one stands for the only one there is. */
+/** Rejects namespaces and partitions, which are Consul Enterprise features. An empty name means the default. */
 final class Namespaces {
 
     private Namespaces() {}
 
     /**
-     * Lets a request go on that names none.
+     * Requires the default namespace.
      *
-     * @param place where the namespace stands, for the error
+     * @param place the field name, for the error message
      */
     static void require(String place, String namespace) {
         require(place, namespace, "Namespaces");
     }
 
-    /** The same for a partition. */
+    /** Requires the default partition. */
     static void requirePartition(String place, String partition) {
         require(place, partition, "Partitions");
     }

@@ -1,4 +1,4 @@
-/** The service for intentions: who may connect to whom (http-api.md rows 126 to 135). */
+/** The Intention RPC methods, which control connections between services (http-api.md rows 126 to 135). */
 @NullMarked
 package dev.praetor.server.endpoint.intention;
 

@@ -13,7 +13,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.SummarizeCatalog;
 
-/** Counts the catalog. Never waits (http-api.md row 155). */
+/** Summarizes the catalog. Never blocks (http-api.md row 155). */
 public final class InternalCatalogOverview implements ServiceMethod<DCSpecificRequest, CatalogSummary> {
 
     private final Watches watches;

@@ -12,10 +12,13 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListServiceInstances;
 import java.util.List;
 
-/** Reads what is exported to a peer: nothing, as long as there are no peers. It waits like any read of nothing. */
+/**
+ * Lists the services exported to a peer. The list is always empty because peering is not supported yet, but the query
+ * blocks as usual.
+ */
 public final class InternalExportedServicesForPeer implements ServiceMethod<ServiceDumpRequest, IndexedServiceList> {
 
-    /** A name that no service has. */
+    /** A name that matches no service. */
     private static final String NOBODY = "\u0000";
 
     private final Watches watches;

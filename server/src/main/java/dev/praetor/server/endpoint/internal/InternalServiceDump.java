@@ -17,7 +17,10 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListAllCheckServiceNodes;
 import java.util.List;
 
-/** Reads all service instances with their nodes and checks, or those of a kind. What gateways lead to comes later. */
+/**
+ * Lists all service instances, or those of one kind, with their nodes and checks. Gateway services are not reported
+ * yet.
+ */
 public final class InternalServiceDump implements ServiceMethod<ServiceDumpRequest, IndexedNodesWithGateways> {
 
     private final Watches watches;
@@ -42,9 +45,9 @@ public final class InternalServiceDump implements ServiceMethod<ServiceDumpReque
     }
 
     /**
-     * The instances of a kind that the expression lets through.
+     * Selects the instances of a kind that match the filter expression.
      *
-     * @param nothing whether none is meant, as for what a peer exports
+     * @param nothing whether to match nothing, as for a peer's services
      */
     record Matching(boolean ofKind, String kind, boolean nothing, Filter<CheckServiceNode> expression)
             implements ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> {

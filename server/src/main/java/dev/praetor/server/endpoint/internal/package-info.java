@@ -1,4 +1,4 @@
-/** Reads for the web UI. */
+/** Queries for the web UI. */
 @NullMarked
 package dev.praetor.server.endpoint.internal;
 

@@ -22,8 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs an operation on the keyrings of the wide pool, then on those of the local one, then has a server of each other datacenter do it there (wire-gossip.md
- * section 9). Any server does, whether there is a leader or not.
+ * Runs a keyring operation on the WAN pool, then on the LAN pool, and then forwards it to every other datacenter
+ * (wire-gossip.md section 9). Any server can handle it, even without a leader.
  */
 public final class InternalKeyringOperation implements ServiceMethod<KeyringRequest, KeyringResponses> {
 
@@ -31,7 +31,9 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
     private final String datacenter;
     private final DatacenterCalls others;
 
-    /** @param datacenter of this server */
+    /**
+     * @param datacenter the local datacenter
+     */
     public InternalKeyringOperation(Pools pools, String datacenter, DatacenterCalls others) {
         this.pools = pools;
         this.datacenter = datacenter;
@@ -62,7 +64,10 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
         });
     }
 
-    /** Asks the other datacenters all at once. One that does not answer fails the whole, though the others have done what was asked. */
+    /**
+     * Calls the other datacenters in parallel. If one does not respond the request fails, although the others have
+     * applied the operation.
+     */
     private Reply<Answer<KeyringResponses>> everywhere(KeyringRequest request, KeyringResponses here) {
         List<Reply<Answer<KeyringResponses>>> asked = others.names().stream()
                 .map(name -> others.call(

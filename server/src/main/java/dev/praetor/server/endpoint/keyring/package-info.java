@@ -1,4 +1,4 @@
-/** Operations on the keyrings of all members. */
+/** Cluster-wide gossip keyring operations. */
 @NullMarked
 package dev.praetor.server.endpoint.keyring;
 

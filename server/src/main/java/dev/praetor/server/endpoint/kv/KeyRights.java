@@ -5,16 +5,17 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.Rights;
 
-/** What the operations on keys need. */
+/** The permissions required for KV operations. */
 public final class KeyRights {
 
     private KeyRights() {}
 
     /**
-     * Lets an operation go on that changes keys, or whose outcome tells of one. What others read is left out of their results instead.
+     * Authorizes an operation that changes a key or whose outcome reveals one. Plain reads are filtered afterwards
+     * instead.
      *
-     * @param operation of a write or of a transaction, such as {@code cas}
-     * @throws dev.praetor.server.route.RpcException when it is not allowed
+     * @param operation a KV or transaction verb, such as {@code cas}
+     * @throws dev.praetor.server.route.RpcException if access is denied
      */
     public static void requireChange(Rights rights, String operation, Bytes key) {
         switch (operation) {

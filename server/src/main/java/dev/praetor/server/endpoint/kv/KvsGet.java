@@ -13,7 +13,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.kv.GetKey;
 import java.util.List;
 
-/** Reads one key; a miss has no entries, and an index all the same. */
+/** Reads one key. A miss returns no entries but still has an index. */
 public final class KvsGet implements ServiceMethod<KeyRequest, IndexedDirEntries> {
 
     private final Watches watches;

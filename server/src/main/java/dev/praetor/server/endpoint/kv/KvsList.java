@@ -20,7 +20,9 @@ public final class KvsList implements ServiceMethod<KeyRequest, IndexedDirEntrie
     private final Watches watches;
     private final boolean keyList;
 
-    /** @param keyList whether listing takes the level {@code list} ({@code acl.enable_key_list_policy}) */
+    /**
+     * @param keyList whether listing requires {@code list} access ({@code acl.enable_key_list_policy})
+     */
     public KvsList(Consensus consensus, Watches watches, boolean keyList) {
         this.consensus = consensus;
         this.watches = watches;

@@ -20,16 +20,16 @@ import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.kv.ListKeyNames;
 import java.util.List;
 
-/**
- * Reads the names of the keys under a prefix, those with the same part up to a separator as one (semantics.md 2.11).
- */
+/** Lists the key names under a prefix, collapsing names that are equal up to a separator (semantics.md 2.11). */
 public final class KvsListKeys implements ServiceMethod<KeyListRequest, IndexedKeyList> {
 
     private final Consensus consensus;
     private final Watches watches;
     private final boolean keyList;
 
-    /** @param keyList whether listing takes the level {@code list} ({@code acl.enable_key_list_policy}) */
+    /**
+     * @param keyList whether listing requires {@code list} access ({@code acl.enable_key_list_policy})
+     */
     public KvsListKeys(Consensus consensus, Watches watches, boolean keyList) {
         this.consensus = consensus;
         this.watches = watches;
@@ -53,7 +53,7 @@ public final class KvsListKeys implements ServiceMethod<KeyListRequest, IndexedK
         return watches.read(read, request.options());
     }
 
-    /** The names of the keys that somebody may read, grouped as {@link ListKeyNames} does it: a group is there when one of its keys may be read. */
+    /** Groups the readable keys like {@link ListKeyNames}. A group appears if any of its keys is readable. */
     record Grouped(Bytes prefix, Bytes separator) implements ViewRule<List<DirEntry>, List<Bytes>> {
 
         @Override

@@ -11,7 +11,7 @@ import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.ServiceMethod;
 
-/** Tells the settings of autopilot. */
+/** Returns the autopilot configuration. */
 public record OperatorAutopilotGetConfiguration(Autopilot autopilot)
         implements ServiceMethod<DCSpecificRequest, AutopilotConfig> {
 

@@ -11,7 +11,10 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.command.MessageType;
 
-/** Replaces the settings of autopilot. Answers whether it did with check-and-set, false without (wire-rpc.md section 5). */
+/**
+ * Replaces the autopilot configuration. With check-and-set, returns whether it succeeded; otherwise returns false
+ * (wire-rpc.md section 5).
+ */
 public record OperatorAutopilotSetConfiguration(Proposals proposals)
         implements ServiceMethod<AutopilotSetConfigRequest, Boolean> {
 

@@ -21,7 +21,7 @@ import dev.praetor.server.route.ServiceMethod;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Asks all servers how they are and tells all that autopilot knows of them (http-api.md row 122). */
+/** Polls all servers and returns autopilot's full state (http-api.md row 122). */
 public record OperatorAutopilotState(Autopilot autopilot) implements ServiceMethod<DCSpecificRequest, AutopilotState> {
 
     @Override

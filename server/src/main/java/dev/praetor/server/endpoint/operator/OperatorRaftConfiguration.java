@@ -17,7 +17,7 @@ import dev.praetor.server.route.ServiceMethod;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Tells the members of the Raft group. Their protocol version is the one that Consul 1.21 servers speak. */
+/** Lists the Raft peers. They report the same protocol version as Consul 1.21 servers. */
 public final class OperatorRaftConfiguration implements ServiceMethod<DCSpecificRequest, RaftConfigurationResponse> {
 
     private static final String PROTOCOL_VERSION = "3";
@@ -27,10 +27,8 @@ public final class OperatorRaftConfiguration implements ServiceMethod<DCSpecific
     private final UnaryOperator<String> nodeNames;
 
     /**
-     * Tells what a member of the log knows.
-     *
-     * @param autopilot knows how far the logs of the others are
-     * @param nodeNames the name of a node by its ID, {@code (unknown)} when it is not known
+     * @param autopilot supplies the other servers' last log indexes
+     * @param nodeNames maps a node ID to its name, or to {@code (unknown)}
      */
     public OperatorRaftConfiguration(Consensus consensus, Autopilot autopilot, UnaryOperator<String> nodeNames) {
         this.consensus = consensus;
@@ -50,7 +48,7 @@ public final class OperatorRaftConfiguration implements ServiceMethod<DCSpecific
         return Reply.of(Answers.own(new RaftConfigurationResponse(servers, 0)));
     }
 
-    /** What the server itself said last; this server's own when it said nothing yet. */
+    /** Returns the index that the server last reported, or the local index if it has not reported one. */
     private long lastIndex(Member member, Overview overview, long own) {
         Overview.Server known = overview.servers().get(member.id());
         if (known == null || known.stats().lastIndex() == 0 || autopilot.isSelf(member.id())) {

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes a member of the Raft group, by its ID or by its address (http-api.md row 113). */
+/** Removes a Raft peer by ID or address (http-api.md row 113). */
 public final class OperatorRaftRemovePeer implements ServiceMethod<RaftRemovePeerRequest, Nothing> {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.operator");

@@ -15,7 +15,7 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.ServiceMethod;
 import java.util.List;
 
-/** Asks all servers how they are and tells it (http-api.md row 121). */
+/** Polls all servers and reports their health (http-api.md row 121). */
 public record OperatorServerHealth(Autopilot autopilot)
         implements ServiceMethod<DCSpecificRequest, AutopilotHealthReply> {
 

@@ -13,13 +13,15 @@ import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
 import org.jspecify.annotations.Nullable;
 
-/** Has another voter lead, the best one or a given one (http-api.md row 112). */
+/** Transfers leadership to the given voter, or to the best candidate (http-api.md row 112). */
 public final class OperatorTransferLeader implements ServiceMethod<LeaderTransferRequest, Boolean> {
 
     private final Consensus consensus;
     private final String self;
 
-    /** @param self the ID of this server's node */
+    /**
+     * @param self this server's node ID
+     */
     public OperatorTransferLeader(Consensus consensus, String self) {
         this.consensus = consensus;
         this.self = self;

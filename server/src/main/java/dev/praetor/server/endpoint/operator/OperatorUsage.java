@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells how much is in the catalog (http-api.md row 118): of this datacenter, or of all. As in Consul the asked server tells what it has itself,
- * whether there is a leader or not, and only a leader can tell it consistently.
+ * Reports catalog usage for this datacenter or for all (http-api.md row 118). As in Consul, the server responds from
+ * its own state even without a leader, and only the leader can serve a consistent read.
  */
 public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, Usage> {
 
@@ -52,7 +52,7 @@ public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, 
         return request.global() ? reply.then(here -> everywhere(request, here, others.names())) : reply;
     }
 
-    /** Asks the other datacenters one after the other; one that does not answer is left out. */
+    /** Queries the other datacenters in turn, skipping any that do not respond. */
     private Reply<Answer<Usage>> everywhere(OperatorUsageRequest request, Answer<Usage> before, List<String> left) {
         if (left.isEmpty()) {
             return Reply.of(before);
@@ -64,12 +64,12 @@ public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, 
                 request.request().peerName(),
                 request.request().options());
         return others.call(left.getFirst(), Methods.OPERATOR_USAGE, new OperatorUsageRequest(there, false))
-                .map(answer -> together(before.value(), answer.value()))
+                .map(answer -> merge(before.value(), answer.value()))
                 .otherwise(unreachable -> Reply.of(before))
                 .then(answer -> everywhere(request, answer, left.subList(1, left.size())));
     }
 
-    private static Answer<Usage> together(Usage here, Usage there) {
+    private static Answer<Usage> merge(Usage here, Usage there) {
         Map<String, ServiceUsage> all = new TreeMap<>(orEmpty(here.usage()));
         all.putAll(orEmpty(there.usage()));
         return new Answer<>(new Usage(all, here.meta()), Encodings.NONE);
@@ -79,7 +79,7 @@ public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, 
         return usage == null ? Map.of() : usage;
     }
 
-    /** Nobody carries the question on to the leader. */
+    /** Keeps the request from being forwarded to the leader. */
     private static <T> Outcome<T> refused(Outcome<T> outcome) {
         return outcome instanceof Outcome.Failure<T>(NotLeaderException cause)
                 ? new Outcome.Failure<>(new RpcException(String.valueOf(cause.getMessage())))

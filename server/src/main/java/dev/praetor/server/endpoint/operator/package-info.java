@@ -1,4 +1,4 @@
-/** The Operator service: the members of the cluster. */
+/** The Operator RPC methods: Raft peers, autopilot and usage. */
 @NullMarked
 package dev.praetor.server.endpoint.operator;
 

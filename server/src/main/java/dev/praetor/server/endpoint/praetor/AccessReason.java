@@ -4,15 +4,15 @@ import dev.praetor.model.acl.rule.AccessExplanation;
 import dev.praetor.model.acl.rule.SyntheticPolicies;
 
 /**
- * Why a token may do something or not, in a sentence.
+ * An access decision with a one-sentence explanation.
  *
- * @param policy one that people can look up; empty for those that identities stand for
+ * @param policy the name of the deciding policy; empty if it is synthetic
  */
 record AccessReason(boolean allowed, String sentence, String policy, String rule, String missing) {
 
-    private static final String ANONYMOUS = "The request has no token, so that the anonymous one counts. ";
+    private static final String ANONYMOUS = "The request has no token, so the anonymous token applies. ";
 
-    /** For what no rule decides. */
+    /** Returns a decision that does not come from a rule. */
     static AccessReason fixed(boolean allowed, String sentence) {
         return new AccessReason(allowed, sentence, "", "", "");
     }
@@ -25,18 +25,19 @@ record AccessReason(boolean allowed, String sentence, String policy, String rule
     }
 
     private static String byDefault(AccessExplanation why) {
-        return "No rule of the token is about it, and what no rule is about is "
-                + (why.allowed() ? "allowed." : "denied.");
+        return "No rule matches, and the default policy " + (why.allowed() ? "allows" : "denies") + " access.";
     }
 
     private static String byRule(AccessExplanation why, boolean stored) {
         String rule = stored
-                ? "A rule of the policy " + why.policy()
-                : "A rule that comes with an identity or templated policy of the token";
+                ? "A rule in policy " + why.policy()
+                : "A rule from one of the token's identities or templated policies";
         if (why.allowed()) {
-            return rule + " allows it.";
+            return rule + " allows access.";
         }
-        String refusal = why.level().equals("deny") ? " denies it." : " allows no more than " + why.level() + ".";
-        return rule + refusal + (why.missing().isEmpty() ? " No further rule can change that: this one has to." : "");
+        String refusal = why.level().equals("deny") ? " denies access." : " grants only " + why.level() + " access.";
+        return rule
+                + refusal
+                + (why.missing().isEmpty() ? " Adding a rule cannot override it; change this rule instead." : "");
     }
 }

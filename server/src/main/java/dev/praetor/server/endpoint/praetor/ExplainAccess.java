@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Says which rule lets a token do something or keeps it from that, and which one is missing. */
+/** Explains which rule allows or denies a token's access, and which rule is missing. */
 public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, List<ExplainedAccess>> {
 
     private final Watches watches;
@@ -89,7 +89,7 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
     private Function<AccessQuestion, AccessReason> ofOwn(
             ExplainAccessRequest request, Rights rights, StateSnapshot state) {
         if (!settings.enabled()) {
-            return _ -> AccessReason.fixed(true, "Access control is off: everybody may do everything.");
+            return _ -> AccessReason.fixed(true, "ACLs are disabled, so every request is allowed.");
         }
         String secret = request.options().token();
         boolean anonymous = secret.isEmpty() || secret.equals(Builtin.ANONYMOUS_SECRET);
@@ -99,7 +99,7 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
         if (token == null && !anonymous) {
             return question -> AccessReason.fixed(
                     question.isAllowedBy(rights.authorizer()),
-                    "This is the recovery token of an agent, whose rights nobody can change.");
+                    "This is an agent recovery token. Its permissions are fixed.");
         }
         AccessExplainer explainer = explainer(state, token);
         return question -> AccessReason.of(explainer.explain(question), anonymous);
@@ -117,7 +117,9 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
         return question -> AccessReason.of(explainer.explain(question), false);
     }
 
-    /** @param token {@code null} for that of nobody in a cluster that has none yet */
+    /**
+     * @param token {@code null} for the anonymous token before the cluster has created it
+     */
     private AccessExplainer explainer(StateSnapshot state, @Nullable ACLToken token) {
         return token == null
                 ? new AccessExplainer(List.of(), settings.allowByDefault())

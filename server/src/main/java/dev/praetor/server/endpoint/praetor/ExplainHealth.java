@@ -26,7 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Says why a service or a node is not passing: by which checks, since when, and what would help. */
+/** Explains why a service or node is unhealthy: which checks fail, since when, and how to fix them. */
 public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, IndexedHealthExplanation> {
 
     private static final String PASSING = "passing";
@@ -44,7 +44,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
         return watches.once(state -> explain(request, rights, state), request.options());
     }
 
-    /** The checks that a request is about, as far as the caller may see them. */
+    /** The requested checks that the caller can read. */
     private record Checks(Collection<HealthCheck> visible, boolean hidden) {}
 
     private Answer<IndexedHealthExplanation> explain(ExplainHealthRequest request, Rights rights, StateSnapshot state) {
@@ -69,7 +69,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
         return new Checks(visible, visible.size() < checks.size());
     }
 
-    /** Instances on the same node share the checks of that. */
+    /** Instances on the same node share its checks, so duplicates are removed. */
     private static Checks ofService(ExplainHealthRequest request, Rights rights, StateSnapshot state) {
         List<CheckServiceNode> instances =
                 new ListCheckServiceNodes(request.service(), false).run(state).value();

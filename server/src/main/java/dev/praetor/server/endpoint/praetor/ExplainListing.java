@@ -28,7 +28,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Says why a node or an instance is still in the catalog, and what takes it out for good. */
+/** Explains why a node or instance is still in the catalog, and how to remove it permanently. */
 public final class ExplainListing implements ServiceMethod<ExplainListingRequest, IndexedListingExplanation> {
 
     private final Watches watches;
@@ -89,7 +89,10 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
                 listed.removal());
     }
 
-    /** The shortest time of its checks. Agents keep it to themselves; those who check from outside have it from the catalog. */
+    /**
+     * Returns the shortest deregistration timeout of the instance's checks. Only external checks store it in the
+     * catalog; agents keep it locally.
+     */
     private static String deregisterAfter(StateSnapshot state, ServiceInstance instance) {
         return CatalogReads.checks(state, instance.node(), instance.service().id()).stream()
                 .map(HealthCheck::definition)

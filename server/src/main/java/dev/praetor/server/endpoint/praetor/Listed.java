@@ -11,12 +11,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node in the catalog or an instance on it, with what is known of the agent there. Says why it is listed. Pure.
+ * Explains why a node or instance is listed, based on the state of the node's agent. Pure.
  *
- * @param instance {@code null} when the node itself is meant
- * @param member the node's agent as others see it; {@code null} when they know none
- * @param hadAgent whether the catalog says that there was one
- * @param untilForgotten how long an agent that failed is still remembered
+ * @param instance {@code null} for the node itself
+ * @param member the node's gossip member; {@code null} if there is none
+ * @param hadAgent whether the catalog shows that the node had an agent
+ * @param untilForgotten the time until a failed agent is reaped
  */
 record Listed(
         String node,
@@ -25,10 +25,10 @@ record Listed(
         boolean hadAgent,
         Duration untilForgotten) {
 
-    /** Of the servers themselves. */
+    /** The service that servers register for themselves. */
     private static final String SERVERS = "consul";
 
-    /** The agent's status in gossip; empty without one. */
+    /** Returns the agent's gossip status, or an empty string if there is no agent. */
     String agent() {
         return member == null ? "" : member.status().text();
     }
@@ -51,17 +51,17 @@ record Listed(
     String reason() {
         if (isAlive()) {
             return isServerItself()
-                    ? "The server on node " + node + " runs, and the servers list themselves."
+                    ? "The server on node " + node + " is running, and servers register themselves."
                     : "The agent on node " + node
-                            + " is alive. It registers everything again that is missing in the catalog.";
+                            + " is alive. It re-registers anything that is missing from the catalog.";
         }
         if (isFailed()) {
             return "The agent on node " + node
-                    + " does not answer. Until the servers take it for gone, they keep what it registered.";
+                    + " is not responding. Its registrations stay in the catalog until the node is reaped.";
         }
         return member != null || hadAgent
-                ? "The agent on node " + node + " has left. The servers take the node out within a minute or so."
-                : "No agent holds it: something registered it in the catalog itself, where it stays until somebody"
+                ? "The agent on node " + node + " has left. The servers will deregister the node in about a minute."
+                : "It was registered directly in the catalog, without an agent, and stays there until somebody"
                         + " deregisters it.";
     }
 
@@ -72,7 +72,7 @@ record Listed(
         if (isFailed() && instance == null) {
             return new Removal(
                     Removal.FORCE_LEAVE,
-                    "This takes the agent for gone, and with it the node and all that is registered there.",
+                    "This marks the agent as left, which deregisters the node with its services and checks.",
                     "praetor force-leave " + ShellWord.of(node));
         }
         return deregister();
@@ -80,23 +80,25 @@ record Listed(
 
     private Removal stop() {
         return new Removal(
-                Removal.AGENT, "The agent on node " + node + " has to leave: run this there.", "praetor leave");
+                Removal.AGENT,
+                "The agent on node " + node + " must leave the cluster. Run this command on that node.",
+                "praetor leave");
     }
 
     private Removal deregisterAtAgent(String id) {
         if (member != null && PraetorMark.isOn(member)) {
             return new Removal(
                     Removal.AGENT,
-                    "The servers tell the agent on node " + node
-                            + " to give it up. A service that stands in its configuration files also has to go from"
-                            + " these.",
+                    "The agent on node " + node
+                            + " will deregister the service. If the service is defined in a config file, remove it"
+                            + " there too.",
                     RemoveCommand.of(node, id));
         }
         return new Removal(
                 Removal.AGENT,
                 "The agent on node " + node
-                        + " is not Praetor's and has to give it up itself: run this there. A service that stands in its"
-                        + " configuration files also has to go from these.",
+                        + " runs Consul, so run this command on that node. If the service is defined in a config file,"
+                        + " remove it there too.",
                 "consul services deregister -id=" + ShellWord.of(id));
     }
 
@@ -104,8 +106,8 @@ record Listed(
         return new Removal(
                 Removal.CATALOG,
                 isFailed()
-                        ? "This takes it out of the catalog, and out of the agent if that comes back within a day."
-                        : "It is enough to take it out of the catalog.",
+                        ? "This removes the service from the catalog, and from the agent if it returns within a day."
+                        : "Deregistering it from the catalog is enough.",
                 RemoveCommand.of(node, instance == null ? "" : instance.id()));
     }
 }

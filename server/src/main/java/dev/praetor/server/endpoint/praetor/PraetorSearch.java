@@ -15,16 +15,19 @@ import dev.praetor.state.search.Question;
 import dev.praetor.state.search.Search;
 import java.util.List;
 
-/** Looks for a text in keys, values and names, a part at a time so that nobody waits for it. */
+/** Searches keys, values and names. Each request does a bounded amount of work, so that it cannot stall others. */
 public final class PraetorSearch implements ServiceMethod<SearchRequest, IndexedSearchAnswer> {
 
-    /** Some 30 ms of one core with a million keys. */
-    private static final Search.Bounds AT_ONCE = new Search.Bounds(100_000, 8L << 20);
+    /** About 30 ms on one core with a million keys. */
+    private static final Search.Bounds WORK_LIMIT = new Search.Bounds(100_000, 8L << 20);
 
     private final Watches watches;
     private final Access ofKeys;
 
-    /** @param keyList whether listing keys takes the level {@code list} ({@code acl.enable_key_list_policy}), as finding them is no less */
+    /**
+     * @param keyList whether listing keys requires {@code list} access ({@code acl.enable_key_list_policy}); searching
+     *     then requires it too
+     */
     public PraetorSearch(Watches watches, boolean keyList) {
         this.watches = watches;
         this.ofKeys = keyList ? Access.LIST : Access.READ;
@@ -43,7 +46,7 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
     }
 
     private Answer<IndexedSearchAnswer> answer(StateSnapshot state, Question question, Rights rights) {
-        Search.Result result = Search.run(state, question, rights.authorizer(), ofKeys, AT_ONCE);
+        Search.Result result = Search.run(state, question, rights.authorizer(), ofKeys, WORK_LIMIT);
         return Answers.own(new IndexedSearchAnswer(
                 result.answer(),
                 watches.metaSource().meta(state.index()).filteredByAcls(result.hidden() && rights.isNamed())));

@@ -5,12 +5,14 @@ import dev.praetor.server.endpoint.ShellWord;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** Command lines that take something out of the cluster for good, from any machine. Pure. */
+/** Builds commands that permanently remove a node or service and can be run from any machine. Pure. */
 final class RemoveCommand {
 
     private RemoveCommand() {}
 
-    /** @param serviceId empty for the whole node, for which there is no command but the endpoint */
+    /**
+     * @param serviceId empty for the whole node, which only the HTTP API can remove
+     */
     static String of(String node, String serviceId) {
         if (!serviceId.isEmpty()) {
             return "praetor services deregister -node=" + ShellWord.of(node) + " -id=" + ShellWord.of(serviceId);

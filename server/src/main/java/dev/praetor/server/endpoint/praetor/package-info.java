@@ -1,4 +1,4 @@
-/** What Consul does not have: finding things, and saying why they are as they are. */
+/** The search and explain endpoints, which Consul does not have. */
 @NullMarked
 package dev.praetor.server.endpoint.praetor;
 

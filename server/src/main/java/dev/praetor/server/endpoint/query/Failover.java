@@ -16,7 +16,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks other places for a service that this datacenter does not have, until one has it. Any thread. */
+/** Tries a query's failover targets until one has instances of the service. Thread-safe. */
 public final class Failover {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.prepared-query");
@@ -37,9 +37,9 @@ public final class Failover {
     }
 
     /**
-     * What the first place answers that has instances; else the last answer of all, that from here included.
+     * Returns the first response that has instances, or else the last response, which may be the local one.
      *
-     * @param here what this datacenter answers, which has no instances
+     * @param here the local datacenter's empty response
      */
     Reply<PreparedQueryExecuteResponse> run(
             PreparedQuery query,
@@ -60,7 +60,7 @@ public final class Failover {
                         .build());
     }
 
-    /** Whether an answer found anything, so that nobody else is asked. */
+    /** Whether a response has instances, which ends the failover. */
     static boolean hasInstances(PreparedQueryExecuteResponse answer) {
         return answer.nodes() != null && !answer.nodes().isEmpty();
     }

@@ -6,34 +6,34 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses where a query goes on when its own datacenter has nothing (semantics.md row 9.5). Pure. */
+/** Chooses the failover targets of a query that found no local instances (semantics.md row 9.5). Pure. */
 final class FailoverPlan {
 
-    /** More places than this are not asked for one execution. */
-    private static final int MOST = 100;
+    /** The maximum number of targets per execution. */
+    private static final int MAX_TARGETS = 100;
 
     private FailoverPlan() {}
 
     /**
-     * The places to ask, one after the other.
+     * Returns the targets in the order to try them.
      *
-     * @param others the other datacenters that are known, the nearest first
+     * @param others the other known datacenters, nearest first
      */
     static List<QueryFailoverTarget> of(QueryFailoverOptions options, List<String> others) {
         List<String> nearest = others.subList(0, Math.clamp(options.nearestN(), 0, others.size()));
-        List<QueryFailoverTarget> places = new ArrayList<>(datacenters(nearest));
+        List<QueryFailoverTarget> targets = new ArrayList<>(datacenters(nearest));
         for (QueryFailoverTarget target : listed(options)) {
             String datacenter = target.datacenter();
             boolean known = others.contains(datacenter);
             if (datacenter.isEmpty() || known && nearest.contains(datacenter)) {
                 if (!target.peer().isEmpty()) {
-                    places.add(target);
+                    targets.add(target);
                 }
             } else if (known) {
-                places.add(target);
+                targets.add(target);
             }
         }
-        return List.copyOf(places.subList(0, Math.min(MOST, places.size())));
+        return List.copyOf(targets.subList(0, Math.min(MAX_TARGETS, targets.size())));
     }
 
     private static List<QueryFailoverTarget> listed(QueryFailoverOptions options) {

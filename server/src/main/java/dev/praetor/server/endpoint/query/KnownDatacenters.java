@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The datacenters whose servers are in the wide pool.
+ * The datacenters with servers in the WAN pool.
  *
- * @param datacenter this one
- * @param all names of all that are known, the nearest first
- * @param calls carries calls there
+ * @param datacenter the local datacenter
+ * @param all the names of all known datacenters, nearest first
+ * @param calls forwards RPCs to them
  */
 public record KnownDatacenters(String datacenter, Supplier<List<String>> all, DatacenterCalls calls)
         implements OtherDatacenters {

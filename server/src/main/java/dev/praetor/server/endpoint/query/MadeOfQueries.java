@@ -6,21 +6,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** Keeps what is made of prepared queries, as long as they stay the same. Any thread. */
+/** Caches a value derived from each prepared query until the query changes. Thread-safe. */
 final class MadeOfQueries<T> {
 
-    /** With more than this many all are made anew as they are needed. */
-    private static final int MOST = 1_000;
+    /** The cache is cleared when it reaches this many entries. */
+    private static final int MAX_ENTRIES = 1_000;
 
-    /** The same for the estimated size of all values. */
+    /** The cache is also cleared when the estimated size of its values exceeds this. */
     private static final long MAX_BYTES = 16 << 20;
 
     private final AtomicLong bytes = new AtomicLong();
     private final ToLongFunction<T> size;
-    private final ConcurrentHashMap<String, Made<T>> byId = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, CacheEntry<T>> byId = new ConcurrentHashMap<>();
     private final Function<PreparedQuery, T> maker;
 
-    private record Made<T>(PreparedQuery row, T value) {}
+    private record CacheEntry<T>(PreparedQuery row, T value) {}
 
     MadeOfQueries(Function<PreparedQuery, T> maker) {
         this(maker, _ -> 0);
@@ -32,16 +32,16 @@ final class MadeOfQueries<T> {
         this.maker = maker;
     }
 
-    /** What the maker makes of a query; fails as it does. */
-    @SuppressWarnings("ReferenceEquality") // a row that was written again is another object
+    /** Returns the value for a query, computing it if needed. Exceptions propagate. */
+    @SuppressWarnings("ReferenceEquality") // an updated row is a new instance
     T of(PreparedQuery row) {
-        Made<T> known = byId.get(row.id());
+        CacheEntry<T> known = byId.get(row.id());
         if (known != null && known.row() == row) {
             return known.value();
         }
-        Made<T> made = new Made<>(row, maker.apply(row));
+        CacheEntry<T> made = new CacheEntry<>(row, maker.apply(row));
         long added = size.applyAsLong(made.value());
-        if (bytes.addAndGet(added) > MAX_BYTES || byId.size() >= MOST) {
+        if (bytes.addAndGet(added) > MAX_BYTES || byId.size() >= MAX_ENTRIES) {
             bytes.set(added);
             byId.clear();
         }

@@ -5,17 +5,18 @@ import dev.praetor.model.query.PreparedQueryExecuteRemoteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import java.util.List;
 
-/** The other datacenters, as places where a query may go on when its own has nothing. Any thread. */
+/** The other datacenters that a query can fail over to. Thread-safe. */
 public interface OtherDatacenters {
 
-    /** Their names, the nearest first. */
+    /** Returns their names, nearest first. */
     List<String> nearestFirst();
 
     /**
-     * Has one of them execute a query.
+     * Executes a query in another datacenter.
      *
-     * @param request names the datacenter, and holds the query whole, as it is not there
-     * @return fails with {@link dev.praetor.server.route.RpcException} when the datacenter cannot be asked or refuses
+     * @param request names the datacenter and carries the whole query, which is not stored there
+     * @return fails with {@link dev.praetor.server.route.RpcException} if the datacenter is unreachable or rejects the
+     *     request
      */
     Reply<PreparedQueryExecuteResponse> execute(PreparedQueryExecuteRemoteRequest request);
 }

@@ -17,7 +17,10 @@ import dev.praetor.state.command.MessageType;
 import dev.praetor.state.query.FindPreparedQuery;
 import java.util.function.Supplier;
 
-/** Creates, replaces or deletes a prepared query; an existing one is identified by ID or name. The ID of a new one is made here, so that the log carries it. */
+/**
+ * Creates, updates or deletes a prepared query, identified by ID or name. New IDs are generated here, so that the log
+ * carries them.
+ */
 public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequest, String> {
 
     private static final String APPLY_FAILED = "raft apply failed: ";
@@ -25,7 +28,9 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
     private final Proposals proposals;
     private final Supplier<String> newId;
 
-    /** @param newId makes random UUIDs */
+    /**
+     * @param newId generates random UUIDs
+     */
     public PreparedQueryApply(Proposals proposals, Supplier<String> newId) {
         this.proposals = proposals;
         this.newId = newId;
@@ -59,7 +64,7 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
                 .map(applied -> Answers.own(query.id()));
     }
 
-    /** A query that only its random ID names is protected by that. */
+    /** An unnamed query is protected only by its random ID. */
     private static void requireWrite(PreparedQuery query, Rights rights) {
         if (query.isNamed()) {
             rights.require(Resource.QUERY, Access.WRITE, query.name());

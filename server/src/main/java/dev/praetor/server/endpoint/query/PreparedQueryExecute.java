@@ -14,8 +14,8 @@ import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.StateSnapshot;
 
 /**
- * Executes a prepared query: searches here, and elsewhere when there is nothing here. Where the order is left to chance, answers share the encoded forms of what was
- * found: whoever makes one puts it into an order of its own each time.
+ * Executes a prepared query locally, and fails over if it finds nothing. Randomly ordered responses share the encoded
+ * instances, and each is shuffled again when it is written.
  */
 public final class PreparedQueryExecute
         implements ServiceMethod<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> {

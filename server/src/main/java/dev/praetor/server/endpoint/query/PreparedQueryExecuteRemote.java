@@ -10,7 +10,7 @@ import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.ServiceMethod;
 
-/** Executes a query of another datacenter that found nothing there. It goes no further from here. */
+/** Executes a query that failed over from another datacenter. It does not fail over again. */
 public final class PreparedQueryExecuteRemote
         implements ServiceMethod<PreparedQueryExecuteRemoteRequest, PreparedQueryExecuteResponse> {
 

@@ -12,7 +12,7 @@ import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.MetaSource;
 
-/** Tells which query a name leads to, and what its template comes to for it. */
+/** Returns the query that a name resolves to, with its template rendered. */
 public final class PreparedQueryExplain
         implements ServiceMethod<PreparedQueryExecuteRequest, PreparedQueryExplainResponse> {
 

@@ -17,7 +17,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.query.GetPreparedQuery;
 import java.util.List;
 
-/** Reads one prepared query by its ID or name. Who knows the ID of one without a name may see it. */
+/** Reads one prepared query by ID or name. Anyone who knows the ID of an unnamed query can read it. */
 public final class PreparedQueryGet implements ServiceMethod<PreparedQuerySpecificRequest, IndexedPreparedQueries> {
 
     private final Watches watches;
@@ -39,7 +39,7 @@ public final class PreparedQueryGet implements ServiceMethod<PreparedQuerySpecif
                 .map(answer -> Answers.own(seen(answer.value(), rights)));
     }
 
-    /** Nobody waits for a query that does not exist. */
+    /** A request for a missing query does not block. */
     private static QueryOptions atOnce(QueryOptions options) {
         return QueryOptionsBuilder.from(options).minQueryIndex(0).build();
     }

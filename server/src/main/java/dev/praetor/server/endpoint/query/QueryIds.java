@@ -8,15 +8,15 @@ import dev.praetor.state.query.QueryTables;
 import dev.praetor.state.table.StateReader;
 import org.jspecify.annotations.Nullable;
 
-/** Looks queries up by IDs as clients give them. */
+/** Looks up queries by client-supplied ID. */
 final class QueryIds {
 
     private QueryIds() {}
 
     /**
-     * The query of an ID; {@code null} when there is none.
+     * Returns the query with an ID, or {@code null}.
      *
-     * @throws RpcException when the text cannot be an ID, in the words of Consul's tables
+     * @throws RpcException with Consul's index error if the ID is malformed
      */
     static @Nullable PreparedQuery find(StateReader state, String id) {
         requireId(id);

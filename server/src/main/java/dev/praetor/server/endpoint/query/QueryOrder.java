@@ -17,13 +17,16 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Puts what a query found into the order in which it is answered: by distance where a node is named, else by chance (semantics.md row 9.5). Any thread. */
+/**
+ * Orders query results by distance from a node if one is given, and randomly otherwise (semantics.md row 9.5).
+ * Thread-safe.
+ */
 public final class QueryOrder {
 
     private static final String AGENT = "_agent";
     private static final String ADDRESS = "_ip";
 
-    /** The named node itself is looked for among so many of the nearest. */
+    /** The source node moves to the front if it is among this many nearest results. */
     private static final int FIRST = 10;
 
     private final Nearest nearest;
@@ -31,10 +34,8 @@ public final class QueryOrder {
     private final Supplier<RandomGenerator> random;
 
     /**
-     * Makes it.
-     *
-     * @param datacenter this one
-     * @param random gives a generator for the calling thread
+     * @param datacenter the local datacenter
+     * @param random supplies a generator for the calling thread
      */
     public QueryOrder(Nearest nearest, String datacenter, Supplier<RandomGenerator> random) {
         this.nearest = nearest;
@@ -42,12 +43,12 @@ public final class QueryOrder {
         this.random = random;
     }
 
-    /** In random order, at most so many as are asked for; 0 or less for all. */
+    /** Shuffles the instances and applies the limit. A limit of 0 or less keeps them all. */
     List<CheckServiceNode> shuffled(@Nullable List<CheckServiceNode> found, int limit) {
         return limited(mixed(found), limit);
     }
 
-    /** The node whose neighbours come first, as whoever asks wants it, else as the query does; empty where the order is left to chance. */
+    /** Returns the node to sort by, from the request or else from the query. Empty means random order. */
     String near(PreparedQuery query, PreparedQueryExecuteRequest request, StateSnapshot state) {
         QuerySource source = request.source();
         String from = source.datacenter().isEmpty() ? request.agent().datacenter() : source.datacenter();
@@ -62,7 +63,7 @@ public final class QueryOrder {
         };
     }
 
-    /** In the order of their distances from a node, in random order without one; at most so many as are asked for. */
+    /** Sorts the instances by distance from a node, or shuffles them if there is none, and applies the limit. */
     List<CheckServiceNode> ordered(@Nullable List<CheckServiceNode> found, String node, int limit) {
         List<CheckServiceNode> mixed = mixed(found);
         if (mixed.size() < 2 || node.isEmpty()) {
@@ -92,7 +93,7 @@ public final class QueryOrder {
         return List.copyOf(limit > 0 && limit < instances.size() ? instances.subList(0, limit) : instances);
     }
 
-    /** The node with an address; empty when there is none. */
+    /** Returns the name of the node at an address, or an empty string. */
     private static String nodeAt(String address, StateSnapshot state) {
         Cursor<Node> nodes = state.table(CatalogTables.NODES).rows().prefix(new byte[0]);
         while (!address.isEmpty() && nodes.next()) {

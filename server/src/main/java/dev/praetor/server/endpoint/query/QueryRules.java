@@ -14,15 +14,17 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of prepared queries that need no state (http-api.md row 96). */
+/** Stateless validation of prepared queries (http-api.md row 96). */
 final class QueryRules {
 
-    /** What stands in answers where a query has a token that the reader may not see. */
+    /** Replaces a query's token in responses to callers who may not see it. */
     static final String HIDDEN_TOKEN = "<hidden>";
 
     private QueryRules() {}
 
-    /** @throws RpcException with the first rule that a query breaks */
+    /**
+     * @throws RpcException with the first validation error
+     */
     static void check(PreparedQuery query) {
         String fault = fault(query);
         if (fault != null) {

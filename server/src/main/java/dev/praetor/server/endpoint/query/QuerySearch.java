@@ -18,7 +18,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListCheckServiceNodes;
 import java.util.List;
 
-/** Searches the catalog of this datacenter for what a query wants. Executions of the same search share its result. Any thread. */
+/** Finds a query's instances in the local catalog. Executions of the same search share the result. Thread-safe. */
 public final class QuerySearch {
 
     private static final QueryOptions AT_ONCE = new QueryOptionsBuilder().build();
@@ -29,10 +29,8 @@ public final class QuerySearch {
     private final MadeOfQueries<Wanted> wanted = new MadeOfQueries<>(query -> Wanted.of(query.service()));
 
     /**
-     * Makes it.
-     *
-     * @param tokens tell the rights of tokens that queries have
-     * @param datacenter this one
+     * @param tokens resolves the tokens stored in queries
+     * @param datacenter the local datacenter
      */
     public QuerySearch(Watches watches, TokenRights tokens, String datacenter) {
         this.watches = watches;
@@ -41,10 +39,10 @@ public final class QuerySearch {
     }
 
     /**
-     * What the query finds here, in no order that means anything, with the encoded forms that executions of the same search share.
+     * Returns the query's local instances in no particular order, with encodings shared across executions.
      *
-     * @param connect whether to find what takes connections in the mesh, whatever the query says
-     * @param caller whose rights count unless the query has a token
+     * @param connect whether to return mesh endpoints regardless of the query's own setting
+     * @param caller the permissions to use unless the query has a token
      */
     Reply<Answer<PreparedQueryExecuteResponse>> run(PreparedQuery query, boolean connect, Rights caller) {
         ServiceQuery service = query.service();
@@ -68,7 +66,7 @@ public final class QuerySearch {
         return watches.read(read.seenBy(rights, Visible.HEALTHY_INSTANCES), AT_ONCE);
     }
 
-    /** Nobody can wait for another answer, so there is no index to wait with. */
+    /** Executions cannot block, so the index is a constant. */
     private QueryMeta meta() {
         return watches.metaSource().meta(1);
     }

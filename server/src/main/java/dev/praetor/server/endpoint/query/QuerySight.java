@@ -11,14 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is seen of the queries by who may not see everything. Who may write rules sees all; others see the named ones that they may read, without their tokens.
+ * The ACL filter for prepared queries. A token with {@code acl:write} sees all queries. Others see the named queries
+ * that they can read, with tokens redacted.
  */
 record QuerySight(Authorizer authorizer) implements ViewRule<List<PreparedQuery>, QuerySight.Seen> {
 
     /**
-     * Queries as they are shown.
+     * The filtered queries.
      *
-     * @param leavesOut whether a named one is missing
+     * @param leavesOut whether a named query was filtered out
      */
     record Seen(List<PreparedQuery> queries, boolean leavesOut) {}
 
@@ -38,12 +39,12 @@ record QuerySight(Authorizer authorizer) implements ViewRule<List<PreparedQuery>
         return authorizer.allows(Resource.ACL, Access.WRITE, "");
     }
 
-    /** Whether a query is shown to who does not know its ID. */
+    /** Whether the caller can see the query without knowing its ID. */
     boolean mayRead(PreparedQuery query) {
         return seesAll() || query.isNamed() && authorizer.allows(Resource.QUERY, Access.READ, query.name());
     }
 
-    /** The same query, its token hidden if it has one. */
+    /** Returns the query with its token redacted, unless the caller may see it. */
     PreparedQuery withoutToken(PreparedQuery query) {
         return query.token().isEmpty() || seesAll()
                 ? query

@@ -8,21 +8,21 @@ import dev.praetor.server.route.RpcException;
 import dev.praetor.state.query.FindPreparedQuery;
 import dev.praetor.state.table.StateReader;
 
-/** Finds the query that an ID or a name means, templates filled in (semantics.md row 9.4). Any thread. */
+/** Resolves an ID or name to a query, rendering its template (semantics.md row 9.4). Thread-safe. */
 public final class Resolution {
 
-    /** What Consul says when there is none. */
+    /** Consul's error for an unknown query. */
     public static final String NOT_FOUND = "Query not found";
 
-    /** Fails with a {@link TemplateException} when one is malformed, as one from a Consul's archive could be. */
+    /** Throws {@link TemplateException} for a malformed template, which a Consul snapshot could contain. */
     private final MadeOfQueries<QueryTemplate> templates =
             new MadeOfQueries<>(QueryTemplate::compile, QueryTemplate::estimatedBytes);
 
     /**
-     * The query to execute or to explain.
+     * Returns the query to execute or explain.
      *
-     * @param segment of the network in which the agent is that asks
-     * @throws RpcException when there is none, or its template has no value for the name
+     * @param segment the calling agent's network segment
+     * @throws RpcException if there is no such query, or its template cannot be rendered for the name
      */
     PreparedQuery resolve(StateReader state, String idOrName, String segment) {
         if (idOrName.isEmpty()) {

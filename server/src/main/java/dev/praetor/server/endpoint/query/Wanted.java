@@ -11,12 +11,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which instances of a service a query wants (semantics.md row 9.2); equal for queries that want the same.
+ * A query's instance filter (semantics.md row 9.2). Equivalent queries produce equal filters.
  *
- * @param onlyPassing whether a warning hides an instance; a critical check always does
- * @param ignoredChecks IDs of checks that do not count
- * @param tags all of them must be there, in the form of {@link Filters#tags}
- * @param forbiddenTags none of them may be there, in the same form
+ * @param onlyPassing whether a warning excludes an instance; a critical check always does
+ * @param ignoredChecks the IDs of checks to ignore
+ * @param tags the required tags, normalized by {@link Filters#tags}
+ * @param forbiddenTags the excluded tags, normalized the same way
  */
 record Wanted(
         boolean onlyPassing,

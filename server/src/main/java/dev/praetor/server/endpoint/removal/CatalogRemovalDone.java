@@ -13,7 +13,10 @@ import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.command.MessageType;
 
-/** An agent has dealt with a removal: its mark goes. Without effect when it went already, or when the service was removed once more since. */
+/**
+ * Deletes a removal mark after the agent has processed it. Does nothing if the mark is already gone or a later removal
+ * has replaced it.
+ */
 public final class CatalogRemovalDone implements ServiceMethod<RemovalDoneRequest, Nothing> {
 
     private final Proposals proposals;

@@ -14,7 +14,10 @@ import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.catalog.CatalogReads;
 
-/** Takes an instance of a service or a whole node out for good, or says what has to happen first. Answers once the catalog has changed. */
+/**
+ * Permanently removes a service instance or a node, or explains what must happen first. Responds after the catalog has
+ * changed.
+ */
 public final class CatalogRemove implements ServiceMethod<RemoveRequest, RemoveReply> {
 
     private final RemovalTools tools;

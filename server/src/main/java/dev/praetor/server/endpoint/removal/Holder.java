@@ -5,18 +5,20 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.server.members.PraetorMark;
 import org.jspecify.annotations.Nullable;
 
-/** Who has the registrations of a node, as far as gossip knows: on that it depends what takes them out for good. */
+/** The owner of a node's registrations according to gossip, which determines how to remove them permanently. */
 enum Holder {
-    /** No agent: they came from outside, or the agent has left. */
+    /** No agent: they were registered externally, or the agent has left. */
     NOBODY,
-    /** An agent that does not answer. */
+    /** A failed agent. */
     FAILED,
-    /** A living agent that asks the servers what was removed. */
+    /** A live Praetor agent, which fetches pending removals from the servers. */
     PRAETOR,
-    /** Another living agent, such as a real Consul's: it registers everything again that is missing in the catalog. */
+    /** Any other live agent, such as Consul. It re-registers anything that is missing from the catalog. */
     OTHER;
 
-    /** @param member the node as a member of the local pool; {@code null} when it is none */
+    /**
+     * @param member the node's LAN pool member; {@code null} if there is none
+     */
     static Holder of(@Nullable Member member) {
         if (member == null) {
             return NOBODY;

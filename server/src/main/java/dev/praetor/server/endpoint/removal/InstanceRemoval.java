@@ -19,8 +19,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes an instance of a service out for good (docs/decisions.md, "Removing what a living agent has registered"). The mark for its agent is written before the
- * catalog's entry goes: an agent that looks in between finds the mark, and never a gap that it would fill.
+ * Permanently removes a service instance (see docs/decisions.md). The removal mark is written before the catalog entry
+ * is deleted, so an agent that syncs in between finds the mark instead of re-registering the service.
  */
 final class InstanceRemoval {
 
@@ -33,10 +33,10 @@ final class InstanceRemoval {
     }
 
     /**
-     * Does it, or says what has to happen first.
+     * Removes the instance, or explains what must happen first.
      *
-     * @param force whether the catalog's entry goes although an agent will register it again that cannot be told
-     * @param member the node as a member of the local pool; {@code null} when it is none
+     * @param force whether to delete the catalog entry even if the agent cannot be notified and will register it again
+     * @param member the node's LAN pool member; {@code null} if there is none
      */
     Reply<RemoveReply> remove(String node, String requestedId, boolean force, @Nullable Member member, Rights rights) {
         StateSnapshot state = tools.proposals().state();
@@ -53,7 +53,7 @@ final class InstanceRemoval {
         if (holder == Holder.OTHER && !force) {
             return Reply.of(RemoveReply.refused(Sentences.needsForce(node, id)));
         }
-        Reply<?> marked = hearsOfIt(member, node, state) ? mark(node, id) : Reply.done();
+        Reply<?> marked = mayFetchRemovals(member, node, state) ? mark(node, id) : Reply.done();
         return marked.then(done -> tools.deregister(node, id)).then(applied -> finish(node, id, holder, rights));
     }
 
@@ -61,8 +61,11 @@ final class InstanceRemoval {
         return member != null && member.tag("role").equals(ServerMember.ROLE);
     }
 
-    /** Whether there is or may be an agent that will ask what was removed; one that this server has not met yet is known by its check. */
-    private static boolean hearsOfIt(@Nullable Member member, String node, StateSnapshot state) {
+    /**
+     * Whether the node may have an agent that fetches removals. An agent that this server has not seen yet is detected
+     * by its Serf health check.
+     */
+    private static boolean mayFetchRemovals(@Nullable Member member, String node, StateSnapshot state) {
         return member == null
                 ? CatalogReads.check(state, node, SessionRules.SERF_HEALTH) != null
                 : PraetorMark.isOn(member);
@@ -79,17 +82,17 @@ final class InstanceRemoval {
             case NOBODY -> Reply.of(RemoveReply.removed(RemoveReply.CATALOG, ""));
             case OTHER -> Reply.of(RemoveReply.removed(RemoveReply.CATALOG, Sentences.comesBack(node, id)));
             case PRAETOR -> {
-                // The agent also learns of it without this, with its next full synchronisation.
+                // Best effort: the agent also finds the mark in its next full sync.
                 tools.events()
                         .send(EventNames.REMOVAL, node.getBytes(StandardCharsets.UTF_8))
                         .whenDone(outcome -> {});
-                yield Reply.of(RemoveReply.removed(RemoveReply.AGENT, Sentences.STANDS_IN_FILES));
+                yield Reply.of(RemoveReply.removed(RemoveReply.AGENT, Sentences.CONFIG_FILE_NOTE));
             }
             case FAILED -> finishFailed(node, rights);
         };
     }
 
-    /** A failed node that is left without services goes too, if the caller may remove it. */
+    /** Also removes a failed node that has no services left, if the caller has permission. */
     private Reply<RemoveReply> finishFailed(String node, Rights rights) {
         boolean empty = CatalogReads.services(tools.proposals().state(), node).isEmpty();
         if (!empty || !rights.allows(Resource.NODE, Access.WRITE, node)) {

@@ -24,22 +24,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The removals of which agents have not heard yet, as they stand among the facts about the cluster: one fact for a service of a node, its value in JSON. They live a
- * day, so that an agent that was away for a night hears of them too. Pure.
+ * Pending removals that agents have not processed yet, stored in the system metadata as one JSON entry per node and
+ * service. Marks last a day, so that an agent that was down overnight still sees them. Pure.
  */
 public final class Marks {
 
     private static final String PREFIX = "praetor/removal/";
-    private static final Duration LIFE = Duration.ofDays(1);
+    private static final Duration TTL = Duration.ofDays(1);
 
     private Marks() {}
 
-    /** What the names of a node's marks begin with; the ID of the service follows. A slash within the name of the node is escaped. */
+    /** Returns the key prefix of a node's marks, which the service ID follows. Slashes in the node name are escaped. */
     private static String ofNode(String node) {
         return PREFIX + URLEncoder.encode(Names.lower(node), StandardCharsets.UTF_8) + "/";
     }
 
-    /** The command that writes a mark. */
+    /** Returns the command that writes a mark. */
     static SystemMetadataRequest write(String datacenter, String node, String serviceId, Instant now) {
         byte[] value = JsonWriter.encode(new RemovalMark(serviceId, now), RemovalMarkCodec.INSTANCE);
         SystemMetadataEntry entry = new SystemMetadataEntry(
@@ -47,7 +47,7 @@ public final class Marks {
         return new SystemMetadataRequest(datacenter, SystemMetadataRequest.UPSERT, entry, Answers.NO_TOKEN);
     }
 
-    /** The command that removes a mark, unless a later removal has put another one in its place. */
+    /** Returns the command that deletes a mark, unless a later removal has replaced it. */
     private static SystemMetadataRequest remove(String datacenter, SystemMetadataEntry mark) {
         return new SystemMetadataRequest(
                 datacenter,
@@ -56,14 +56,14 @@ public final class Marks {
                 Answers.NO_TOKEN);
     }
 
-    /** The command that removes the mark of a service; {@code null} when there is none with this index. */
+    /** Returns the command that deletes a service's mark, or {@code null} if there is no mark with this index. */
     static @Nullable SystemMetadataRequest remove(
             StateReader state, String datacenter, String node, String serviceId, @Unsigned long index) {
         SystemMetadataEntry mark = SystemMetadata.get(state, ofNode(node) + serviceId);
         return mark == null || mark.raftIndex().modifyIndex() != index ? null : remove(datacenter, mark);
     }
 
-    /** What the agent of a node is to be told, the time being that of the wall. */
+    /** Returns the pending removals for a node's agent. {@code now} is wall-clock time. */
     public static List<PendingRemoval> pending(StateReader state, String node, Instant now) {
         List<PendingRemoval> pending = new ArrayList<>();
         for (SystemMetadataEntry entry : SystemMetadata.beginningWith(state, ofNode(node))) {
@@ -79,9 +79,9 @@ public final class Marks {
     }
 
     /**
-     * The commands that remove the marks that nobody fetched in time.
+     * Returns the commands that delete expired marks.
      *
-     * @param most no more than so many
+     * @param most the maximum number of commands
      */
     public static List<SystemMetadataRequest> outdated(StateReader state, String datacenter, Instant now, int most) {
         return SystemMetadata.beginningWith(state, PREFIX).stream()
@@ -91,10 +91,10 @@ public final class Marks {
                 .toList();
     }
 
-    /** One that cannot be read, as somebody else put it into an archive, does nobody any good either. */
+    /** An unreadable mark, which could come from a restored snapshot, counts as expired. */
     private static boolean isOutdated(SystemMetadataEntry entry, Instant now) {
         RemovalMark mark = decode(entry);
-        return mark == null || !now.isBefore(mark.time().plus(LIFE));
+        return mark == null || !now.isBefore(mark.time().plus(TTL));
     }
 
     private static @Nullable RemovalMark decode(SystemMetadataEntry entry) {

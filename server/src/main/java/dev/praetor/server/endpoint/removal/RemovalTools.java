@@ -18,16 +18,16 @@ import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
 import org.jspecify.annotations.Nullable;
 
-/** What removals work with. Any thread. */
+/** The dependencies and shared steps of removals. Thread-safe. */
 public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast events, Clock clock, String datacenter) {
 
-    /** The name of a node as the catalog spells it: requests may use other letters of upper and lower case, rules do not. */
+    /** Returns the node name as the catalog spells it. Requests are case-insensitive, but ACL rules are not. */
     static String spelled(StateReader state, String node) {
         Node known = CatalogReads.node(state, node);
         return known == null ? node : known.node();
     }
 
-    /** A node as a member of the local pool; {@code null} when it is none. */
+    /** Returns the node's LAN pool member, or {@code null}. */
     @Nullable
     Member member(String node) {
         for (Member member : pools.lan().members()) {
@@ -38,7 +38,7 @@ public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast even
         return null;
     }
 
-    /** Takes a service out of the catalog, or the whole node when the ID is empty. */
+    /** Deregisters a service, or the whole node if the ID is empty. */
     Reply<Submission.Applied> deregister(String node, String serviceId) {
         return proposals.propose(
                 MessageType.DEREGISTER,
@@ -47,8 +47,8 @@ public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast even
     }
 
     /**
-     * Takes a failed node out of the pool, then out of the catalog: in the other order the leader might register it again. That others could not all be told in time
-     * does not matter, as they learn of it later.
+     * Removes a failed node from the pool and then from the catalog. In the opposite order, the leader could register
+     * it again. A broadcast timeout is ignored, because gossip delivers the change later.
      */
     Reply<Submission.Applied> forceOut(String node) {
         PendingReply<Boolean> told = new PendingReply<>();

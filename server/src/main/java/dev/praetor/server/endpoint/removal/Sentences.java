@@ -7,9 +7,9 @@ import dev.praetor.server.endpoint.ShellWord;
 final class Sentences {
 
     /** Of a service that a living agent is told to take out: servers do not know whether it stands in its files. */
-    static final String STANDS_IN_FILES =
-            "If the service stands in the agent's configuration files, it comes back at the agent's next reload or"
-                    + " start.";
+    static final String CONFIG_FILE_NOTE =
+            "If the service is defined in the agent's configuration files, it will return when the agent reloads or"
+                    + " restarts.";
 
     private Sentences() {}
 
@@ -23,32 +23,33 @@ final class Sentences {
     }
 
     static String aliveNode(String node, Holder holder) {
-        return "Node " + GoQuote.quote(node) + " is alive and would be back at once. Stop its agent first: run \""
+        return "Node " + GoQuote.quote(node) + " is alive and would register again. Stop its agent first: run \""
                 + (holder == Holder.PRAETOR ? "praetor" : "consul") + " leave\" on that node.";
     }
 
     static String runningServer(String node) {
-        return "This service is the server on node " + GoQuote.quote(node) + " itself. Stop that server first: run"
+        return "This service is the server on node " + GoQuote.quote(node) + ". To remove it, run"
                 + " \"praetor leave\" on that node.";
     }
 
     /** The agent is alive and cannot be told. */
     static String comesBack(String node, String serviceId) {
-        return "The agent on node " + GoQuote.quote(node) + " is not Praetor's and cannot be told: it registers "
-                + GoQuote.quote(serviceId) + " again within minutes. Run on that node: " + command(serviceId);
+        return "Node " + GoQuote.quote(node) + " runs an agent that is not Praetor's, which will register "
+                + GoQuote.quote(serviceId) + " again within minutes. To remove it permanently, run on that node: "
+                + command(serviceId);
     }
 
     static String needsForce(String node, String serviceId) {
-        return comesBack(node, serviceId) + " (\"Force\": true takes it out of the catalog until then.)";
+        return comesBack(node, serviceId) + " (\"Force\": true removes it from the catalog temporarily.)";
     }
 
     static String nodeStillListed(String node) {
-        return "Node " + GoQuote.quote(node) + " has failed and is still listed. The same request without ServiceID"
-                + " takes it out.";
+        return "Node " + GoQuote.quote(node) + " has failed and is still listed. To remove it, repeat the"
+                + " request without ServiceID.";
     }
 
     static String nodeGoneToo(String node) {
-        return "Node " + GoQuote.quote(node) + " had failed and had no other service: it is gone too.";
+        return "Node " + GoQuote.quote(node) + " had failed and had no other services, so it was removed too.";
     }
 
     private static String command(String serviceId) {

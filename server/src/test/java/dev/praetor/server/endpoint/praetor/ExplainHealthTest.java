@@ -92,10 +92,10 @@ class ExplainHealthTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        serfHealth | | true | agent on node n1 does not answer
-        web | http | false | see the node's check serfHealth first
-        web | http | true | status from 200 to 299; the agent on node n1 looks every 10s.
-        web | ttl | true | PUT /v1/agent/check/pass/web at the agent on node n1
+        serfHealth | | true | agent on node n1 is not responding
+        web | http | false | See the node's serfHealth check first
+        web | http | true | 2xx status. The agent on node n1 checks every 10s.
+        web | ttl | true | PUT /v1/agent/check/pass/web to the agent on node n1
         _node_maintenance | maintenance | true | `praetor maint -disable` on node n1
         _service_maintenance:a b | maintenance | true | `praetor maint -disable -service='a b'`
         web | | false | /v1/catalog/register

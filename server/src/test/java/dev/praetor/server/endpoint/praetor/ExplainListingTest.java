@@ -28,14 +28,14 @@ class ExplainListingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
-        ALIVE  | node   | web    | registers everything again    | agent       | praetor services deregister -node=n1 -id='a b'
-        ALIVE  | foreign | web   | registers everything again    | agent       | consul services deregister -id='a b'
-        ALIVE  | node   | -      | registers everything again    | agent       | praetor leave
-        ALIVE  | consul | consul | the servers list themselves   | agent       | praetor leave
-        ALIVE  | consul | web    | registers everything again    | agent       | praetor services deregister -node=n1 -id='a b'
-        FAILED | node   | web    | does not answer               | catalog     | praetor services deregister -node=n1 -id='a b'
-        FAILED | node   | -      | does not answer               | force-leave | praetor force-leave n1
-        LEFT   | node   | -      | within a minute               | catalog     | curl -X PUT -d '{"Node":"n1"}' http://127.0.0.1:8500/v1/praetor/remove
+        ALIVE  | node   | web    | re-registers anything         | agent       | praetor services deregister -node=n1 -id='a b'
+        ALIVE  | foreign | web   | re-registers anything         | agent       | consul services deregister -id='a b'
+        ALIVE  | node   | -      | re-registers anything         | agent       | praetor leave
+        ALIVE  | consul | consul | servers register themselves   | agent       | praetor leave
+        ALIVE  | consul | web    | re-registers anything         | agent       | praetor services deregister -node=n1 -id='a b'
+        FAILED | node   | web    | not responding                | catalog     | praetor services deregister -node=n1 -id='a b'
+        FAILED | node   | -      | not responding                | force-leave | praetor force-leave n1
+        LEFT   | node   | -      | about a minute                | catalog     | curl -X PUT -d '{"Node":"n1"}' http://127.0.0.1:8500/v1/praetor/remove
         -      | -      | web    | until somebody deregisters it | catalog     | praetor services deregister -node=n1 -id='a b'
         """)
     void saysWhatTakesItOut(String status, String role, String service, String reason, String by, String command) {
