@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GuardedCalls {
 
-    private static final String EARLY = "it is not known yet what this token allows";
+    private static final String EARLY = "the token cannot be resolved yet";
 
     private final TokenRights tokens;
     private final BooleanSupplier prepared;

@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What tokens allow on a running server, also while reads wait. */
+/** ACL enforcement on a running server, including during blocking queries. */
 class EnforcementTest {
 
     private static final String ROOT = "aaaaaaaa-0000-4000-8000-000000000001";
@@ -45,7 +45,7 @@ class EnforcementTest {
     }
 
     @Test
-    void nobodyReadsWithoutAToken() {
+    void deniesReadsWithoutAValidToken() {
         assertThat(server.refusal(Methods.KVS_GET, read("a", "", 0)))
                 .isEqualTo(
                         "Permission denied: anonymous token lacks permission 'key:read' on \"a\". The anonymous token"
@@ -54,7 +54,7 @@ class EnforcementTest {
     }
 
     @Test
-    void aTokenReadsAndWritesWhatItsPolicyNames() {
+    void enforcesTheTokensPolicy() {
         ACLToken token = token(policy("a", "key \"a\" { policy = \"write\" } key_prefix \"b/\" { policy = \"read\" }"));
         assertThat(put("a", token.secretId())).isTrue();
         assertThat(server.refusal(Methods.KVS_APPLY, write("b/1", token.secretId())))
@@ -65,7 +65,7 @@ class EnforcementTest {
     }
 
     @Test
-    void listsLeaveOutWhatMayNotBeRead() {
+    void listsOmitUnreadableKeys() {
         put("a/1", ROOT);
         put("a/2", ROOT);
         put("b/1", ROOT);
@@ -77,14 +77,14 @@ class EnforcementTest {
         assertThat(all.entries()).hasSize(3);
         assertThat(all.meta().resultsFilteredByAcls()).isFalse();
         assertThat(server.call(Methods.KVS_LIST, read("", "", 0)).meta().resultsFilteredByAcls())
-                .as("told to who named no token")
+                .as("not reported to anonymous callers")
                 .isFalse();
         KeyListRequest names = new KeyListRequest("", Bytes.EMPTY, Bytes.of("/"), options(token.secretId(), 0));
         assertThat(server.call(Methods.KVS_LIST_KEYS, names).keys()).containsExactly(Bytes.of("a/"));
     }
 
     @Test
-    void aWaitingReadFailsWhenItsTokenIsRemoved() {
+    void blockingQueryFailsWhenItsTokenIsDeleted() {
         ACLToken token = token(policy("a", "key \"a\" { policy = \"write\" }"));
         put("a", ROOT);
         var waiting = server.start(Methods.KVS_GET, read("a", token.secretId(), index()));
@@ -94,7 +94,7 @@ class EnforcementTest {
     }
 
     @Test
-    void aWaitingReadFailsWhenItsTokenExpires() {
+    void blockingQueryFailsWhenItsTokenExpires() {
         ACLToken token = server.call(
                 AclMethods.TOKEN_SET,
                 new ACLTokenSetRequest(
@@ -113,7 +113,7 @@ class EnforcementTest {
     }
 
     @Test
-    void aWaitingReadIsAnsweredWithTheNewRightsOfItsToken() {
+    void blockingQueryReturnsWhenPermissionsChange() {
         put("a/1", ROOT);
         put("a/2", ROOT);
         ACLPolicy policy = policy("a", "key \"a/1\" { policy = \"read\" }");
@@ -125,11 +125,13 @@ class EnforcementTest {
                 .rules("key_prefix \"a/\" { policy = \"read\" }")
                 .build());
         assertThat(waiting.value().entries()).hasSize(2);
-        assertThat(untouched.isDone()).as("a read whose rights stay the same").isFalse();
+        assertThat(untouched.isDone())
+                .as("a query whose permissions are unchanged")
+                .isFalse();
     }
 
     @Test
-    void readersOfOneListSeeWhatEachOfThemMay() {
+    void sharedQueryIsFilteredPerToken() {
         put("a/1", ROOT);
         put("a/2", ROOT);
         ACLToken first = token(policy("first", "key \"a/1\" { policy = \"read\" }"));
@@ -147,7 +149,7 @@ class EnforcementTest {
     }
 
     @Test
-    void tokensLearnWhatTheyMayDo() {
+    void authorizeReportsTheTokensPermissions() {
         String secret = token(policy(
                         "most", "key_prefix \"a/\" { policy = \"write\" } key \"a/locked\" { policy = \"read\" }"))
                 .secretId();

@@ -41,7 +41,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
-/** Every method of the RPC by every level of the rules that it depends on, as {@code rights.txt} has them. A method without a row fails. */
+/**
+ * Tests every RPC method at every access level of its rules, as listed in {@code rights.txt}. A method without a row
+ * fails the test.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RightsTableTest {
 
@@ -150,7 +153,7 @@ class RightsTableTest {
         }
     }
 
-    /** The rule for the exact name, and for its beginning. */
+    /** Returns an exact rule and a prefix rule for the name. */
     private static List<String> rules(Row row, String level) {
         if (level.isEmpty()) {
             return List.of("");
@@ -158,7 +161,7 @@ class RightsTableTest {
         if (row.name().isEmpty()) {
             return List.of(row.resource() + " = \"" + level + "\"");
         }
-        // Intentions have no rules of their own: those of services have a level for them.
+        // Intention access is a field of service rules.
         boolean ofIntentions = row.resource().equals("intention");
         String kind = ofIntentions ? "service" : row.resource();
         String body = ofIntentions
@@ -182,7 +185,7 @@ class RightsTableTest {
         };
     }
 
-    /** Empty when a call goes through whole, else the refusal or that something is left out. */
+    /** Returns an empty string if the call fully succeeds; otherwise the error, or a marker for filtered results. */
     private String outcome(Row row, ACLToken token) {
         return outcome(Objects.requireNonNull(methods.get(row.method())), row.request(), token);
     }
@@ -226,7 +229,7 @@ class RightsTableTest {
         return server.call(method, read(method, request, ROOT));
     }
 
-    /** Puts there what the rows are about, and nothing else; earlier ones may have changed it. */
+    /** Resets the fixtures, which earlier rows may have changed. */
     private void prepare() {
         asRoot(Methods.CATALOG_DEREGISTER, "{\"Node\": \"n1\"}");
         asRoot(Methods.CATALOG_DEREGISTER, "{\"Node\": \"n2\"}");

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** http-api.md sections 2.3 and 2.4 as far as the server decides them, through the router. */
+/** The server side of http-api.md sections 2.3 and 2.4, through the router. */
 class CatalogServiceTest {
 
     private final TestServer server = new TestServer();
@@ -114,7 +114,7 @@ class CatalogServiceTest {
     }
 
     @Test
-    void refusesIncompleteRegistrations() { // section 2.3.1
+    void rejectsIncompleteRegistrations() { // section 2.3.1
         assertThat(refusal(node(""))).isEqualTo("Must provide node");
         assertThat(refusal(node("x").address(""))).isEqualTo("Must provide address if SkipNodeUpdate is not set");
         assertThat(refusal(node("x").peerName("p"))).isEqualTo("cannot register requests with PeerName in them");
@@ -140,19 +140,19 @@ class CatalogServiceTest {
         00000000x0000x0000x0000x000000000001 | uuid is improperly formatted
         gggggggg-0000-0000-0000-000000000001 | encoding/hex: invalid byte: U+0067 'g'
         """)
-    void refusesANodeIdThatIsNoUuid(String id, String text) { // section 2.3.1 and 1.21.4
+    void rejectsMalformedNodeIds(String id, String text) { // section 2.3.1 and 1.21.4
         assertThat(refusal(node("x").id(id))).isEqualTo("Bad node ID: " + text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0.0.0.0", "::", "[::]"})
-    void refusesAnAddressThatIsAny(String address) { // section 2.3.1
+    void rejectsWildcardAddresses(String address) { // section 2.3.1
         assertThat(refusal(node("x").service(service("s").address(address).build())))
                 .isEqualTo("Invalid service address");
     }
 
     @Test
-    void listsAllThatIsWrongWithAProxyOrAGateway() { // section 2.3.1 and 1.21.4
+    void reportsAllProxyAndGatewayErrors() { // section 2.3.1 and 1.21.4
         NodeServiceBuilder proxy = new NodeServiceBuilder().service("p").kind("connect-proxy");
         assertThat(refusal(node("x").service(proxy.build()))).isEqualTo("""
             2 errors occurred:
@@ -271,7 +271,7 @@ class CatalogServiceTest {
     }
 
     @Test
-    void aFlappingInstanceWakesWhoeverWatchesItsServiceFiltered() { // semantics.md 1.10
+    void healthChangeWakesFilteredBlockingQuery() { // semantics.md 1.10
         registerApi();
         ServiceSpecificRequest passing = api().healthFilterType(2).build();
         long index = server.call(Methods.HEALTH_SERVICE_NODES, passing).meta().index();
@@ -307,7 +307,7 @@ class CatalogServiceTest {
     }
 
     @Test
-    void namesOfANodeThatIsHeldAreRefused() { // semantics.md 4.3
+    void rejectsAReservedNodeName() { // semantics.md 4.3
         RegisterRequest taken =
                 node(TestServer.NODE).id("dddddddd-0000-0000-0000-000000000001").build();
         assertThat(server.refusal(Methods.CATALOG_REGISTER, taken))

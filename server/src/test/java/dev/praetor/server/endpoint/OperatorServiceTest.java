@@ -64,7 +64,7 @@ class OperatorServiceTest {
     }
 
     @Test
-    void healthAndStateTellOfAllServersWhicheverIsAsked() { // rows 121, 122
+    void everyServerReportsClusterHealthAndState() { // rows 121, 122
         for (TestServer asked : List.of(first, second, third)) {
             AutopilotHealthReply health = asked.call(Methods.OPERATOR_SERVER_HEALTH, ANY);
             assertThat(health.healthy()).isTrue();
@@ -78,7 +78,7 @@ class OperatorServiceTest {
     }
 
     @Test
-    void healthIsThatOfThisMomentNotOfTheLastLook() {
+    void healthIsPolledOnRequest() {
         assertThat(first.call(Methods.OPERATOR_SERVER_HEALTH, ANY).healthy()).isTrue();
         third.close();
         assertThat(first.call(Methods.OPERATOR_SERVER_HEALTH, ANY).healthy()).isFalse();
@@ -88,13 +88,13 @@ class OperatorServiceTest {
     }
 
     @Test
-    void followersKnowHowTheServersAreThemselves() { // metrics.md, autopilot
+    void followersTrackServerHealth() { // metrics.md, autopilot
         assertThat(third.node.servers().healthy()).isTrue();
         assertThat(third.node.servers().failureTolerance()).isEqualTo(1);
     }
 
     @Test
-    void aFailedServerIsMadeToLeaveAndRemoved() { // row 14.5
+    void failedServerIsForcedToLeaveAndRemoved() { // row 14.5
         third.close();
         cluster.gossip.failed("server-2");
         cluster.timers.advance(Duration.ofSeconds(2));
@@ -110,7 +110,7 @@ class OperatorServiceTest {
     }
 
     @Test
-    void aServerThatGossipForgotIsRemovedFromTheLog() {
+    void reapedServerIsRemovedFromRaft() {
         third.close();
         cluster.gossip.forgotten("server-2");
         cluster.timers.advance(Duration.ofSeconds(12));
@@ -118,7 +118,7 @@ class OperatorServiceTest {
     }
 
     @Test
-    void aServerThatCannotBeAskedNeverVotes() {
+    void unreachableServerIsNeverPromoted() {
         cluster.timers.advance(Duration.ofSeconds(20));
         cluster.gossip.alive(FakeGossip.server("server-9", ID, 8399, Map.of()));
         assertThat(memberIds()).contains(ID);
@@ -130,7 +130,7 @@ class OperatorServiceTest {
     }
 
     @Test
-    void aSteadyServerVotesWhicheverMomentItComesAt() { // row 14.5
+    void stableServerIsPromotedWheneverItJoins() { // row 14.5
         cluster.timers.advance(Duration.ofMinutes(1));
         for (int second = 0; second < 10; second++) {
             cluster.gossip.forgotten("server-1");
@@ -165,7 +165,7 @@ class OperatorServiceTest {
     }
 
     @Test
-    void leadershipIsHandedOver() { // row 112
+    void transfersLeadership() { // row 112
         assertThat(first.refusal(Methods.OPERATOR_TRANSFER_LEADER, transfer(TestServer.ID)))
                 .isEqualTo("cannot transfer leadership to itself");
         assertThat(first.refusal(Methods.OPERATOR_TRANSFER_LEADER, transfer("nobody")))
@@ -182,7 +182,7 @@ class OperatorServiceTest {
     }
 
     @Test
-    void theSettingsOfAutopilotAreKeptByAll() { // rows 119, 120
+    void replicatesTheAutopilotConfiguration() { // rows 119, 120
         AutopilotConfig before = first.call(Methods.OPERATOR_AUTOPILOT_GET_CONFIGURATION, ANY);
         assertThat(before.at(new RaftIndex(0, 0))).isEqualTo(AutopilotConfig.DEFAULT);
         assertThat(set(before.at(new RaftIndex(0, 1)), true)).isFalse();
@@ -201,7 +201,7 @@ class OperatorServiceTest {
     }
 
     @Test
-    void everyServerTellsHowFarItsOwnLogIs() {
+    void everyServerReportsItsLastLogIndex() {
         long last = first.node.consensus().stats().lastLogIndex();
         assertThat(first.call(Methods.STATUS_RAFT_STATS, Nothing.INSTANCE)).satisfies(stats -> {
             assertThat(stats.lastContact()).isEqualTo("0");
@@ -224,9 +224,9 @@ class OperatorServiceTest {
                 });
     }
 
-    /** As a Consul of three servers does, two of which were killed. */
+    /** Matches a three-server Consul cluster with two servers killed. */
     @Test
-    void aServerWithoutALeaderTellsWhatItHasItself() { // rows 118, 121, 122
+    void leaderlessServerReportsItsLocalState() { // rows 118, 121, 122
         cluster.consensus.isolate(List.of(TestServer.ID));
         cluster.consensus.isolate(List.of("1"));
         cluster.timers.advance(TestCluster.ELECTION.multipliedBy(3));
@@ -254,7 +254,7 @@ class OperatorServiceTest {
     }
 
     @Test
-    void theKeyringsOfTheWidePoolComeFirst() { // row 114
+    void listsWanKeyringsFirst() { // row 114
         KeyringRequest list = new KeyringRequest("list", "", "", false, 0, false, TestServer.DEFAULT);
         List<KeyringResponse> responses =
                 first.call(Methods.INTERNAL_KEYRING_OPERATION, list).responses();

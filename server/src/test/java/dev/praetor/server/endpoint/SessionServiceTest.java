@@ -65,7 +65,7 @@ class SessionServiceTest {
     }
 
     @Test
-    void aNewSessionHasAnIdOfItsOwnAndTheDefaultBehaviour() {
+    void newSessionHasAUniqueIdAndTheDefaultBehavior() {
         String first = created(session());
         String second = created(session());
         assertThat(first).hasSize(36).isNotEqualTo(second);
@@ -83,7 +83,7 @@ class SessionServiceTest {
         soon   | Session TTL 'soon' invalid: time: invalid duration "soon"
         30     | Session TTL '30' invalid: time: missing unit in duration "30"
         """)
-    void refusesATimeToLiveOutOfRange(String ttl, String text) { // http-api.md row 87
+    void rejectsInvalidTtls(String ttl, String text) { // http-api.md row 87
         assertThat(server.refusal(
                         Methods.SESSION_APPLY, create(session().ttl(ttl).build())))
                 .isEqualTo(text);
@@ -91,14 +91,14 @@ class SessionServiceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"10s", "24h", "0s", "", "15.0s"})
-    void acceptsATimeToLiveInRangeAndKeepsItAsWritten(String ttl) { // row 3.2
+    void storesValidTtlsAsWritten(String ttl) { // row 3.2
         assertThat(info(created(session().ttl(ttl))).sessions())
                 .singleElement()
                 .satisfies(found -> assertThat(found.ttl()).isEqualTo(ttl));
     }
 
     @Test
-    void refusesAnotherBehaviourANodelessSessionAndMissingNodesAndChecks() { // http-api.md row 87
+    void rejectsInvalidBehaviorNodeAndChecks() { // http-api.md row 87
         assertThat(server.refusal(
                         Methods.SESSION_APPLY,
                         create(session().behavior("Delete").build())))
@@ -116,7 +116,7 @@ class SessionServiceTest {
     }
 
     @Test
-    void expiresAtTwiceItsTimeToLiveAndNotBefore() { // row 3.2
+    void expiresAtExactlyTwiceTheTtl() { // row 3.2
         String id = created(session().ttl("10s"));
         server.pass(Duration.ofSeconds(20).minusMillis(1));
         assertThat(exists(id)).isTrue();
@@ -125,7 +125,7 @@ class SessionServiceTest {
     }
 
     @Test
-    void renewingStartsTheTimeAgainAndChangesNoIndex() { // rows 3.2, 3.5
+    void renewalResetsTheTtlWithoutChangingTheIndex() { // rows 3.2, 3.5
         String id = created(session().ttl("10s"));
         long index = info(id).meta().index();
         for (int round = 0; round < 5; round++) {
@@ -139,7 +139,7 @@ class SessionServiceTest {
     }
 
     @Test
-    void aSessionWithoutTimeToLiveStays() { // row 3.2
+    void sessionWithoutTtlNeverExpires() { // row 3.2
         String id = created(session().ttl("0s"));
         server.pass(Duration.ofHours(50));
         assertThat(exists(id)).isTrue();
@@ -147,7 +147,7 @@ class SessionServiceTest {
     }
 
     @Test
-    void aTimerThatFiresLateLeavesTimeForTheRenewal() { // ARCHITECTURE.md section 3
+    void lateTimerLeavesTimeToRenew() { // ARCHITECTURE.md section 3
         String id = created(session().ttl("10s"));
         server.clock.advance(Duration.ofMinutes(5));
         server.pass(Duration.ZERO);
@@ -160,7 +160,7 @@ class SessionServiceTest {
     }
 
     @Test
-    void aTimerThatFiresLateEndsItsSessionWhenNoRenewalComes() {
+    void lateTimerExpiresAnUnrenewedSession() {
         String id = created(session().ttl("10s"));
         server.clock.advance(Duration.ofMinutes(5));
         server.pass(Duration.ofSeconds(3));
@@ -168,7 +168,7 @@ class SessionServiceTest {
     }
 
     @Test
-    void expiryWakesWhoeverWatchesTheSession() { // row 3.4
+    void expiryWakesBlockingQueries() { // row 3.4
         String id = created(session().ttl("10s"));
         QueryOptions blocking = TestServer.blocking(info(id).meta().index());
         TestServer.Call<IndexedSessions> call =
@@ -178,7 +178,7 @@ class SessionServiceTest {
     }
 
     @Test
-    void aLockThatIsLostToTheEndOfItsSessionIsDelayed() { // rows 2.6, 2.9
+    void sessionInvalidationStartsTheLockDelay() { // rows 2.6, 2.9
         String holder = created(session());
         String other = created(session());
         assertThat(server.key("lock", "leader", "1", holder)).isTrue();
@@ -202,7 +202,7 @@ class SessionServiceTest {
     }
 
     @Test
-    void theLockDelayIsCappedAtAMinuteAndMayBeNone() { // row 2.9
+    void lockDelayIsClampedBetweenZeroAndAMinute() { // row 2.9
         String holder = created(session().lockDelay(Duration.ofHours(2)));
         String none = created(session().lockDelay(Duration.ofSeconds(-5)));
         String other = created(session());

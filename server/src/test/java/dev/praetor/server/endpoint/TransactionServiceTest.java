@@ -27,7 +27,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** http-api.md 2.5.1, as far as the server decides it, through the router. */
+/** The server side of http-api.md 2.5.1, through the router. */
 class TransactionServiceTest {
 
     private final TestServer server = new TestServer();
@@ -87,7 +87,7 @@ class TransactionServiceTest {
     }
 
     @Test
-    void tellsAllFaultsThatNeedNoState() {
+    void reportsAllValidationErrors() {
         assertThat(write(
                                 key("bogus", "k", ""),
                                 key("set", "", ""),
@@ -151,7 +151,7 @@ class TransactionServiceTest {
     }
 
     @Test
-    void aReadThatIsRefusedBeforeItRunsHasNoMeta() {
+    void invalidReadHasNoQueryMeta() {
         TxnReadResponse refused = read(key("get", "", ""));
         assertThat(refused.response().errors()).containsExactly(new TxnError(0, "Must provide key"));
         assertThat(refused.meta().index()).isZero();
@@ -169,7 +169,7 @@ class TransactionServiceTest {
     }
 
     @Test
-    void aCheckWithoutIdIsNamedByItsName() { // semantics.md 4.6
+    void checkIdDefaultsToItsName() { // semantics.md 4.6
         TxnOp set = new TxnOp(
                 null,
                 null,

@@ -29,7 +29,7 @@ final class AmazonHosts {
         if (!amazons) {
             throw new MethodException(
                     "invalid request URL " + GoQuote.quote(signed.scheme() + "://" + signed.authority())
-                            + ": it is not for the service " + service + " of AWS");
+                            + ": not an AWS " + service + " endpoint");
         }
         return new Url(signed.scheme(), "", signed.authority(), "", "");
     }

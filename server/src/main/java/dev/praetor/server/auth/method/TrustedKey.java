@@ -55,7 +55,7 @@ record TrustedKey(String id, PublicKey key) {
                 return new TrustedKey(key.getKeyId() == null ? "" : key.getKeyId(), pair.getPublicKey());
             }
         } catch (JoseException | RuntimeException unusable) {
-            log.atDebug().addKeyValue("error", unusable.getMessage()).log("passing over a key of a key set");
+            log.atDebug().addKeyValue("error", unusable.getMessage()).log("skipping an unusable key in the key set");
         }
         return null;
     }

@@ -80,7 +80,7 @@ public final class PrimaryRights implements TokenRights {
         Remembered.Told<Outcome<Rights>> last = told.get(token);
         Outcome<Rights> outcome = last == null ? null : last.value();
         return switch (outcome) {
-            case null -> throw new TryAgainException("the primary datacenter was not asked about this token yet");
+            case null -> throw new TryAgainException("the primary datacenter has not resolved this token yet");
             case Outcome.Success<Rights>(Rights rights) -> rights;
             case Outcome.Failure<Rights>(Throwable cause) -> throw new RpcException(String.valueOf(cause.getMessage()));
         };

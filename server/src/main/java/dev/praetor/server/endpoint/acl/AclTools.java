@@ -116,7 +116,7 @@ public record AclTools(
     <R> R written(Table<R> table, String id) {
         R row = find(table, id);
         if (row == null) {
-            throw new RpcException("it was removed right after it was written");
+            throw new RpcException("the ACL object was deleted immediately after it was written");
         }
         return row;
     }

@@ -3,10 +3,10 @@ package dev.praetor.server.endpoint.removal;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.server.endpoint.ShellWord;
 
-/** What callers are told in words. Pure. */
+/** The messages in removal responses. Pure. */
 final class Sentences {
 
-    /** Of a service that a living agent is told to take out: servers do not know whether it stands in its files. */
+    /** The note for a service removed through a live agent. Servers cannot tell whether a config file defines it. */
     static final String CONFIG_FILE_NOTE =
             "If the service is defined in the agent's configuration files, it will return when the agent reloads or"
                     + " restarts.";
@@ -32,7 +32,7 @@ final class Sentences {
                 + " \"praetor leave\" on that node.";
     }
 
-    /** The agent is alive and cannot be told. */
+    /** The note for a live agent that the servers cannot notify. */
     static String comesBack(String node, String serviceId) {
         return "Node " + GoQuote.quote(node) + " runs an agent that is not Praetor's, which will register "
                 + GoQuote.quote(serviceId) + " again within minutes. To remove it permanently, run on that node: "

@@ -1,4 +1,7 @@
-/** Taking an instance or a node out for good: what {@code /v1/catalog/deregister} cannot do while the node's agent is alive. */
+/**
+ * Permanent removal of instances and nodes, which {@code /v1/catalog/deregister} cannot do while the node's agent is
+ * alive.
+ */
 @NullMarked
 package dev.praetor.server.endpoint.removal;
 

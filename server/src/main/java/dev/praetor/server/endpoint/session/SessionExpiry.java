@@ -2,12 +2,12 @@ package dev.praetor.server.endpoint.session;
 
 import dev.praetor.model.session.Session;
 
-/** Ends sessions that are not renewed in time; a duty of the leader. Any thread. */
+/** Invalidates sessions that are not renewed in time. Runs on the leader. Thread-safe. */
 public interface SessionExpiry {
 
-    /** Starts the time of a session again; without effect on one that never expires. */
+    /** Resets a session's TTL timer. Does nothing for a session without a TTL. */
     void renew(Session session);
 
-    /** The session is gone. */
+    /** Stops the timer of a destroyed session. */
     void forget(String sessionId);
 }

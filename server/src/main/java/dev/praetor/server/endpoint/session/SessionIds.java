@@ -2,7 +2,7 @@ package dev.praetor.server.endpoint.session;
 
 import dev.praetor.model.request.SessionSpecificRequest;
 
-/** The session that a request means: newer agents name it in {@code SessionID}, older ones in {@code Session}. */
+/** Extracts a request's session ID. Newer agents send it in {@code SessionID}, older ones in {@code Session}. */
 final class SessionIds {
 
     private SessionIds() {}

@@ -8,25 +8,25 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of sessions that need no state (semantics.md section 3, http-api.md row 87). */
+/** Stateless session validation (semantics.md section 3, http-api.md row 87). */
 public final class SessionRules {
 
-    /** The check that a session depends on unless it says otherwise. */
+    /** The default check of a session. */
     public static final String SERF_HEALTH = "serfHealth";
 
-    /** What becomes of the keys of an ended session when it did not say. */
+    /** The default behavior: locks are released when the session is invalidated. */
     public static final String RELEASE = "release";
 
     public static final String DELETE = "delete";
 
-    private static final Duration LONGEST = Duration.ofHours(24);
+    private static final Duration MAX_TTL = Duration.ofHours(24);
 
     private SessionRules() {}
 
     /**
-     * Settles the two ways to name node checks, as an agent does before it sends a new session to a server
-     * (semantics.md 3.1). Both lists are {@code [serfHealth]} where the request did not name them, and {@code null} where
-     * it named {@code null}.
+     * Reconciles {@code Checks} and {@code NodeChecks}, as an agent does before it sends a new session to a server
+     * (semantics.md 3.1). Each list is {@code [serfHealth]} if the request omitted it, and {@code null} if the request
+     * set it to {@code null}.
      */
     public static Session settleChecks(Session session) {
         List<String> checks = orEmpty(session.checks());
@@ -51,7 +51,7 @@ public final class SessionRules {
         return values == null ? List.of() : values;
     }
 
-    /** The behaviour that a request means. */
+    /** Validates a behavior and applies the default. */
     static String behavior(String asked) {
         return switch (asked) {
             case "" -> RELEASE;
@@ -60,7 +60,7 @@ public final class SessionRules {
         };
     }
 
-    /** Refuses a time to live that is neither none nor between the shortest one and a day. */
+    /** Rejects a TTL unless it is empty, zero, or between the minimum and one day. */
     static void requireValidTtl(String ttl, Duration shortest) {
         if (ttl.isEmpty()) {
             return;
@@ -71,13 +71,13 @@ public final class SessionRules {
         } catch (GoParseException invalid) {
             throw new RpcException("Session TTL '" + ttl + "' invalid: " + invalid.getMessage());
         }
-        if (!parsed.isZero() && (parsed.compareTo(shortest) < 0 || parsed.compareTo(LONGEST) > 0)) {
+        if (!parsed.isZero() && (parsed.compareTo(shortest) < 0 || parsed.compareTo(MAX_TTL) > 0)) {
             throw new RpcException("Invalid Session TTL '" + parsed.toNanos() + "', must be between ["
-                    + GoDuration.format(shortest) + "=" + GoDuration.format(LONGEST) + "]");
+                    + GoDuration.format(shortest) + "=" + GoDuration.format(MAX_TTL) + "]");
         }
     }
 
-    /** The time to live of a stored session; zero when it never expires, or when what is stored is no duration. */
+    /** Returns a stored session's TTL, or zero if it has none or the stored value is not a duration. */
     public static Duration ttl(Session session) {
         if (session.ttl().isEmpty()) {
             return Duration.ZERO;

@@ -1,4 +1,4 @@
-/** The Status service: what this server knows of leader and peers. */
+/** The Status RPC methods: this server's view of the leader and peers. */
 @NullMarked
 package dev.praetor.server.endpoint.status;
 

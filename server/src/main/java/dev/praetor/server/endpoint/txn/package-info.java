@@ -1,4 +1,4 @@
-/** The Txn service: several operations as one. */
+/** The Txn RPC methods: atomic transactions. */
 @NullMarked
 package dev.praetor.server.endpoint.txn;
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Only addresses are looked at: nothing is sent anywhere. */
+/** Validates addresses only and sends no requests. */
 class AmazonHostsTest {
 
     @ParameterizedTest
@@ -17,7 +17,7 @@ class AmazonHostsTest {
                 "https://sts.eu-west-1.amazonaws.com/x?y",
                 "https://sts.cn-north-1.amazonaws.com.cn:443/"
             })
-    void serversOfTheServiceAreTaken(String url) throws MethodException {
+    void acceptsTheServicesEndpoints(String url) throws MethodException {
         Url endpoint = AmazonHosts.endpoint(Url.parse(url), "sts");
         assertThat(endpoint.path() + endpoint.query()).isEmpty();
         assertThat(endpoint.host()).isEqualTo(Url.parse(url).host());
@@ -36,7 +36,7 @@ class AmazonHostsTest {
                 "https://127.0.0.1/",
                 "https://sts.amazonaws.com@127.0.0.1/"
             })
-    void everyOtherAddressIsRefused(String url) throws MethodException {
+    void rejectsOtherAddresses(String url) throws MethodException {
         Url signed = Url.parse(url);
         assertThatThrownBy(() -> AmazonHosts.endpoint(signed, "sts"))
                 .isInstanceOf(MethodException.class)

@@ -19,14 +19,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Logins with signed requests. Both servers are the test's own: {@code aws} is the endpoint that the Config names, {@code signedFor} the host that requests were
- * signed for, which never gets any. Texts are those of a real Consul.
+ * Logins with signed requests, against two local test servers. {@code aws} is the configured endpoint.
+ * {@code signedFor} is the host that requests are signed for, and must never receive one. The expected messages are
+ * Consul's.
  */
 final class AwsMethodTest {
 
     private static final String USER = "arn:aws:iam::1234567890:user/bob";
     private static final String ROLE = "arn:aws:iam::1234567890:role/some/path/my-role";
-    private static final String ASKS_WHO = "Action=GetCallerIdentity&Version=2011-06-15";
+    private static final String GET_CALLER_IDENTITY = "Action=GetCallerIdentity&Version=2011-06-15";
     private static final String AUTHORIZATION = "'Authorization':['AWS4-HMAC-SHA256 Credential=AKI/x, "
             + "SignedHeaders=host;x-amz-date;x-consul-iam-serverid, Signature=abc']";
 
@@ -82,7 +83,7 @@ final class AwsMethodTest {
     }
 
     private String token(String headers) {
-        return token("POST", signedFor.url() + "/", "{" + headers + "}", ASKS_WHO);
+        return token("POST", signedFor.url() + "/", "{" + headers + "}", GET_CALLER_IDENTITY);
     }
 
     private static String token(String method, String url, String headers, String body) {
@@ -109,7 +110,7 @@ final class AwsMethodTest {
     }
 
     @Test
-    void sendsTheSignedRequestToTheEndpointOfTheConfigOnly() throws MethodException {
+    void sendsTheSignedRequestOnlyToTheConfiguredEndpoint() throws MethodException {
         Identity identity = method(Map.of())
                 .login(token("'X-Amz-Date':['today'],'Foo':['a','b'],'Host':['x'],'Content-Length':['3'],"
                         + "'Transfer-Encoding':['chunked']," + AUTHORIZATION));
@@ -119,7 +120,7 @@ final class AwsMethodTest {
         assertThat(aws.asked()).hasSize(1);
         SmallServer.Asked asked = aws.asked().getFirst();
         assertThat(asked.method()).isEqualTo("POST");
-        assertThat(asked.body()).isEqualTo(ASKS_WHO);
+        assertThat(asked.body()).isEqualTo(GET_CALLER_IDENTITY);
         assertThat(asked.headers().get("Host")).containsExactly(signedFor.url().substring("http://".length()));
         assertThat(asked.headers().get("X-Amz-Date")).containsExactly("today");
         assertThat(asked.headers().get("Foo")).containsExactly("a", "b");
@@ -131,17 +132,17 @@ final class AwsMethodTest {
         aws.answer("/base/p/a%20th?x=1&y=%2f", 403, "text/xml", "<e/>");
         AuthMethod method = method(Map.of("STSEndpoint", aws.url() + "/base/"));
 
-        assertThatThrownBy(() ->
-                        method.login(token("POST", signedFor.url() + "/p/a%20th?x=1&y=%2f#there", "null", ASKS_WHO)))
+        assertThatThrownBy(() -> method.login(
+                        token("POST", signedFor.url() + "/p/a%20th?x=1&y=%2f#there", "null", GET_CALLER_IDENTITY)))
                 .hasMessage("received error code 403: <e/>");
     }
 
     @Test
-    void asksOnlyAwsWhenTheConfigNamesNoEndpoint() throws MethodException {
+    void allowsOnlyAwsHostsByDefault() throws MethodException {
         AuthMethod method = method(Map.of("STSEndpoint", ""));
 
         assertThatThrownBy(() -> method.login(token("")))
-                .hasMessage("invalid request URL \"" + signedFor.url() + "\": it is not for the service sts of AWS");
+                .hasMessage("invalid request URL \"" + signedFor.url() + "\": not an AWS sts endpoint");
         assertThat(aws.asked()).isEmpty();
     }
 
@@ -156,7 +157,7 @@ final class AwsMethodTest {
     }
 
     @Test
-    void knowsWhoAssumedARoleByTheRole() throws MethodException {
+    void identifiesAnAssumedRoleByRoleName() throws MethodException {
         answerCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
 
         assertThat(method(Map.of()).login(token("")).projected())
@@ -182,7 +183,7 @@ final class AwsMethodTest {
                         + " slash-separated parts",
                 "arn:aws:iam::9:user/bob      | IAM principal arn:aws:iam::9:user/bob is not trusted",
             })
-    void refusesOtherCallers(String arn, String text) {
+    void rejectsInvalidAndUntrustedCallers(String arn, String text) {
         answerCaller(arn, "AIDA");
 
         assertThatThrownBy(() -> method(Map.of()).login(token(""))).hasMessage(text);
@@ -202,7 +203,7 @@ final class AwsMethodTest {
                         + " .iam_http_request_method of type string",
                 "{\"iam_request_url\":\"?\"}     | invalid token: illegal base64 data at input byte 0",
             })
-    void refusesWhatIsNoToken(String token, String text) {
+    void rejectsMalformedTokens(String token, String text) {
         assertThatThrownBy(() -> method(Map.of()).login(token)).hasMessage(text);
         assertThat(aws.asked()).isEmpty();
     }
@@ -217,14 +218,14 @@ final class AwsMethodTest {
                 "{'A':'b'}    | invalid token: json: cannot unmarshal string into Go value of type []string",
                 "{'x-amz-foo':['1']} | invalid request header: X-Amz-Foo",
             })
-    void refusesOtherHeaders(String headers, String text) {
-        assertThatThrownBy(() -> method(Map.of()).login(token("POST", signedFor.url(), headers, ASKS_WHO)))
+    void rejectsInvalidHeaders(String headers, String text) {
+        assertThatThrownBy(() -> method(Map.of()).login(token("POST", signedFor.url(), headers, GET_CALLER_IDENTITY)))
                 .hasMessage(text);
         assertThat(aws.asked()).isEmpty();
     }
 
     @Test
-    void sendsNoHeaderThatWouldBeginAnotherLine() {
+    void rejectsHeaderInjection() {
         assertThatThrownBy(() -> method(Map.of()).login(token("'Foo':['a\\r\\nB: c']")))
                 .hasMessage("error making request: POST " + aws.url() + "/ giving up after 1 attempt(s): Post \""
                         + aws.url() + "/\": net/http: invalid header field value for \"Foo\"");
@@ -234,7 +235,7 @@ final class AwsMethodTest {
     }
 
     @Test
-    void allowsTheHeadersThatTheConfigNames() throws MethodException {
+    void allowsConfiguredHeaders() throws MethodException {
         AuthMethod method = method(Map.of("AllowedSTSHeaderValues", List.of("X-Amz-Foo")));
 
         assertThatCode(() -> method.login(token("'x-amz-foo':['1']"))).doesNotThrowAnyException();
@@ -255,26 +256,27 @@ final class AwsMethodTest {
                 "Action=GetCallerIdentity;x    | invalid semicolon separator in query",
                 "%zz                           | invalid URL escape \"%zz\"",
             })
-    void sendsNoRequestForAnythingElse(String body, String text) {
+    void rejectsOtherActions(String body, String text) {
         assertThatThrownBy(() -> method(Map.of()).login(token("POST", signedFor.url(), "{}", body)))
                 .hasMessage("iam_request_body error: " + text);
         assertThat(aws.asked()).isEmpty();
     }
 
     @Test
-    void refusesOtherMethodsAndAddresses() {
-        assertThatThrownBy(() -> method(Map.of()).login(token("GET", signedFor.url(), "{}", ASKS_WHO)))
+    void rejectsInvalidMethodsAndUrls() {
+        assertThatThrownBy(() -> method(Map.of()).login(token("GET", signedFor.url(), "{}", GET_CALLER_IDENTITY)))
                 .hasMessage("iam_http_request_method must be POST");
         for (String url : List.of("", "xx", "http:x")) {
-            assertThatThrownBy(() -> method(Map.of()).login(token("POST", url, "{}", ASKS_WHO)))
+            assertThatThrownBy(() -> method(Map.of()).login(token("POST", url, "{}", GET_CALLER_IDENTITY)))
                     .hasMessage("invalid token: url is invalid: \"" + url + "\"");
         }
-        assertThatThrownBy(() -> method(Map.of()).login(token("POST", signedFor.url() + "/%zz", "{}", ASKS_WHO)))
+        assertThatThrownBy(() ->
+                        method(Map.of()).login(token("POST", signedFor.url() + "/%zz", "{}", GET_CALLER_IDENTITY)))
                 .hasMessageEndingWith("/%zz\": invalid URL escape \"%zz\"");
     }
 
     @Test
-    void refusesAnswersThatAreNone() throws MethodException {
+    void rejectsMalformedResponses() throws MethodException {
         AuthMethod method = method(Map.of());
         aws.answer("/", 200, "application/xml", "<x/>");
         assertThatThrownBy(() -> method.login(token(""))).hasMessage("response body is invalid");
@@ -290,7 +292,7 @@ final class AwsMethodTest {
     }
 
     @Test
-    void triesAgainAsOftenAsTheConfigSays() throws MethodException {
+    void retriesUpToMaxRetries() throws MethodException {
         aws.answer("/", 503, "text/xml", "<busy/>");
 
         assertThatThrownBy(() -> method(Map.of("MaxRetries", 1)).login(token("")))
@@ -299,7 +301,7 @@ final class AwsMethodTest {
     }
 
     @Test
-    void wantsRequestsThatWereSignedForThisServer() throws MethodException {
+    void requiresASignedServerId() throws MethodException {
         AuthMethod method = method(Map.of("ServerIDHeaderValue", "srv"));
         String name = "'x-consul-iam-serverid'";
 
@@ -318,7 +320,7 @@ final class AwsMethodTest {
     }
 
     @Test
-    void asksForPathAndTagsOfARole() throws MethodException {
+    void fetchesRolePathAndTags() throws MethodException {
         answerCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
         answerRole(ROLE, "AROA");
 
@@ -335,7 +337,7 @@ final class AwsMethodTest {
     }
 
     @Test
-    void believesNoDetailsOfSomebodyElse() throws MethodException {
+    void rejectsDetailsOfAnotherEntity() throws MethodException {
         String token = detailedToken("Action=GetRole&RoleName=my-role");
         answerCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
         answerRole(ROLE, "OTHER");
@@ -362,7 +364,7 @@ final class AwsMethodTest {
                 "Action=GetRole&RoleName=a&UserName=b",
                 "Action=GetUser&RoleName=a&UserName=b"
             })
-    void sendsNoSecondRequestThatDoesNotFit(String body) {
+    void rejectsInconsistentEntityRequests(String body) {
         assertThatThrownBy(() -> detailed().login(detailedToken(body)))
                 .hasMessage("iam_request_headers[\"X-Consul-IAM-GetEntity-Body\"] error: invalid request body \"" + body
                         + "\"");
@@ -370,7 +372,7 @@ final class AwsMethodTest {
     }
 
     @Test
-    void wantsTheSecondRequestWhenItNeedsDetails() {
+    void requiresAnEntityRequestForDetails() {
         assertThatThrownBy(() -> detailed().login(token("")))
                 .hasMessage("missing header \"X-Consul-IAM-GetEntity-Method\"");
         assertThatThrownBy(() -> detailed().login(token("'X-Consul-Iam-Getentity-Method':['POST','POST']")))
@@ -378,7 +380,7 @@ final class AwsMethodTest {
     }
 
     @Test
-    void knowsTheNamesThatRulesMayUse() throws MethodException {
+    void exposesFieldsToBindingRules() throws MethodException {
         assertThat(method(Map.of()).blank().projected()).containsOnlyKeys("entity_name", "entity_id", "account_id");
         assertThat(detailed().blank().projected())
                 .containsOnlyKeys(
@@ -406,14 +408,14 @@ final class AwsMethodTest {
                         + " ARN",
                 "*       | true  | Invalid principal ARN: \"*\"",
             })
-    void refusesPrincipalsThatAreNone(String arn, boolean details, String text) {
+    void rejectsInvalidPrincipals(String arn, boolean details, String text) {
         assertThatThrownBy(
                         () -> method(Map.of("BoundIAMPrincipalARNs", List.of(arn), "EnableIAMEntityDetails", details)))
                 .hasMessage(text);
     }
 
     @Test
-    void namesTheFieldOfTheConfigThatIsMissingOrWrong() {
+    void reportsInvalidConfigFields() {
         assertThatThrownBy(() -> method(Map.of("BoundIAMPrincipalARNs", List.of())))
                 .hasMessage("BoundIAMPrincipalARNs is required and must have at least 1 entry");
         assertThatThrownBy(() -> method(Map.of("IAMEntityTags", List.of("env"))))

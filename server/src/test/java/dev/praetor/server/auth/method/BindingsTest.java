@@ -17,7 +17,7 @@ final class BindingsTest {
     private static final String NAME_FAULT =
             "Invalid Binding Rule: invalid BindName or BindVars: failed to validate bindType \"service\": ";
 
-    /** What the method of the transcript acl-login-jwt.json knows. */
+    /** The fields of the auth method in the transcript acl-login-jwt.json. */
     private static final Identity BLANK = identity("", "", "", List.of());
 
     private static final Identity ALICE = identity("Alice", "red", "prod", List.of("ops", "dev"));
@@ -42,7 +42,7 @@ final class BindingsTest {
     }
 
     @Test
-    void givesWhatTheRulesOfTheTranscriptGive() throws MethodException {
+    void grantsTheSameAsTheTranscript() throws MethodException {
         Grants grants = granted(
                 rule("value.team == red and ops in list.groups", "service", "svc-${value.user}"),
                 rule("", "role", "team-${value.team}"),
@@ -54,13 +54,13 @@ final class BindingsTest {
     }
 
     @Test
-    void givesNothingWhenNoSelectorFits() throws MethodException {
+    void grantsNothingWhenNoSelectorMatches() throws MethodException {
         assertThat(granted(rule("value.team == blue", "service", "web"), rule("gone == x", "service", "web")))
                 .isEqualTo(new Grants(List.of(), List.of(), List.of(), List.of(), List.of()));
     }
 
     @Test
-    void givesEachNameOnce() throws MethodException {
+    void deduplicatesGrants() throws MethodException {
         assertThat(granted(rule("", "policy", "a/b"), rule("", "policy", "a/b")).policies())
                 .containsExactly("a/b");
     }
@@ -78,7 +78,7 @@ final class BindingsTest {
     }
 
     @Test
-    void refusesTheWholeLoginForOneNameThatCannotBe() {
+    void oneInvalidNameFailsTheLogin() {
         Identity odd = identity("a b", "", "", List.of());
         List<BindingRule> rules = List.of(rule("", "service", "web"), rule("", "service", "${value.user}"));
 
@@ -99,7 +99,7 @@ final class BindingsTest {
                 "list.groups is empty",
                 "value[\"a-b\"] == x"
             })
-    void takesSelectorsOverWhatTheMethodKnows(String selector) {
+    void acceptsSelectorsOnKnownFields(String selector) {
         assertThatCode(() -> check(selector, "service", "web", null)).doesNotThrowAnyException();
     }
 
@@ -115,7 +115,7 @@ final class BindingsTest {
                 "serviceaccount.name == x | Selector \"serviceaccount\" is not valid",
                 "value == a           | Invalid match operator \"Equal\" for selector \"value\"",
             })
-    void refusesOtherSelectors(String selector, String reason) {
+    void rejectsInvalidSelectors(String selector, String reason) {
         assertThatThrownBy(() -> check(selector, "service", "web", null))
                 .hasMessage("invalid Binding Rule: Selector is invalid: " + reason);
     }
@@ -138,18 +138,18 @@ final class BindingsTest {
                 "a.b            | invalid bind name: \"a.b\"",
                 "-a             | invalid bind name: \"-a\"",
             })
-    void refusesNamesThatCannotBe(String name, String reason) {
+    void rejectsInvalidBindNames(String name, String reason) {
         assertThatThrownBy(() -> check("", "service", name, null)).hasMessage(NAME_FAULT + reason);
     }
 
     @Test
-    void tellsTheLineOfAFaultyExpression() {
+    void reportsTheLineOfASyntaxError() {
         assertThatThrownBy(() -> check("", "service", "x\n${value.user", null))
                 .hasMessageEndingWith("parse error at 2:13: expected \"}\" but found end of string");
     }
 
     @Test
-    void takesNamesUpToTheirGreatestLength() {
+    void acceptsNamesUpToTheMaximumLength() {
         for (String type : List.of("service", "node", "role")) {
             assertThatCode(() -> check("", type, "x".repeat(256), null)).doesNotThrowAnyException();
             assertThatThrownBy(() -> check("", type, "x".repeat(257), null)).hasMessageContaining("invalid bind name");
@@ -163,7 +163,7 @@ final class BindingsTest {
         "role, A, true", "role, a/b, false", "role, -, true", "policy, a/b, true", "policy, a/b/c, false",
         "policy, /a, false", "policy, builtin/x, false", "policy, a b, false", "node, a_b, true", "node, -, false"
     })
-    void knowsTheNamesOfEachType(String type, String name, boolean valid) {
+    void validatesNamesPerBindType(String type, String name, boolean valid) {
         if (valid) {
             assertThatCode(() -> check("", type, name, null)).doesNotThrowAnyException();
         } else {
@@ -173,7 +173,7 @@ final class BindingsTest {
     }
 
     @Test
-    void namesTheFieldThatIsMissingOrWrong() {
+    void reportsInvalidFields() {
         assertThatThrownBy(() -> check("((", "", "", null)).hasMessageStartingWith("invalid Binding Rule: Selector is");
         assertThatThrownBy(() -> check("", "", "x", "x")).hasMessage("Invalid Binding Rule: no BindType is set");
         assertThatThrownBy(() -> check("", "bogus", "", null)).hasMessage("Invalid Binding Rule: no BindName is set");

@@ -2,7 +2,7 @@ package dev.praetor.server.auth.method;
 
 import org.jspecify.annotations.Nullable;
 
-/** Two templates with Consul's rules for their variables: one needs a name, one takes none. */
+/** Two templates with Consul's variable rules: one requires a name and the other takes none. */
 final class FewTemplates implements Templates {
 
     @Override

@@ -11,12 +11,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The Config of methods of type {@code jwt} as a real Consul judges it. {@code @key} stands for a public key. */
+/** Validation of the {@code jwt} Config, as in Consul. {@code @key} is a placeholder for a public key. */
 final class JwtConfigTest {
 
     private static final String KEY = "\"" + Signer.of("ES256").pem().replace("\n", "\\n") + "\"";
 
-    @SuppressWarnings("unchecked") // the text is an object
+    @SuppressWarnings("unchecked") // the JSON is an object
     private static void make(String config) throws MethodException {
         String json = config.replace("@key", KEY).replace('\'', '"');
         AuthMethods.of(
@@ -37,7 +37,7 @@ final class JwtConfigTest {
                 "{'JWTValidationPubKeys':[@key],'ClockSkewLeeway':'0x10','NotBeforeLeeway':''}",
                 "{'JWTValidationPubKeys':[@key],'JWTSupportedAlgs':['RS256','ES512']}",
             })
-    void takesWhatConsulTakes(String config) {
+    void acceptsTheSameConfigsAsConsul(String config) {
         assertThatCode(() -> make(config)).doesNotThrowAnyException();
     }
 
@@ -63,7 +63,7 @@ final class JwtConfigTest {
                 "{'JWTValidationPubKeys':[@key],'ListClaimMappings':{'a':'n','b':'n'}} | ListClaimMappings contains"
                         + " multiple mappings for key \"n\"",
             })
-    void refusesWhatDoesNotFitTogether(String config, String text) {
+    void rejectsInconsistentSettings(String config, String text) {
         assertThatThrownBy(() -> make(config)).hasMessage(text);
     }
 
@@ -86,13 +86,13 @@ final class JwtConfigTest {
                 "'ClockSkewLeeway':[1]     | 'ClockSkewLeeway' expected type 'time.Duration', got unconvertible type"
                         + " '[]interface {}', value: '[1]'",
             })
-    void namesTheFieldOfAnotherType(String field, String text) {
+    void reportsTypeErrors(String field, String text) {
         assertThatThrownBy(() -> make("{'JWTValidationPubKeys':[@key]," + field + "}"))
                 .hasMessage("error decoding config: 1 error(s) decoding:\n\n* " + text);
     }
 
     @Test
-    void namesAllFieldsOfOtherTypesSorted() {
+    void reportsAllTypeErrorsSorted() {
         assertThatThrownBy(() -> make("{'q':1,'ClockSkewLeeway':'x','BoundIssuer':{'a':1}}"))
                 .hasMessage("error decoding config: 3 error(s) decoding:\n\n"
                         + "* '' has invalid keys: q\n"
@@ -102,7 +102,7 @@ final class JwtConfigTest {
     }
 
     @Test
-    void refusesKeysThatAreNone() {
+    void rejectsMalformedKeys() {
         String where = "error parsing public key JWTValidationPubKeys[1]: ";
         assertThatThrownBy(() -> make("{'JWTValidationPubKeys':[@key,'zzz']}"))
                 .hasMessage(where + "data does not contain any valid RSA, ECDSA, or ED25519 public keys");
@@ -115,7 +115,7 @@ final class JwtConfigTest {
     }
 
     @Test
-    void knowsThreeTypes() {
+    void rejectsUnknownMethodTypes() {
         assertThatThrownBy(() -> AuthMethods.of("oidc", Map.of(), TestTools.make()))
                 .hasMessage("Type should be one of: [aws-iam jwt kubernetes]");
     }

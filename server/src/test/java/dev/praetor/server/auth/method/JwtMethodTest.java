@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tokens against keys that stand in the Config. Texts and outcomes are those of a real Consul. */
+/** Token verification with static keys. The expected messages and outcomes are Consul's. */
 final class JwtMethodTest {
 
     private static final long NOW = TestTools.NOW;
@@ -42,7 +42,7 @@ final class JwtMethodTest {
     }
 
     @Test
-    void judgesTheTokensOfTheTranscriptAsConsulDoes() throws Exception {
+    void matchesConsulOnTheTranscriptTokens() throws Exception {
         AuthMethod method = method(Map.of(
                 "JWTValidationPubKeys", List.of(resource("issuer.pem")),
                 "BoundIssuer", "golden-issuer",
@@ -70,7 +70,7 @@ final class JwtMethodTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA"})
-    void believesEachAlgorithmWithAPublicKey(String algorithm) throws MethodException {
+    void verifiesEveryPublicKeyAlgorithm(String algorithm) throws MethodException {
         boolean rsa = !algorithm.startsWith("E");
         Signer signer = rsa ? new Signer(algorithm, SIGNER.keys()) : Signer.of(algorithm);
         Signer stranger = rsa ? new Signer(algorithm, STRANGER.keys()) : Signer.of(algorithm);
@@ -84,7 +84,7 @@ final class JwtMethodTest {
     }
 
     @Test
-    void passesOverWhiteSpaceInTokens() throws MethodException {
+    void ignoresWhitespaceInTokens() throws MethodException {
         String token = token("{'exp':NOW}");
 
         assertThatCode(() -> method(Map.of()).login(" " + token.substring(0, 9) + "\n" + token.substring(9) + "\r\n"))
@@ -102,17 +102,17 @@ final class JwtMethodTest {
                 "{'exp':1767225530}             | token is expired (exp)",
                 "{'nbf':1767225650}             | ~~", // in 50 seconds
                 "{'nbf':1767225670}             | token not valid yet (nbf)",
-                "{'iat':1767225400}             | ~~", // 200 seconds ago: valid for 150, and 60 for clocks
+                "{'iat':1767225400}             | ~~", // 200 seconds ago: valid for 150, plus 60 of clock skew
                 "{'iat':1767225380}             | token is expired (exp)",
                 "{'nbf':1767225380}             | token is expired (exp)",
-                "{'exp':1767225800}             | ~~", // in 200 seconds: valid since 150 before that
+                "{'exp':1767225800}             | ~~", // in 200 seconds: valid from 150 seconds before that
                 "{'exp':1767225830}             | token not valid yet (nbf)",
                 "{'exp':1e10}                   | token not valid yet (nbf)",
                 "{'exp':1e300}                  | token is expired (exp)",
                 "{'exp':-5}                     | token is expired (exp)",
                 "{'exp':1767229600,'iat':1767226200} | token not valid yet (nbf)",
             })
-    void allowsForClocksThatDiffer(String claims, String fault) throws MethodException {
+    void allowsClockSkew(String claims, String fault) throws MethodException {
         AuthMethod method = method(Map.of());
         if (fault.isEmpty()) {
             assertThatCode(() -> method.login(token(claims))).doesNotThrowAnyException();
@@ -123,7 +123,7 @@ final class JwtMethodTest {
     }
 
     @Test
-    void setsTheLeewaysThatTheConfigNames() throws MethodException {
+    void appliesConfiguredLeeways() throws MethodException {
         long second = 1_000_000_000L;
         AuthMethod strict =
                 method(Map.of("ClockSkewLeeway", -1, "ExpirationLeeway", -1, "NotBeforeLeeway", 10 * second));
@@ -160,7 +160,7 @@ final class JwtMethodTest {
                         + " \"g\" list claim could not be parsed as string",
                 "{'exp':NOW,'g':[null]} | value <nil> in \"g\" list claim could not be parsed as string",
             })
-    void refusesClaimsInConsulsWords(String claims, String text) throws MethodException {
+    void rejectsInvalidClaimsWithConsulsMessages(String claims, String text) throws MethodException {
         AuthMethod method = method(Map.of("ClaimMappings", Map.of("n", "n"), "ListClaimMappings", Map.of("g", "g")));
 
         assertThatThrownBy(() -> method.login(token(claims))).hasMessage(text);
@@ -178,7 +178,7 @@ final class JwtMethodTest {
                 "eHg.e30.e30   | invalid character 'x' looking for beginning of value",
                 "W10.e30.e30   | json: cannot unmarshal array into Go value of type jose.rawHeader",
             })
-    void refusesWhatIsNoToken(String token, String text) throws MethodException {
+    void rejectsMalformedTokens(String token, String text) throws MethodException {
         AuthMethod method = method(Map.of());
 
         assertThatThrownBy(() -> method.login(token)).hasMessage("error parsing token: " + text);
@@ -195,7 +195,7 @@ final class JwtMethodTest {
         "'''x''', x",
         "null, ''"
     })
-    void makesTextsOfClaims(String json, String text) throws MethodException {
+    void convertsClaimsToStrings(String json, String text) throws MethodException {
         AuthMethod method = method(Map.of("ClaimMappings", Map.of("n", "name", "/l/0/a~1b", "deep")));
 
         Map<String, String> projected = method.login(token("{'exp':NOW,'n':" + json + ",'l':[{'a/b':" + json + "}]}"))
@@ -205,7 +205,7 @@ final class JwtMethodTest {
     }
 
     @Test
-    void leavesOutListsAndValuesThatTheTokenDoesNotHave() throws MethodException {
+    void omitsMissingClaims() throws MethodException {
         AuthMethod method = method(Map.of("ClaimMappings", Map.of("n", "n"), "ListClaimMappings", Map.of("g", "g")));
 
         assertThat(method.login(token("{'exp':NOW,'g':'one'}")))
@@ -218,7 +218,7 @@ final class JwtMethodTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{'alg':'RS256','crit':['b64'],'b64':false}", "{'alg':'RS256','crit':['x'],'x':1}"})
-    void believesNoTokenWithExtensionsThatItMustUnderstand(String header) throws Exception {
+    void rejectsCriticalExtensions(String header) throws Exception {
         Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
         String signed = encoder.encodeToString(header.replace('\'', '"').getBytes(StandardCharsets.UTF_8)) + "."
                 + encoder.encodeToString(("{\"exp\":" + NOW + "}").getBytes(StandardCharsets.UTF_8));

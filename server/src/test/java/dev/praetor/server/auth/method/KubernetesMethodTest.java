@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Logins with tokens of service accounts; the API server is a small one of the test's own. Texts are those of a real Consul. */
+/** Logins with service account tokens, against a local fake API server. The expected messages are Consul's. */
 final class KubernetesMethodTest {
 
     private static final String REVIEWS = "/apis/authentication.k8s.io/v1/tokenreviews";
@@ -65,7 +65,7 @@ final class KubernetesMethodTest {
     }
 
     @Test
-    void asksWhoseTokenItIsAndHowTheServiceIsCalled() throws MethodException {
+    void reviewsTheTokenAndFetchesTheServiceAccount() throws MethodException {
         Identity identity = method(server.url()).login(TOKEN);
 
         assertThat(identity)
@@ -86,14 +86,14 @@ final class KubernetesMethodTest {
     }
 
     @Test
-    void callsTheServiceAsTheAnnotationSays() throws MethodException {
+    void annotationOverridesTheServiceName() throws MethodException {
         account("'consul.hashicorp.com/service-name':'actual'");
 
         assertThat(method(server.url()).login(TOKEN).projected()).containsEntry("serviceaccount.name", "actual");
     }
 
     @Test
-    void takesAHostWithItsPortForAnHttpsAddress() throws MethodException {
+    void treatsHostAndPortAsHttps() throws MethodException {
         String host = server.url().substring("https://".length());
 
         assertThatCode(() -> method(host).login(TOKEN)).doesNotThrowAnyException();
@@ -122,7 +122,7 @@ final class KubernetesMethodTest {
                 "'authenticated':true,'user':{'username':'bob'} | unexpected username format",
                 "'authenticated':true,'user':{'username':'a:b:c:d'} | username returned is not a service account",
             })
-    void refusesTokensThatAreNoServiceAccounts(String status, String text) {
+    void rejectsTokensWithoutAServiceAccount(String status, String text) {
         review(status);
 
         assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage("lookup failed: " + text);
@@ -139,7 +139,7 @@ final class KubernetesMethodTest {
                 "x:d?e     | invalid resource name \"d?e\": [may not contain '?']",
                 ":         | resource name may not be empty",
             })
-    void asksForNoNameThatWouldBeAnotherPath(String name, String text) {
+    void rejectsPathTraversalInNames(String name, String text) {
         review("'authenticated':true,'user':{'username':'system:serviceaccount:" + name + "'}");
 
         assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage("annotation lookup failed: " + text);
@@ -163,14 +163,14 @@ final class KubernetesMethodTest {
                 "200 | x | couldn't get version/kind; json parse error: invalid character 'x' looking for beginning of"
                         + " value",
             })
-    void passesOnWhatTheServerSays(int code, String body, String text) {
+    void reportsApiServerErrors(int code, String body, String text) {
         server.answer(REVIEWS, code, "application/json", body.replace('\'', '"'));
 
         assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage(text);
     }
 
     @Test
-    void saysWhenTheServiceAccountIsGone() {
+    void reportsAMissingServiceAccount() {
         server.answer(
                 ACCOUNT,
                 404,
@@ -182,7 +182,7 @@ final class KubernetesMethodTest {
     }
 
     @Test
-    void sendsNothingToAServerOfAnotherAuthority() throws Exception {
+    void sendsNothingToAnUntrustedServer() throws Exception {
         try (SmallServer other = SmallServer.start(new FreshAuthority("kubernetes"))) {
             assertThatThrownBy(() -> method(other.url()).login(TOKEN))
                     .hasMessageStartingWith(
@@ -193,7 +193,7 @@ final class KubernetesMethodTest {
     }
 
     @Test
-    void asksNobodyAboutATextThatIsNoToken() {
+    void rejectsMalformedTokensWithoutARequest() {
         assertThatThrownBy(() -> method(server.url()).login("x"))
                 .hasMessage("failed to parse and validate JWT: "
                         + "go-jose/go-jose: compact JWS format must have three parts");
@@ -201,7 +201,7 @@ final class KubernetesMethodTest {
     }
 
     @Test
-    void namesTheFieldOfTheConfigThatIsMissingOrWrong() {
+    void reportsInvalidConfigFields() {
         Map<String, @Nullable Object> config = new HashMap<>();
         assertThatThrownBy(() -> method(config)).hasMessage("Config.Host is required");
         config.put("Host", server.url());
@@ -224,7 +224,7 @@ final class KubernetesMethodTest {
     }
 
     @Test
-    void knowsTheNamesThatRulesMayUse() throws MethodException {
+    void exposesFieldsToBindingRules() throws MethodException {
         Identity blank = method(server.url()).blank();
 
         assertThatCode(() -> Bindings.check(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tokens against keys that a server publishes, by {@code JWKSURL} and {@code OIDCDiscoveryURL}. */
+/** Token verification with keys from {@code JWKSURL} and {@code OIDCDiscoveryURL}. */
 final class PublishedKeysTest {
 
     private static final long NOW = TestTools.NOW;
@@ -70,7 +70,7 @@ final class PublishedKeysTest {
     }
 
     @Test
-    void fetchesKeysAgainOnlyForATokenThatNoneSigned() throws MethodException {
+    void refetchesKeysOnlyWhenNoCachedKeyMatches() throws MethodException {
         AuthMethod method = published();
         String good = FIRST.token("{'exp':" + NOW + "}", "first");
         method.login(good);
@@ -94,7 +94,7 @@ final class PublishedKeysTest {
     }
 
     @Test
-    void passesOverKeysThatItDoesNotKnow() throws MethodException {
+    void skipsUnsupportedKeys() throws MethodException {
         publish("{\"kty\":\"XX\"}", "5", "{\"kty\":\"RSA\"}", "{\"kty\":\"oct\",\"k\":\"AA\"}", FIRST.jwk("first"));
 
         assertThatCode(() -> published().login(FIRST.token("{'exp':" + NOW + "}", "first")))
@@ -112,7 +112,7 @@ final class PublishedKeysTest {
     }
 
     @Test
-    void refusesKeySetsThatAreNone() {
+    void rejectsInvalidKeySets() {
         String begin = "error checking JWKSURL: fetching keys oidc: ";
         assertThatThrownBy(() -> method(Map.of("JWKSURL", server.url() + "/x")))
                 .hasMessage(begin + "get keys failed: 404 Not Found nothing here");
@@ -131,9 +131,9 @@ final class PublishedKeysTest {
     }
 
     @Test
-    void namesAServerThatDoesNotListen() throws IOException {
+    void reportsConnectionRefused() throws IOException {
         try (Socket holder = new Socket()) {
-            // The port is taken, so that nobody else begins to listen there.
+            // Hold the port so that no other process can listen on it.
             holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String address = "127.0.0.1:" + holder.getLocalPort();
 
@@ -144,7 +144,7 @@ final class PublishedKeysTest {
     }
 
     @Test
-    void believesTheAuthorityThatTheConfigNames() throws Exception {
+    void trustsTheConfiguredCa() throws Exception {
         FreshAuthority authority = new FreshAuthority("authority");
         try (SmallServer secure = SmallServer.start(authority)) {
             secure.answerJson(KEYS, "{\"keys\":[" + FIRST.jwk("first") + "]}");
@@ -178,12 +178,12 @@ final class PublishedKeysTest {
                 "{'exp':5}              | error validating claims: go-jose/go-jose/jwt: validation failed, token is"
                         + " expired (exp)",
             })
-    void refusesClaimsInConsulsWords(String claims, String text) throws MethodException {
+    void rejectsInvalidClaimsWithConsulsMessages(String claims, String text) throws MethodException {
         assertThatThrownBy(() -> published().login(FIRST.token(claims))).hasMessage(text);
     }
 
     @Test
-    void asksAnIssuerOnceWhereItsKeysAre() throws MethodException {
+    void runsDiscoveryOnce() throws MethodException {
         AuthMethod method = discovered(Map.of("ClaimMappings", Map.of("sub", "user")));
         String token = FIRST.token(claims(",'sub':'alice','aud':'anyone','exp':" + NOW), "first");
 
@@ -206,7 +206,7 @@ final class PublishedKeysTest {
                 "[]                 | oidc: failed to unmarshal claims: json: cannot unmarshal array into Go value of"
                         + " type oidc.idToken",
             })
-    void refusesTokensOfOtherIssuersAndTimes(String claims, String text) throws MethodException {
+    void rejectsWrongIssuerAndValidityPeriod(String claims, String text) throws MethodException {
         AuthMethod method = discovered(Map.of());
 
         assertThatThrownBy(() -> method.login(FIRST.token(claims.replace("URL", server.url()))))
@@ -214,7 +214,7 @@ final class PublishedKeysTest {
     }
 
     @Test
-    void refusesOtherSignaturesAndAudiences() throws MethodException {
+    void rejectsWrongSignatureAndAudience() throws MethodException {
         AuthMethod method = discovered(Map.of("BoundAudiences", List.of("us")));
         String claims = claims(",'exp':" + (NOW + 9) + ",'nbf':" + (NOW + 300));
 
@@ -232,7 +232,7 @@ final class PublishedKeysTest {
     }
 
     @Test
-    void holdsTokensToTheAlgorithmsOfTheConfig() throws MethodException {
+    void enforcesConfiguredAlgorithms() throws MethodException {
         AuthMethod method = discovered(Map.of("JWTSupportedAlgs", List.of("RS512")));
 
         assertThatThrownBy(() -> method.login(FIRST.token(claims(",'exp':" + NOW))))
@@ -240,7 +240,7 @@ final class PublishedKeysTest {
     }
 
     @Test
-    void refusesIssuersThatDoNotTellAboutThemselves() {
+    void reportsDiscoveryFailures() {
         String begin = "error checking OIDCDiscoveryURL: ";
         describe("{'issuer':'other'}");
         assertThatThrownBy(() -> discovered(Map.of()))

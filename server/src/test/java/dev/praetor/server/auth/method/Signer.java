@@ -31,14 +31,14 @@ record Signer(String algorithm, KeyPair keys) {
         }
     }
 
-    /** The public key as a Config has it. */
+    /** Returns the public key as PEM. */
     String pem() {
         String encoded = Base64.getMimeEncoder(64, new byte[] {'\n'})
                 .encodeToString(keys.getPublic().getEncoded());
         return "-----BEGIN PUBLIC KEY-----\n" + encoded + "\n-----END PUBLIC KEY-----\n";
     }
 
-    /** The public key as a member of a key set. */
+    /** Returns the public key as a JWK. */
     String jwk(String id) {
         try {
             PublicJsonWebKey key = PublicJsonWebKey.Factory.newPublicJwk(keys.getPublic());
@@ -49,12 +49,12 @@ record Signer(String algorithm, KeyPair keys) {
         }
     }
 
-    /** A token. {@code '} stands for a double quote. */
+    /** Signs a token. Single quotes in the claims become double quotes. */
     String token(String claims) {
         return token(claims, "");
     }
 
-    /** A token that names its key. */
+    /** Signs a token with a key ID. */
     String token(String claims, String keyId) {
         return token(algorithm, claims, keyId);
     }

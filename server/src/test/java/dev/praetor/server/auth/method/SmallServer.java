@@ -18,13 +18,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** A web server of a test's own on a free port of 127.0.0.1, which answers as told and remembers what it was asked. Thread-safe. */
+/** A test web server on a free port of 127.0.0.1 that returns canned responses and records requests. Thread-safe. */
 final class SmallServer implements AutoCloseable {
 
-    /** One request. */
+    /** A recorded request. */
     record Asked(String method, String path, Headers headers, String body) {}
 
-    /** One answer. */
+    /** A canned response. */
     record Given(int code, Map<String, String> headers, byte[] body) {
 
         Given(int code, Map<String, String> headers, String body) {
@@ -46,7 +46,7 @@ final class SmallServer implements AutoCloseable {
         return new SmallServer(HttpServer.create(address(), 0));
     }
 
-    /** One that speaks TLS with a certificate of an authority. */
+    /** Starts an HTTPS server with a certificate from the given CA. */
     static SmallServer start(FreshAuthority authority) throws IOException, TlsException {
         HttpsServer server = HttpsServer.create(address(), 0);
         server.setHttpsConfigurator(
@@ -63,7 +63,7 @@ final class SmallServer implements AutoCloseable {
         return scheme + "://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** What it answers from now on to requests for a path; all others get 404. */
+    /** Sets the response for a path. Other paths return 404. */
     void answer(String path, int code, String type, String body) {
         answer(path, new Given(code, type.isEmpty() ? Map.of() : Map.of("Content-Type", type), body));
     }

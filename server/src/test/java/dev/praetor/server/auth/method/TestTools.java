@@ -4,10 +4,10 @@ import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 
-/** Tools whose time stands still: it is 2026-01-01, and no request takes too long. */
+/** Auth method dependencies with a clock frozen at 2026-01-01, so no request times out. */
 final class TestTools {
 
-    /** Now, in seconds since 1970. */
+    /** The current time in Unix seconds. */
     static final long NOW = 1_767_225_600L;
 
     private TestTools() {}

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** semantics.md section 7; the orders were measured with a real Consul. */
+/** semantics.md section 7. The expected orders were observed on Consul. */
 class CoordinateTest {
 
     private static final Duration PERIOD = Duration.ofSeconds(5);
@@ -66,7 +66,7 @@ class CoordinateTest {
         return new CoordinateUpdateRequest("", node, segment, coord, TestServer.NO_TOKEN);
     }
 
-    private void tell(String node, String segment, double place) {
+    private void report(String node, String segment, double place) {
         server.call(Methods.COORDINATE_UPDATE, update(node, segment, at(place)));
     }
 
@@ -74,7 +74,7 @@ class CoordinateTest {
         return server.call(Methods.COORDINATE_LIST_NODES, request("", options));
     }
 
-    private List<String> told() {
+    private List<String> storedNodes() {
         return Objects.requireNonNull(all(TestServer.DEFAULT).coordinates()).stream()
                 .map(Coordinate::node)
                 .toList();
@@ -97,11 +97,11 @@ class CoordinateTest {
     }
 
     @Test
-    void whatIsToldIsSeenAfterAWhile() {
+    void updatesAppearAfterTheBatchPeriod() {
         register("a");
-        tell("a", "", 1);
-        tell("a", "", 2);
-        assertThat(told()).isEmpty();
+        report("a", "", 1);
+        report("a", "", 2);
+        assertThat(storedNodes()).isEmpty();
 
         server.pass(PERIOD);
 
@@ -112,53 +112,53 @@ class CoordinateTest {
     }
 
     @Test
-    void whatDidNotChangeIsNotWritten() {
+    void skipsUnchangedCoordinates() {
         register("a");
-        tell("a", "", 1);
+        report("a", "", 1);
         server.pass(PERIOD);
         long applied = server.node.consensus().snapshot().index();
 
-        tell("a", "", 1);
+        report("a", "", 1);
         server.pass(PERIOD);
 
         assertThat(server.node.consensus().snapshot().index()).isEqualTo(applied);
     }
 
     @Test
-    void whatIsToldToBeAsItWasTakesBackWhatWasToldBetween() {
+    void revertingCancelsAPendingUpdate() {
         register("a");
-        tell("a", "", 1);
+        report("a", "", 1);
         server.pass(PERIOD);
 
-        tell("a", "", 2);
-        tell("a", "", 1);
+        report("a", "", 2);
+        report("a", "", 1);
         server.pass(PERIOD);
 
         assertThat(all(TestServer.DEFAULT).coordinates()).containsExactly(new Coordinate("a", "", "", at(1)));
     }
 
     @Test
-    void manyAreWrittenInFewEntriesAndTooManyAreDropped() {
+    void batchesUpdatesAndDropsTheExcess() {
         String[] nodes = new String[700];
         for (int number = 0; number < nodes.length; number++) {
             nodes[number] = "n%03d".formatted(number);
         }
         register(nodes);
-        // By then the leader has told which mesh gateways its datacenter has.
+        // Wait until the leader has written its datacenter's federation state.
         server.pass(Duration.ofSeconds(5));
         long applied = server.node.consensus().snapshot().index();
         for (String node : nodes) {
-            tell(node, "", 1);
+            report(node, "", 1);
         }
 
         server.pass(PERIOD);
 
-        assertThat(told()).hasSize(640);
+        assertThat(storedNodes()).hasSize(640);
         assertThat(server.node.consensus().snapshot().index()).isEqualTo(applied + 5);
     }
 
     @Test
-    void refusesWhatIsNoCoordinate() {
+    void rejectsInvalidCoordinates() {
         assertThat(server.refusal(Methods.COORDINATE_UPDATE, update("a", "", new Coord(List.of(1.0), 0, 0, 0))))
                 .isEqualTo("incompatible coordinate");
         assertThat(server.refusal(
@@ -167,29 +167,29 @@ class CoordinateTest {
     }
 
     @Test
-    void aChangeWakesWhoWaits() {
+    void changeWakesBlockingQueries() {
         register("a");
-        tell("a", "", 1);
+        report("a", "", 1);
         server.pass(PERIOD);
         long index = all(TestServer.DEFAULT).meta().index();
         TestServer.Call<IndexedCoordinates> waiting =
                 server.start(Methods.COORDINATE_LIST_NODES, request("", TestServer.blocking(index)));
-        tell("a", "", 1);
+        report("a", "", 1);
         server.pass(PERIOD);
         assertThat(waiting.isDone()).isFalse();
 
-        tell("a", "", 2);
+        report("a", "", 2);
         server.pass(PERIOD);
 
         assertThat(waiting.value().meta().index()).isGreaterThan(index);
     }
 
     @Test
-    void theNearestComesFirstAndWhatIsNowhereLast() {
+    void sortsByDistanceWithUnknownNodesLast() {
         register("a", "b", "c", "d", "e");
-        tell("e", "", 0);
-        tell("d", "", 1);
-        tell("b", "", 2);
+        report("e", "", 0);
+        report("d", "", 1);
+        report("b", "", 2);
         server.pass(PERIOD);
 
         assertThat(near("")).containsExactly("a", "b", "c", "d", "e");
@@ -200,9 +200,9 @@ class CoordinateTest {
     }
 
     @Test
-    void anotherDatacentersNodesAreNotSortedFor() {
+    void ignoresASourceInAnotherDatacenter() {
         register("a", "b");
-        tell("b", "", 0);
+        report("b", "", 0);
         server.pass(PERIOD);
         QuerySource elsewhere = new QuerySource("dc2", "", "b", "", false, "");
 
@@ -213,10 +213,10 @@ class CoordinateTest {
     }
 
     @Test
-    void instancesAreSortedTooAndTheirFilterStays() {
+    void sortsServiceInstances() {
         register("a", "b", "c");
-        tell("c", "", 0);
-        tell("b", "", 1);
+        report("c", "", 0);
+        report("b", "", 1);
         server.pass(PERIOD);
 
         List<CheckServiceNode> instances = server.call(
@@ -232,18 +232,18 @@ class CoordinateTest {
                 .containsExactly("c", "b", "a");
     }
 
-    /** Nodes in segments of the network are compared in the one that both have. */
+    /** Nodes are compared within the network segment that they share. */
     @Test
-    void segmentsThatDoNotMeetAreEndlesslyFar() {
+    void disjointSegmentsAreInfinitelyFar() {
         register("b1", "b2", "s1", "s2", "s3", "s4");
-        tell("b1", "", 0);
-        tell("b1", "alpha", 1);
-        tell("b2", "", 2);
-        tell("b2", "alpha", 1.1);
-        tell("s1", "alpha", 1.2);
-        tell("s2", "alpha", 5);
-        tell("s3", "beta", 0.1);
-        tell("s4", "", 0.3);
+        report("b1", "", 0);
+        report("b1", "alpha", 1);
+        report("b2", "", 2);
+        report("b2", "alpha", 1.1);
+        report("s1", "alpha", 1.2);
+        report("s2", "alpha", 5);
+        report("s3", "beta", 0.1);
+        report("s4", "", 0.3);
         server.pass(PERIOD);
 
         assertThat(near("b1")).containsExactly("b1", "s1", "s4", "b2", "s2", "s3");
@@ -255,7 +255,7 @@ class CoordinateTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void sortsAsASimpleSortDoes(long seed) {
+    void matchesAReferenceSort(long seed) {
         Random random = new Random(seed);
         List<String> names = new ArrayList<>();
         Map<String, Coord> places = new HashMap<>();
@@ -281,7 +281,7 @@ class CoordinateTest {
     }
 
     @Test
-    void theServersOwnPlaceIsTheOriginAsLongAsItIsAlone() {
+    void loneServerIsAtTheOrigin() {
         assertThat(server.call(Methods.COORDINATE_LIST_DATACENTERS, Nothing.INSTANCE))
                 .singleElement()
                 .satisfies(map -> {

@@ -91,7 +91,7 @@ class IntentionServiceTest {
     }
 
     @Test
-    void anEntryLivesAsLongAsItHasASource() {
+    void deletesTheEntryWithItsLastSource() {
         apply("upsert", between("web", "db").action("allow"));
         apply("upsert", between("*", "db").action("deny"));
         apply("upsert", between("web", "db").action("deny"));
@@ -104,7 +104,7 @@ class IntentionServiceTest {
     }
 
     @Test
-    void aWriteThatChangesNothingWakesNobody() {
+    void skipsWritesThatChangeNothing() {
         apply("upsert", between("web", "db").action("allow"));
         long index = server.node.consensus().snapshot().index();
         apply("upsert", between("web", "db").action("allow"));
@@ -112,7 +112,7 @@ class IntentionServiceTest {
     }
 
     @Test
-    void thoseOfOtherClustersStay() {
+    void preservesPeeredSources() {
         write(Map.of(
                 "Kind",
                 "service-intentions",
@@ -129,7 +129,7 @@ class IntentionServiceTest {
     }
 
     @Test
-    void metaOfTheEntryMayComeBackUnchanged() {
+    void acceptsUnchangedMeta() {
         write(Map.of(
                 "Kind",
                 "service-intentions",
@@ -148,7 +148,7 @@ class IntentionServiceTest {
     }
 
     @Test
-    void oneWithAnIdKeepsWhenItWasCreated() {
+    void updateByIdKeepsTheCreationTime() {
         String id = apply("create", between("web", "db").action("allow"));
         Instant created = get(id).createdAt();
         server.pass(Duration.ofSeconds(3));
@@ -168,7 +168,7 @@ class IntentionServiceTest {
     }
 
     @Test
-    void idsGoWithAnyOtherWrite() {
+    void writeByNameRemovesLegacyIds() {
         String id = apply("create", between("web", "db").action("allow"));
         apply("upsert", between("api", "db").action("allow"));
         assertThat(sources("db")).extracting(SourceIntention::legacyId).containsExactly("", "");
@@ -180,7 +180,7 @@ class IntentionServiceTest {
     }
 
     @Test
-    void everyFaultOfOneWithAnIdIsTold() {
+    void reportsAllErrorsOfALegacyIntention() {
         assertThat(refusal("create", between("a*", "db").sourceType("x")))
                 .isEqualTo("3 errors occurred:"
                         + "\n\t* SourceName: wildcard character '*' cannot be used with partial values"
@@ -210,7 +210,7 @@ class IntentionServiceTest {
     }
 
     @Test
-    void findsWhatIsAboutAServiceFromEitherEnd() {
+    void matchesBySourceAndDestination() {
         apply("upsert", between("web", "db").action("allow"));
         apply("upsert", between("*", "db").action("deny"));
         apply("upsert", between("web", "*").action("deny"));
@@ -236,7 +236,7 @@ class IntentionServiceTest {
     }
 
     @Test
-    void tellsWhetherAServiceMayConnect() {
+    void checksWhetherAServiceMayConnect() {
         assertThat(check("web", "db")).isTrue();
         apply("upsert", between("*", "Db").action("deny"));
         assertThat(check("web", "db")).isFalse();

@@ -53,7 +53,9 @@ class StoredNamePermissionsTest {
                 .secretId();
     }
 
-    /** @param members of the request in JSON, with single quotes */
+    /**
+     * @param members the request's JSON members, with single quotes
+     */
     private <Q, R> TestServer.Call<R> call(Method<Q, R> method, String token, String members) {
         byte[] json = ("{'Token': '" + token + "', " + members + "}")
                 .replace('\'', '"')

@@ -67,7 +67,7 @@ class ExplainHealthTest {
     }
 
     @Test
-    void saysSinceWhenAStatusIsWhateverHappensToTheOutput() {
+    void sinceTracksStatusChangesOnly() {
         server.pass(Duration.ofMinutes(1));
         register("n1", ofService("passing", "200"), check("disk", "passing"));
         assertThat(explain("web", "", "")).isEmpty();
@@ -100,7 +100,7 @@ class ExplainHealthTest {
         _service_maintenance:a b | maintenance | true | `praetor maint -disable -service='a b'`
         web | | false | /v1/catalog/register
         """)
-    void namesACure(String id, String type, boolean answered, String part) {
+    void suggestsARemedy(String id, String type, boolean answered, String part) {
         HealthCheck check = check(id, "critical")
                 .node("n1")
                 .type(type == null ? "" : type)
@@ -111,7 +111,7 @@ class ExplainHealthTest {
     }
 
     @Test
-    void quotesWhatAShellWouldNotTakeAsOneWord() {
+    void quotesShellArguments() {
         assertThat(ShellWord.of("web-1")).isEqualTo("web-1");
         assertThat(ShellWord.of("")).isEqualTo("''");
         assertThat(ShellWord.of("a;rm 'b'")).isEqualTo("'a;rm '\\''b'\\'''");

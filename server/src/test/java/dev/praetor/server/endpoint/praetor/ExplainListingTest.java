@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who holds a registration decides what takes it out. */
+/** The owner of a registration determines how to remove it. */
 class ExplainListingTest {
 
     private static Member member(String status, String role) {
@@ -38,7 +38,7 @@ class ExplainListingTest {
         LEFT   | node   | -      | about a minute                | catalog     | curl -X PUT -d '{"Node":"n1"}' http://127.0.0.1:8500/v1/praetor/remove
         -      | -      | web    | until somebody deregisters it | catalog     | praetor services deregister -node=n1 -id='a b'
         """)
-    void saysWhatTakesItOut(String status, String role, String service, String reason, String by, String command) {
+    void explainsHowToRemoveIt(String status, String role, String service, String reason, String by, String command) {
         Listed listed = new Listed(
                 "n1",
                 service == null

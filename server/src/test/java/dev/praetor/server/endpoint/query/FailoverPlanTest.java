@@ -21,7 +21,7 @@ class FailoverPlanTest {
     }
 
     @Test
-    void asksTheNearestFirstThenThoseThatAreListed() {
+    void triesNearestDatacentersBeforeListedOnes() {
         assertThat(FailoverPlan.of(new QueryFailoverOptions(2, List.of("far", "near", "unknown"), null), OTHERS))
                 .containsExactly(datacenter("near"), datacenter("middle"), datacenter("far"));
         assertThat(FailoverPlan.of(new QueryFailoverOptions(9, null, null), OTHERS))
@@ -31,7 +31,7 @@ class FailoverPlanTest {
     }
 
     @Test
-    void keepsTheOrderOfTargetsWithoutThoseThatSayNothing() {
+    void keepsTargetOrderAndSkipsInvalidTargets() {
         QueryFailoverOptions options = new QueryFailoverOptions(
                 0,
                 null,
@@ -45,7 +45,7 @@ class FailoverPlanTest {
     }
 
     @Test
-    void endsAtSomePoint() {
+    void limitsTheNumberOfTargets() {
         QueryFailoverOptions options = new QueryFailoverOptions(0, null, Collections.nCopies(100_000, peer("p")));
         assertThat(FailoverPlan.of(options, OTHERS)).hasSize(100);
     }

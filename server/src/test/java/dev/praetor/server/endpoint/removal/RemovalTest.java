@@ -24,7 +24,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the leader does with a removal, by who has the registration. */
+/** How the leader handles a removal for each kind of registration owner. */
 class RemovalTest {
 
     private static final String ID = "22222222-2222-3333-4444-555555555555";
@@ -83,7 +83,7 @@ class RemovalTest {
     }
 
     @Test
-    void aLivingPraetorAgentIsToldUntilItIsDone() {
+    void removalStaysPendingUntilTheAgentConfirms() {
         client(true);
         register("web1", "web-1", "web-2");
         RemoveReply reply = remove("WEB1", "web-1", false);
@@ -102,7 +102,7 @@ class RemovalTest {
     }
 
     @Test
-    void whatWasDoneAboutAnEarlierRemovalDoesNotSettleALaterOne() {
+    void staleConfirmationKeepsALaterRemoval() {
         client(true);
         register("web1", "web-1");
         remove("web1", "web-1", false);
@@ -114,7 +114,7 @@ class RemovalTest {
     }
 
     @Test
-    void removalsAreForgottenAfterADay() {
+    void removalsExpireAfterADay() {
         client(true);
         register("web1", "web-1");
         remove("web1", "web-1", false);
@@ -125,7 +125,7 @@ class RemovalTest {
     }
 
     @Test
-    void anotherLivingAgentCannotBeTold() {
+    void liveConsulAgentRequiresForce() {
         client(false);
         register("web1", "web-1", "a'b; c");
         RemoveReply refused = remove("web1", "web-1", false);
@@ -142,7 +142,7 @@ class RemovalTest {
     }
 
     @Test
-    void aFailedNodeGoesWithItsLastService() {
+    void removesAFailedNodeWithItsLastService() {
         client(true);
         register("web1", "web-1", "web-2");
         gossip.failed("web1");
@@ -157,7 +157,7 @@ class RemovalTest {
     }
 
     @Test
-    void aNodeGoesUnlessItIsAlive() {
+    void removesANodeUnlessItIsAlive() {
         client(true);
         register("web1", "web-1");
         assertThat(remove("web1", "", true).refusal()).startsWith("Node \"web1\" is alive");
@@ -168,7 +168,7 @@ class RemovalTest {
     }
 
     @Test
-    void whatCameFromOutsideHasNobodyToTell() {
+    void removesExternalRegistrationsFromTheCatalog() {
         register("outside", "web-1");
         assertThat(remove("outside", "web-1", false)).isEqualTo(RemoveReply.removed("catalog", ""));
         assertThat(remove("outside", "web-1", false).unknown()).isTrue();
