@@ -22,9 +22,9 @@ class GuardedCallsTest {
         throw new AssertionError("called without rights");
     };
 
-    /** A client may be quicker than the leader of a new cluster, which makes the token that the configuration names. */
+    /** A request can arrive before a new cluster's leader has created the configured initial token. */
     @Test
-    void unknownTokensAreTriedAgainUntilTheFirstOnesAreThere() {
+    void retriesUnknownTokensUntilInitialTokensExist() {
         AtomicBoolean prepared = new AtomicBoolean();
         GuardedCalls calls = new GuardedCalls(
                 token -> {
@@ -43,7 +43,7 @@ class GuardedCallsTest {
     }
 
     @Test
-    void whatGoesOnUnderRightsHearsOnceThatTheyChanged() {
+    void notifiesHoldersOnceWhenPermissionsChange() {
         AtomicReference<Rights> now = new AtomicReference<>(Rights.UNLIMITED);
         GuardedCalls calls = new GuardedCalls(token -> now.get(), () -> true);
         List<String> ends = new ArrayList<>();

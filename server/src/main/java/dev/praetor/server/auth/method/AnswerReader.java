@@ -128,7 +128,7 @@ final class AnswerReader {
 
     private static void checkSize(long size) throws IOException {
         if (size > LARGEST_BODY) {
-            throw new IOException("answer of more than " + LARGEST_BODY + " bytes");
+            throw new IOException("response body of more than " + LARGEST_BODY + " bytes");
         }
     }
 

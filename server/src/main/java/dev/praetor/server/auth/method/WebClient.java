@@ -84,7 +84,7 @@ final class WebClient {
             return new AnswerReader(socket.getInputStream()).read();
         } catch (IOException cause) {
             if (deadline.isExpired()) {
-                throw new IOException("no answer within " + TIME.toSeconds() + "s", cause);
+                throw new IOException("no response within " + TIME.toSeconds() + "s", cause);
             }
             throw cause instanceof SSLException broken ? new IOException(TlsFailure.ofHttp(broken), broken) : cause;
         }

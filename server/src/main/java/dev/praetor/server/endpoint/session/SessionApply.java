@@ -19,7 +19,7 @@ import dev.praetor.state.session.GetSession;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Creates or destroys a session. Its ID is made here, so that the log carries it. */
+/** Creates or destroys a session. New IDs are generated here, so that the log carries them. */
 public final class SessionApply implements ServiceMethod<SessionRequest, String> {
 
     private static final String CREATE = "create";
@@ -33,8 +33,8 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
     private final Duration shortestTtl;
 
     /**
-     * @param newId makes random UUIDs
-     * @param shortestTtl {@code session_ttl_min}, 10 s as a rule
+     * @param newId generates random UUIDs
+     * @param shortestTtl {@code session_ttl_min}, 10 s by default
      */
     public SessionApply(
             Consensus consensus,

@@ -13,7 +13,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.session.GetSession;
 import java.util.List;
 
-/** Reads one session; a list of none when it is unknown, malformed IDs included. */
+/** Reads one session. The list is empty if the ID is unknown or malformed. */
 public final class SessionGet implements ServiceMethod<SessionSpecificRequest, IndexedSessions> {
 
     private final Watches watches;

@@ -9,7 +9,7 @@ import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.ServiceMethod;
 
-/** Tells the address of the leader, empty when this server knows of none. */
+/** Returns the leader's address, or an empty string if there is no known leader. */
 public final class StatusLeader implements ServiceMethod<DCSpecificRequest, String> {
 
     private final Consensus consensus;

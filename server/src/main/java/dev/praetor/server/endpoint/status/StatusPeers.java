@@ -10,7 +10,7 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.ServiceMethod;
 import java.util.List;
 
-/** Tells the addresses of all members. */
+/** Returns the addresses of all Raft peers. */
 public final class StatusPeers implements ServiceMethod<DCSpecificRequest, List<String>> {
 
     private final Consensus consensus;

@@ -7,7 +7,7 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.ServiceMethod;
 
-/** Answers nothing, which shows that this server can be called. */
+/** Returns an empty response, to show that this server is reachable. */
 public final class StatusPing implements ServiceMethod<Nothing, Nothing> {
 
     @Override

@@ -10,7 +10,7 @@ import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.ServiceMethod;
 
-/** Tells how far the log of this server is; other servers' autopilots ask every 2 s. */
+/** Reports this server's Raft progress. Autopilot on the other servers polls it every 2 s. */
 public record StatusRaftStats(Consensus consensus) implements ServiceMethod<Nothing, RaftStats> {
 
     @Override

@@ -34,8 +34,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is checked in a transaction before it is proposed (http-api.md 2.5.1, held against 1.21.4): names, node IDs,
- * services, verbs and lock-delays. All faults are told; with one of them nothing runs.
+ * Validates a transaction before it is proposed: names, node IDs, services, verbs and lock delays (http-api.md 2.5.1,
+ * verified against Consul 1.21.4). Reports every error, and nothing runs if there is one.
  */
 final class TransactionRules {
 
@@ -66,7 +66,7 @@ final class TransactionRules {
         this.lockDelays = lockDelays;
     }
 
-    /** The operations as they are to run, or what is wrong with some of them. */
+    /** The normalized operations and any validation errors. */
     record Prepared(List<TxnOp> operations, List<TxnError> errors) {}
 
     /** Checks each operation against the state that the earlier ones leave behind. */
@@ -97,7 +97,7 @@ final class TransactionRules {
                 && authorizer.allowsAll(Resource.SERVICE, Access.WRITE);
     }
 
-    /** The first family that is present is the one that runs. */
+    /** If an operation sets several types, the first one runs. */
     private TxnOp prepare(TxnOp operation, StoredPermissions stored) {
         if (operation.kv() != null) {
             requireValid(operation.kv(), stored.rights());

@@ -16,10 +16,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.txn.DryRun;
 
-/**
- * Runs a transaction that may write: all of it or nothing. What failed is told for each operation, and is no failure
- * of the call.
- */
+/** Runs a write transaction atomically. Failed operations are reported in the response and do not fail the call. */
 public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
 
     private static final String GET = "get";

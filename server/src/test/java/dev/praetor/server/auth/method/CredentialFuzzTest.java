@@ -13,7 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a client or another server sends, the answer is an identity or a refusal with a text. */
+/** Any input from a client or server yields either an identity or an error with a message. */
 final class CredentialFuzzTest {
 
     private static final long SEED = Long.getLong("praetor.seed", 1);
@@ -22,7 +22,7 @@ final class CredentialFuzzTest {
             "{\"iss\":\"i\",\"aud\":[\"a\",\"b\"],\"sub\":\"alice\",\"exp\":" + TestTools.NOW
                     + ",\"nbf\":1.5e9,\"iat\":1500000000,\"groups\":[\"x\",1,true],\"meta\":{\"env\":[{\"a/b\":\"c\"}]}}";
 
-    /** Characters that mean something to one of the parsers, and some that mean nothing. */
+    /** Characters that are special to one of the parsers, plus a few that are not. */
     private static final String CHARACTERS = "{}[]\",:.\\/=+-_0123456789eEtrufalsn%&;<>!?'\u0000\n\u00e9 aZ";
 
     private final Random random = new Random(SEED);
@@ -36,7 +36,7 @@ final class CredentialFuzzTest {
         void run() throws MethodException, IOException;
     }
 
-    /** Runs what may be refused, but only in words. */
+    /** Runs an attempt that may fail, but only with a readable message. */
     private static boolean succeeds(String given, Attempt attempt) {
         try {
             attempt.run();
@@ -76,7 +76,7 @@ final class CredentialFuzzTest {
     }
 
     @Test
-    void believesNoTokenWhoseSignedPartsWereChanged() throws MethodException {
+    void rejectsTamperedTokens() throws MethodException {
         AuthMethod method = jwt();
         String token = SIGNER.token(CLAIMS);
         String signed = token.substring(0, token.lastIndexOf('.'));
@@ -91,19 +91,19 @@ final class CredentialFuzzTest {
     }
 
     @Test
-    void judgesAnyClaimsThatWereSigned() throws MethodException {
+    void handlesArbitrarySignedClaims() throws MethodException {
         AuthMethod method = jwt();
-        int believed = 0;
+        int accepted = 0;
         for (int round = 0; round < 1_000; round++) {
             String claims = mutated(CLAIMS);
-            believed += succeeds(claims, () -> method.login(SIGNER.token(claims))) ? 1 : 0;
+            accepted += succeeds(claims, () -> method.login(SIGNER.token(claims))) ? 1 : 0;
         }
-        assertThat(believed).isBetween(50, 950);
+        assertThat(accepted).isBetween(50, 950);
     }
 
     @Test
     void readsAnySignedRequest() throws MethodException {
-        // Without an endpoint: nothing is sent.
+        // No endpoint is configured, so nothing is sent.
         AuthMethod method = AuthMethods.of(
                 "aws-iam",
                 Map.of("BoundIAMPrincipalARNs", "arn:aws:iam::1:user/*", "EnableIAMEntityDetails", true),
@@ -130,7 +130,7 @@ final class CredentialFuzzTest {
     }
 
     @Test
-    void readsAnyAnswerOfAnotherServer() {
+    void handlesArbitraryResponses() {
         String keys = "{\"keys\":[" + SIGNER.jwk("a") + "," + Signer.of("ES256").jwk("b") + "]}";
         String answer = "HTTP/1.1 200 OK\r\n"
                 + "Content-Type: text/xml\r\n"

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Answers byte by byte from a socket of the test's own. */
+/** Tests the client against raw responses from a local socket. */
 @Timeout(60)
 final class WebClientTest {
 
@@ -47,14 +47,14 @@ final class WebClientTest {
         return "http://127.0.0.1:" + listener.getLocalPort() + "/x";
     }
 
-    /** Answers the next request with a text and closes the connection. */
+    /** Responds to the next request and closes the connection. */
     private void answer(String text) {
         Thread.ofVirtual().start(() -> {
             try (Socket socket = listener.accept()) {
                 readHead(socket);
                 socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
             } catch (IOException gone) {
-                // The client had enough.
+                // The client closed the connection.
             }
         });
     }
@@ -73,7 +73,7 @@ final class WebClientTest {
         "'HTTP/1.0 200 OK\n\nhello'",
         "'HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\n\r\nhello'"
     })
-    void readsAnswersOfEachForm(String text) throws Exception {
+    void readsEveryResponseFraming(String text) throws Exception {
         answer(text);
 
         Answer answer = ask();
@@ -86,28 +86,28 @@ final class WebClientTest {
     @CsvSource({
         "'', EOF",
         "'HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhello', unexpected EOF",
-        "'HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\nhello', answer of more than 1048576 bytes",
+        "'HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\nhello', response body of more than 1048576 bytes",
         "'HTTP/1.1 200 OK\r\n"
                 + "Transfer-Encoding: chunked\r\n\r\n"
                 + "7fffffffffffffff\r\n"
-                + "', answer of more than 1048576 bytes",
+                + "', response body of more than 1048576 bytes",
         "'SSH-2.0-x\r\n', 'net/http: HTTP/1.x transport connection broken: malformed HTTP response \"SSH-2.0-x\"'"
     })
-    void namesWhatIsWrongWithAnAnswer(String text, String reason) {
+    void reportsMalformedResponses(String text, String reason) {
         answer(text);
 
         assertThatThrownBy(this::ask).hasMessage("Get \"" + url() + "\": " + reason);
     }
 
     @Test
-    void keepsNoMoreThanTheLargestBody() {
+    void limitsTheBodySize() {
         answer("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(AnswerReader.LARGEST_BODY + 1));
 
-        assertThatThrownBy(this::ask).hasMessageEndingWith("answer of more than 1048576 bytes");
+        assertThatThrownBy(this::ask).hasMessageEndingWith("response body of more than 1048576 bytes");
     }
 
     @Test
-    void endsARequestThatGetsNoAnswerInTime() throws Exception {
+    void timesOutWithoutAResponse() throws Exception {
         CompletableFuture<Throwable> outcome = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> {
             try {
@@ -121,7 +121,7 @@ final class WebClientTest {
             readHead(silent);
             timers.advance(WebClient.TIME);
 
-            assertThat(outcome.join()).hasMessage("Get \"" + url() + "\": no answer within 30s");
+            assertThat(outcome.join()).hasMessage("Get \"" + url() + "\": no response within 30s");
         }
     }
 }

@@ -32,14 +32,14 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A server that knows some tokens, policies and roles; it fails when told to, and holds answers back when told to. One thread. */
+/** A fake server with tokens, policies and roles that can fail or delay responses on demand. Not thread-safe. */
 final class FakeAclServer implements Router {
 
     final Map<String, ACLToken> tokens = new HashMap<>();
     final Map<String, ACLPolicy> policies = new HashMap<>();
     final Map<String, ACLRole> roles = new HashMap<>();
 
-    /** The methods that were called, without their service. */
+    /** The methods called, without the {@code ACL.} prefix. */
     final List<String> calls = new ArrayList<>();
 
     final List<Runnable> held = new ArrayList<>();
@@ -65,7 +65,7 @@ final class FakeAclServer implements Router {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the method says which type its reply has
+    @SuppressWarnings("unchecked") // the method determines the reply type
     public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
         calls.add(method.name().substring("ACL.".length()));
         if (!holding) {

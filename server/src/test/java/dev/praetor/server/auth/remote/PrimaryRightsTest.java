@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What tokens allow in a datacenter that asks the primary one: semantics.md 11.13. */
+/** Token resolution in a secondary datacenter (semantics.md 11.13). */
 class PrimaryRightsTest {
 
     private final ManualClock clock = new ManualClock();
@@ -82,19 +82,19 @@ class PrimaryRightsTest {
     }
 
     @Test
-    void policiesComeFromTheCopiesAndFromThePrimaryBeforeTheyAreCopied() {
+    void fetchesPoliciesFromThePrimaryUntilTheyAreReplicated() {
         assertThat(ask("s")).isEqualTo("accessor of s web");
         assertThat(primary.calls).containsExactly("TokenRead", "PolicyResolve");
         primary.calls.clear();
         copy("");
-        assertThat(ask("s")).as("a copied policy counts at once").isEqualTo("accessor of s");
+        assertThat(ask("s")).as("a replicated policy applies immediately").isEqualTo("accessor of s");
         clock.advance(Duration.ofSeconds(31));
         ask("s");
         assertThat(primary.calls).containsExactly("TokenRead");
     }
 
     @Test
-    void aTokenGoesOnWithoutThePrimaryAlsoWhenAPolicyOfItsIsGone() {
+    void cachedTokenSurvivesAnOutageAndADeletedPolicy() {
         copy("service \"web\" { policy = \"write\" }");
         ask("s");
         primary.failure = "No path to datacenter";
@@ -106,7 +106,7 @@ class PrimaryRightsTest {
     }
 
     @Test
-    void whoCannotWaitGetsWhatWasToldLast() {
+    void synchronousLookupUsesTheLatestResult() {
         primary.holding = true;
         assertThatThrownBy(() -> rights.of("s")).isInstanceOf(TryAgainException.class);
         primary.holding = false;
@@ -118,7 +118,7 @@ class PrimaryRightsTest {
     }
 
     @Test
-    void copiedTokensAreNotAskedFor() {
+    void resolvesReplicatedTokensLocally() {
         copiesTokens = true;
         assertThat(rights.ask("s")).isNull();
         assertThat(rights.of("s").accessorId()).isEqualTo("copied");

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a client agent learns of tokens, and does without a server (semantics.md 11.7); each outcome was seen at a real 1.21.4. */
+/**
+ * Token resolution on a client agent, with and without servers (semantics.md 11.7). Each outcome was observed on Consul
+ * 1.21.4.
+ */
 class RemoteRightsTest {
 
     private static final String GONE = "rpc error getting client: failed to get conn: dial tcp: connection refused";
@@ -63,7 +66,7 @@ class RemoteRightsTest {
         server.tokens.put("t", server.token("t").roles(FakeAclServer.links("r")).build());
     }
 
-    /** What it is allowed, or why it is refused. */
+    /** Describes the token's permissions, or returns the error. */
     private String ask(String secret) {
         return text(rights.of(secret)).getFirst();
     }
@@ -86,7 +89,7 @@ class RemoteRightsTest {
     }
 
     @Test
-    void knowsPoliciesOfTokensAndOfTheirRoles() {
+    void resolvesTokenAndRolePolicies() {
         assertThat(ask("s")).isEqualTo("accessor of s web");
         assertThat(ask("t")).isEqualTo("accessor of t n");
         assertThat(server.calls)
@@ -94,11 +97,11 @@ class RemoteRightsTest {
     }
 
     @Test
-    void believesServersForTheConfiguredTimes() {
+    void cachesResponsesForTheConfiguredTtls() {
         ask("t");
         server.calls.clear();
         ask("t");
-        assertThat(server.calls).as("roles are believed for no time").containsExactly("RoleResolve");
+        assertThat(server.calls).as("roles are not cached").containsExactly("RoleResolve");
         server.calls.clear();
         clock.advance(Duration.ofSeconds(31));
         server.policy("q", "");
@@ -108,7 +111,7 @@ class RemoteRightsTest {
     }
 
     @Test
-    void noTokenIsTheAnonymousOne() {
+    void emptyTokenIsAnonymous() {
         server.tokens.put(
                 "anonymous",
                 server.token("anonymous")
@@ -120,7 +123,7 @@ class RemoteRightsTest {
     }
 
     @Test
-    void refusesTokensThatAreUnknownExpiredOrGone() {
+    void rejectsUnknownExpiredAndDeletedTokens() {
         assertThat(ask("none")).isEqualTo("ACL not found");
         assertThat(ask("deny")).isEqualTo("Cannot resolve root ACL");
         server.tokens.put(
@@ -133,7 +136,7 @@ class RemoteRightsTest {
         assertThat(ask("old")).isEqualTo("ACL not found");
         ask("s");
         server.tokens.remove("s");
-        assertThat(ask("s")).as("still believed").isEqualTo("accessor of s web");
+        assertThat(ask("s")).as("still cached").isEqualTo("accessor of s web");
         clock.advance(Duration.ofSeconds(31));
         assertThat(ask("s")).isEqualTo("ACL not found");
     }
@@ -145,11 +148,11 @@ class RemoteRightsTest {
         "allow,primary-dc-down web n,primary-dc-down web n",
         "deny,primary-dc-down,primary-dc-down"
     })
-    void obeysTheDownPolicyWhenNoServerAnswers(String policy, String known, String unknown) {
+    void appliesTheDownPolicyWhenNoServerResponds(String policy, String known, String unknown) {
         rights = rights(policy);
         ask("s");
         server.failure = GONE;
-        assertThat(ask("s")).as("believed for a time").isEqualTo("accessor of s web");
+        assertThat(ask("s")).as("within the TTL").isEqualTo("accessor of s web");
         clock.advance(Duration.ofSeconds(31));
         assertThat(ask("s")).isEqualTo(known);
         clock.advance(Duration.ofDays(1));
@@ -162,7 +165,7 @@ class RemoteRightsTest {
     }
 
     @Test
-    void anOldAnswerIsRenewedAfterItWasGivenWhenConfiguredSo() {
+    void asyncCacheRefreshesInTheBackground() {
         rights = rights("async-cache");
         ask("s");
         server.policy("p", "");
@@ -171,14 +174,14 @@ class RemoteRightsTest {
         assertThat(ask("s")).isEqualTo("accessor of s web");
         assertThat(ask("s")).isEqualTo("accessor of s web");
         assertThat(server.held)
-                .as("a question for the token and one for its policies")
+                .as("one request for the token and one for its policies")
                 .hasSize(2);
         server.held.forEach(Runnable::run);
         assertThat(ask("s")).isEqualTo("accessor of s");
     }
 
     @Test
-    void asksOnceForAllWhoWantToKnowTheSame() {
+    void coalescesConcurrentLookups() {
         server.holding = true;
         List<List<String>> answers = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
@@ -196,9 +199,9 @@ class RemoteRightsTest {
         assertThat(server.calls).containsExactly("TokenRead", "PolicyResolve");
     }
 
-    /** Its own age is not too old yet when that of its policies is. */
+    /** The cached token is still fresh when its cached policies expire. */
     @Test
-    void readsATokenAgainWhosePoliciesAreNoLongerItsOwn() {
+    void refetchesATokenWhoseLinksChanged() {
         ask("s");
         server.tokens.put(
                 "s", server.token("s").policies(FakeAclServer.links("q")).build());
@@ -209,7 +212,7 @@ class RemoteRightsTest {
     }
 
     @Test
-    void allowsEverythingForATimeWhenServersHaveNoAccessControl() {
+    void temporarilyAllowsAllWhenServersHaveAclsDisabled() {
         server.failure = "rpc error making call: ACL support disabled";
         assertThat(ask("s")).isEqualTo("primary-dc-down");
         assertThat(ask("s")).isEqualTo(" web n acl");
@@ -220,7 +223,7 @@ class RemoteRightsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Permission denied", "rpc error making call: Permission denied: of another datacenter"})
-    void triesNoLongerThanFiveTimesWhenItsPoliciesAreRefused(String refusal) {
+    void limitsRetriesWhenPoliciesAreDenied(String refusal) {
         ask("s");
         clock.advance(Duration.ofSeconds(30));
         server.failure = refusal;

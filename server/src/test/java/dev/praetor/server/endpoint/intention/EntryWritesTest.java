@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Two who change the intentions of one service at a time. */
+/** Concurrent changes to one service's intentions. */
 class EntryWritesTest {
 
     private final TestServer server = new TestServer();
@@ -40,7 +40,7 @@ class EntryWritesTest {
     }
 
     @Test
-    void losesNoChangeThatSomebodyElseMadeMeanwhile() {
+    void preservesConcurrentChanges() {
         Deque<String> others = new ArrayDeque<>(List.of("b", "c"));
         List<Outcome<Void>> outcomes = new ArrayList<>();
         writes.change("db", false, Rights.UNLIMITED, present -> {

@@ -110,7 +110,7 @@ class PreparedQueryServiceTest {
     }
 
     @Test
-    void findsTheInstancesThatAreWanted() {
+    void filtersInstances() {
         assertThat(found(web())).containsExactlyInAnyOrder("n1", "n2");
         assertThat(found(web().onlyPassing(true))).containsExactly("n1");
         assertThat(found(web().ignoreCheckIds(List.of("c")))).hasSize(3);
@@ -140,12 +140,12 @@ class PreparedQueryServiceTest {
         }
     }
 
-    /** Encoded forms hold no order, so that only answers whose order is left to chance may share them. */
+    /** Shared encodings do not preserve order, so only randomly ordered responses can use them. */
     @Test
-    void executionsInRandomOrderShareTheirEncodedForms() {
+    void randomlyOrderedResponsesShareEncodings() {
         create("q", web());
         create("near", web().near("n2"));
-        encodings(request("q")); // What is asked once only is not kept.
+        encodings(request("q")); // A result that is requested only once is not cached.
         assertThat(encodings(request("q"))).isEqualTo(encodings(request("q"))).isNotEqualTo(Encodings.NONE);
         assertThat(encodings(request("q").limit(1))).isEqualTo(Encodings.NONE);
         assertThat(encodings(request("near"))).isEqualTo(Encodings.NONE);
@@ -162,7 +162,7 @@ class PreparedQueryServiceTest {
     }
 
     @Test
-    void goesOnElsewhereWhenThereIsNothing() {
+    void failsOverWithoutLocalInstances() {
         ServiceQueryBuilder nothing = new ServiceQueryBuilder()
                 .service("none")
                 .failover(new QueryFailoverOptions(
@@ -176,7 +176,7 @@ class PreparedQueryServiceTest {
     }
 
     @Test
-    void templatesAreFilledInByNameOnly() {
+    void resolvesTemplatesByNameOnly() {
         PreparedQuery template = new PreparedQueryBuilder()
                 .name("find-")
                 .template(new QueryTemplateOptions(QueryTemplateOptions.NAME_PREFIX_MATCH, "", false))
@@ -196,7 +196,7 @@ class PreparedQueryServiceTest {
     }
 
     @Test
-    void nobodyWaitsForAQueryThatIsNotThere() {
+    void readingAMissingQueryFails() {
         String id = create("q", web());
         PreparedQuerySpecificRequest read = new PreparedQuerySpecificRequest("", id, TestServer.DEFAULT);
         assertThat(server.call(QueryMethods.GET, read).queries()).hasSize(1);
