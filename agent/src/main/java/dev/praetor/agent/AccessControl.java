@@ -2,17 +2,17 @@ package dev.praetor.agent;
 
 import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentTokens;
-import dev.praetor.agent.acl.LocalRights;
-import dev.praetor.agent.acl.OwnServerRights;
+import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.acl.OwnServerPermissions;
 import dev.praetor.agent.acl.RecoveryToken;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.CommonParameters;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.telemetry.AclTelemetry;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.auth.TokenRights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.auth.TokenResolver;
 
 /**
  * The agent's own ACL tokens, and token resolution for the requests it serves.
@@ -33,23 +33,23 @@ record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken rec
      * Returns the guard for the agent's own endpoints. Tokens that cannot be resolved locally wait for the core to
      * start.
      */
-    Guard guard(CommonParameters parameters, StartingPart<Core> core) {
-        return new Guard(rights(core), parameters::token, config.node().name());
+    AclGuard guard(CommonParameters parameters, DeferredComponent<Core> core) {
+        return new AclGuard(rights(core), parameters::token, config.node().name());
     }
 
     /** Resolves tokens on this agent. All but the recovery token are resolved by the core, as soon as it has started. */
-    LocalRights rights(StartingPart<Core> core) {
-        LocalRights rights = token -> {
-            Rights own = recovery.rightsOf(token);
+    LocalPermissions rights(DeferredComponent<Core> core) {
+        LocalPermissions rights = token -> {
+            Permissions own = recovery.rightsOf(token);
             return own != null
                     ? Reply.of(own)
                     : core.get().then(started -> started.rights().of(token));
         };
-        return config.acl().enabled() ? rights : LocalRights.OFF;
+        return config.acl().enabled() ? rights : LocalPermissions.OFF;
     }
 
     /** Wraps the token resolver of this agent's server. */
-    TokenRights around(TokenRights server) {
-        return new OwnServerRights(recovery, server, observer);
+    TokenResolver around(TokenResolver server) {
+        return new OwnServerPermissions(recovery, server, observer);
     }
 }

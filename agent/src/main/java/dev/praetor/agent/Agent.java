@@ -12,9 +12,9 @@ import dev.praetor.agent.dns.DnsSettingsFactory;
 import dev.praetor.agent.dns.edge.DnsServer;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.agent.grpc.DnsQuery;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.HttpServer;
 import dev.praetor.agent.http.InternalCalls;
 import dev.praetor.agent.http.LiveSettings;
@@ -28,7 +28,7 @@ import dev.praetor.agent.http.handler.coordinate.CoordinateEndpoints;
 import dev.praetor.agent.http.handler.event.EventEndpoints;
 import dev.praetor.agent.http.handler.snapshot.SnapshotEndpoint;
 import dev.praetor.agent.http.handler.ui.UiEndpoints;
-import dev.praetor.agent.http.page.WebPage;
+import dev.praetor.agent.http.page.WebUi;
 import dev.praetor.agent.local.ConfiguredDefinitionException;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.Done;
@@ -46,7 +46,7 @@ import dev.praetor.agent.telemetry.CacheTelemetry;
 import dev.praetor.agent.telemetry.HttpTelemetry;
 import dev.praetor.agent.telemetry.MeteredRouter;
 import dev.praetor.agent.telemetry.RuntimeTelemetry;
-import dev.praetor.agent.tls.CertificateTerms;
+import dev.praetor.agent.tls.CertificateExpiryMonitor;
 import dev.praetor.agent.watch.AgentWatches;
 import dev.praetor.agent.watch.ConfiguredWatch;
 import dev.praetor.base.Version;
@@ -89,8 +89,8 @@ public final class Agent implements AutoCloseable {
     private final RuntimeConfig config;
     private volatile RuntimeConfig current;
     private final String nodeId;
-    private final StartingPart<GossipPools> gossip = new StartingPart<>();
-    private final StartingPart<Core> core = new StartingPart<>();
+    private final DeferredComponent<GossipPools> gossip = new DeferredComponent<>();
+    private final DeferredComponent<Core> core = new DeferredComponent<>();
     private final OwnedTimers timers;
     private final ExecutorService blocking;
     private final Future<?> serving;
@@ -106,12 +106,12 @@ public final class Agent implements AutoCloseable {
     private final DnsPort dns;
     private final LiveSettings settings;
     private final AgentTls tls;
-    private final CertificateTerms terms;
+    private final CertificateExpiryMonitor terms;
     private final HttpListeners listeners;
     private final GrpcPorts grpc;
     private final AgentWatches watches;
     private final SelfDescription description;
-    private final Leaving leaving;
+    private final GracefulLeave leaving;
 
     private Agent(RuntimeConfig config, String nodeId, AgentTls tls, DnsSettings dnsSettings, Controls controls) {
         this.config = config;
@@ -132,7 +132,7 @@ public final class Agent implements AutoCloseable {
                 NodeIdentityFactory.from(config, nodeId, config.node().meta());
         Path dataDirectory = config.node().dataDirectory();
         Router measured =
-                new MeteredRouter(new StartingCore(core), metrics, config.node().name());
+                new MeteredRouter(new DeferredCore(core), metrics, config.node().name());
         store = dataDirectory == null ? DefinitionStore.NONE : new FileStore(dataDirectory);
         SecureRandom random = new SecureRandom();
         local = new LocalParts(
@@ -165,8 +165,8 @@ public final class Agent implements AutoCloseable {
         caching.entries(cache::size);
         Api api = new Api(measured, cache, settings, node.datacenter(), node.name(), tokens::ofRequests);
         CommonParameters parameters = api.parameters();
-        Guard guard = access.guard(parameters, core);
-        terms = new CertificateTerms(tls::terms, clock, timers, metrics);
+        AclGuard guard = access.guard(parameters, core);
+        terms = new CertificateExpiryMonitor(tls::terms, clock, timers, metrics);
         description = new SelfDescription(
                 config,
                 node,
@@ -177,7 +177,7 @@ public final class Agent implements AutoCloseable {
                 this::pools,
                 () -> gossip.made().servers().alive().size(),
                 blocking);
-        leaving = new Leaving(
+        leaving = new GracefulLeave(
                 config.node().role(),
                 this::pools,
                 this::consensus,
@@ -186,10 +186,10 @@ public final class Agent implements AutoCloseable {
                 timers);
         ServerEndpoints.register(routes, api, guard);
         AclRoutes.register(routes, api, guard);
-        SnapshotEndpoint.register(routes, api, new StartingCore(core));
+        SnapshotEndpoint.register(routes, api, new DeferredCore(core));
         Supplier<UiConfig> ui = () -> config.ui().reloadedTo(current.ui());
         UiEndpoints.register(routes, api, ui, blocking, guard);
-        WebPage.register(routes, config, ui, settings, blocking);
+        WebUi.register(routes, config, ui, settings, blocking);
         if (withCoordinates()) {
             CoordinateEndpoints.register(routes, api);
         } else {
@@ -476,9 +476,9 @@ public final class Agent implements AutoCloseable {
         local.close();
         coordinates.close();
         cache.close();
-        SideBySide.run(this::closeCore, dns::close, grpc::close);
+        ParallelTasks.run(this::closeCore, dns::close, grpc::close);
         listeners.tellStopping();
-        SideBySide.run(this::closePools, http::close, this::closeStore);
+        ParallelTasks.run(this::closePools, http::close, this::closeStore);
         metrics.close();
         timers.close();
         blocking.shutdownNow();

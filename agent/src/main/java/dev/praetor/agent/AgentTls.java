@@ -6,7 +6,7 @@ import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.agent.tls.CertificateTerm;
 import dev.praetor.agent.tls.InternalTls;
 import dev.praetor.agent.tls.LiveTransport;
-import dev.praetor.base.tls.Authorities;
+import dev.praetor.base.tls.CaCertificates;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.ServerTls;
 import dev.praetor.base.tls.TlsException;
@@ -160,7 +160,7 @@ public final class AgentTls {
                         e);
             }
         }
-        List<X509Certificate> authorities = Authorities.load(listener.caFile(), listener.caPath());
+        List<X509Certificate> authorities = CaCertificates.load(listener.caFile(), listener.caPath());
         if (listener.verifyOutgoing() && authorities.isEmpty()) {
             throw new TlsException("VerifyOutgoing set but no CA certificates were provided");
         }

@@ -1,7 +1,7 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.acl.AclObserver;
-import dev.praetor.agent.acl.LocalRights;
+import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.stream.StreamedHealth;
@@ -16,18 +16,18 @@ import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.PublicMethods;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.TransportSecurity;
-import dev.praetor.rpc.client.ArchiveDialer;
 import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
+import dev.praetor.rpc.client.SnapshotDialer;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.remote.AclCalls;
-import dev.praetor.server.auth.remote.RemoteRights;
-import dev.praetor.server.members.Rebalancing;
-import dev.praetor.server.members.ServerChoice;
-import dev.praetor.server.route.BriefRouter;
+import dev.praetor.server.auth.remote.RemoteTokenResolver;
+import dev.praetor.server.members.ServerRebalancer;
+import dev.praetor.server.members.ServerSelector;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.ClientRouter;
+import dev.praetor.server.route.FailFastRouter;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.PeerClient;
 import dev.praetor.server.route.Router;
@@ -51,21 +51,21 @@ final class ClientCore implements Core {
     private final Loops loops;
     private final ConnectionPool calls;
     private final LeaderHold hold;
-    private final Rebalancing rebalancing;
+    private final ServerRebalancer rebalancing;
     private final Router router;
     private final @Nullable StreamedHealth streamed;
     private final SnapshotService snapshots;
-    private final LocalRights rights;
+    private final LocalPermissions rights;
 
     private ClientCore(
             Loops loops,
             ConnectionPool calls,
             LeaderHold hold,
-            Rebalancing rebalancing,
+            ServerRebalancer rebalancing,
             Router router,
             @Nullable StreamedHealth streamed,
             SnapshotService snapshots,
-            LocalRights rights) {
+            LocalPermissions rights) {
         this.loops = loops;
         this.calls = calls;
         this.hold = hold;
@@ -100,14 +100,15 @@ final class ClientCore implements Core {
         Random random = new Random();
         Timers timers = time.timers();
         Sample failures = metrics.counter("client.rpc.failed");
-        ServerChoice servers =
-                new ServerChoice(gossip.servers(), server -> !security.outgoing(server), random, failures::increment);
+        ServerSelector servers =
+                new ServerSelector(gossip.servers(), server -> !security.outgoing(server), random, failures::increment);
         CallTimes times = new CallTimes(
                 () -> current.get().consensus().rpcClientTimeout(),
                 config.consensus().rpcHoldTimeout(),
                 config.http().queryTimes());
         LeaderHold hold = LeaderHold.ofClient(times.hold(), timers, threads, random);
-        Rebalancing rebalancing = new Rebalancing(() -> List.of(servers), new PeerClient(calls), timers, random);
+        ServerRebalancer rebalancing =
+                new ServerRebalancer(() -> List.of(servers), new PeerClient(calls), timers, random);
         rebalancing.begin();
         String datacenter = config.node().datacenter();
         ServerClient direct = new ServerClient(calls, servers);
@@ -129,10 +130,10 @@ final class ClientCore implements Core {
                 rebalancing,
                 streamed == null ? router : streamed,
                 streamed,
-                new SnapshotClient(servers, new ArchiveDialer(dialer)::open, threads),
-                new RemoteRights(
+                new SnapshotClient(servers, new SnapshotDialer(dialer)::open, threads),
+                new RemoteTokenResolver(
                         config.acl().remote(),
-                        new AclCalls(new BriefRouter(direct, times), datacenter, datacenter, threads),
+                        new AclCalls(new FailFastRouter(direct, times), datacenter, datacenter, threads),
                         () -> AclLookup.NOTHING,
                         observer,
                         time.clock())::of);
@@ -149,7 +150,7 @@ final class ClientCore implements Core {
     }
 
     @Override
-    public LocalRights rights() {
+    public LocalPermissions rights() {
         return rights;
     }
 

@@ -1,6 +1,6 @@
 package dev.praetor.agent;
 
-import dev.praetor.agent.acl.LocalRights;
+import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Methods;
@@ -21,7 +21,7 @@ interface Core extends AutoCloseable {
     SnapshotService snapshots();
 
     /** Returns the token resolver used when ACLs are enabled. Thread-safe. */
-    LocalRights rights();
+    LocalPermissions rights();
 
     /**
      * Returns the methods served on the gRPC ports.

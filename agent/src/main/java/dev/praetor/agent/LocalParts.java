@@ -4,17 +4,18 @@ import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.check.CheckFactory;
 import dev.praetor.agent.check.CheckSettings;
-import dev.praetor.agent.check.CriticalServices;
+import dev.praetor.agent.check.CriticalServiceReaper;
 import dev.praetor.agent.check.RunningChecks;
 import dev.praetor.agent.check.ScriptPermission;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.CommonParameters;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.handler.agent.LocalApi;
 import dev.praetor.agent.http.handler.agent.LocalStats;
 import dev.praetor.agent.local.CheckDefinition;
-import dev.praetor.agent.local.CheckText;
+import dev.praetor.agent.local.CheckDefinitionFormat;
 import dev.praetor.agent.local.ConfiguredDefinitionException;
 import dev.praetor.agent.local.ConfiguredDefinitions;
+import dev.praetor.agent.local.DefinitionRejectedException;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.local.LocalCheck;
@@ -23,7 +24,6 @@ import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
-import dev.praetor.agent.local.RefusedException;
 import dev.praetor.agent.local.Registrar;
 import dev.praetor.agent.local.ServiceDefinition;
 import dev.praetor.agent.local.StoredDefinitions;
@@ -55,7 +55,7 @@ public final class LocalParts implements AutoCloseable {
     private final RunningChecks checks;
     private final AntiEntropy antiEntropy;
     private final Registrar registrar;
-    private final CriticalServices criticalServices;
+    private final CriticalServiceReaper criticalServices;
     private final Timers timers;
     private final Clock clock;
     private final RandomGenerator random;
@@ -108,7 +108,7 @@ public final class LocalParts implements AutoCloseable {
                 random,
                 clusterSize);
         registrar = new Registrar(node, state, checks, store, antiEntropy, clock);
-        criticalServices = new CriticalServices(checkSettings, state, registrar, timers, clock);
+        criticalServices = new CriticalServiceReaper(checkSettings, state, registrar, timers, clock);
     }
 
     /**
@@ -129,7 +129,7 @@ public final class LocalParts implements AutoCloseable {
         }
         try {
             ignore(registrar.registerService(service, service.token(), Origin.CONFIG, false));
-        } catch (RefusedException cause) {
+        } catch (DefinitionRejectedException cause) {
             throw new ConfiguredDefinitionException(failed + cause.getMessage());
         }
     }
@@ -137,12 +137,12 @@ public final class LocalParts implements AutoCloseable {
     private void configureCheck(CheckDefinition check) {
         try {
             if (check.effectiveId().isEmpty() && check.serviceId().isEmpty()) {
-                throw new RefusedException("CheckID missing");
+                throw new DefinitionRejectedException("CheckID missing");
             }
             ignore(registrar.registerCheck(check, check.token(), Origin.CONFIG));
-        } catch (RefusedException | UnknownServiceException cause) {
+        } catch (DefinitionRejectedException | UnknownServiceException cause) {
             throw new ConfiguredDefinitionException("Failed to register check '" + check.name() + "': "
-                    + cause.getMessage() + " " + CheckText.of(check));
+                    + cause.getMessage() + " " + CheckDefinitionFormat.of(check));
         }
     }
 
@@ -239,7 +239,7 @@ public final class LocalParts implements AutoCloseable {
     }
 
     /** Returns the dependencies of the service and check endpoints. */
-    public LocalApi api(CommonParameters parameters, Guard guard) {
+    public LocalApi api(CommonParameters parameters, AclGuard guard) {
         return new LocalApi(parameters, guard, node, state, registrar, timers, random);
     }
 

@@ -1,15 +1,15 @@
 package dev.praetor.agent;
 
-import dev.praetor.agent.acl.LocalRights;
-import dev.praetor.agent.acl.ServerRights;
+import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.acl.ServerPermissions;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.ServerNetwork;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.ServerConfig;
-import dev.praetor.agent.limit.CallLimiter;
 import dev.praetor.agent.limit.LimitedCalls;
 import dev.praetor.agent.limit.LimitedMethod;
 import dev.praetor.agent.limit.LimitedRouter;
+import dev.praetor.agent.limit.RpcRateLimiter;
 import dev.praetor.agent.stream.RelayedStreams;
 import dev.praetor.agent.telemetry.LeaderTelemetry;
 import dev.praetor.agent.telemetry.LeadershipTelemetry;
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * @param network closed after the server; {@code null} if the server has no port
  * @param limiter rate limits all RPCs to this server
  */
-record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router router, CallLimiter limiter)
+record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router router, RpcRateLimiter limiter)
         implements Core {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -92,7 +92,7 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
             }
             throw failure;
         }
-        CallLimiter limiter = new CallLimiter(
+        RpcRateLimiter limiter = new RpcRateLimiter(
                 () -> current.get().requestLimits(),
                 () -> node.consensus().leadership().leading(),
                 metrics,
@@ -163,8 +163,8 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
     }
 
     @Override
-    public LocalRights rights() {
-        return new ServerRights(node.rights());
+    public LocalPermissions rights() {
+        return new ServerPermissions(node.rights());
     }
 
     @Override

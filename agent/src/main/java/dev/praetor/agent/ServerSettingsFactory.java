@@ -7,7 +7,7 @@ import dev.praetor.base.Version;
 import dev.praetor.server.ServerSettings;
 import dev.praetor.server.ServerTimings;
 import dev.praetor.server.auth.AclSettings;
-import dev.praetor.server.auth.TokenRights;
+import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.replication.PrimarySettings;
 import dev.praetor.server.watch.WatchSettings;
 import java.time.Duration;
@@ -31,7 +31,7 @@ final class ServerSettingsFactory {
             RuntimeConfig config,
             String nodeId,
             Supplier<RuntimeConfig> current,
-            UnaryOperator<TokenRights> around,
+            UnaryOperator<TokenResolver> around,
             Supplier<String> replicationToken) {
         NetworkConfig network = config.network();
         return new ServerSettings(
@@ -77,7 +77,7 @@ final class ServerSettingsFactory {
                         : List.of());
     }
 
-    private static AclSettings acl(RuntimeConfig config, UnaryOperator<TokenRights> around) {
+    private static AclSettings acl(RuntimeConfig config, UnaryOperator<TokenResolver> around) {
         AclConfig acl = config.acl();
         return new AclSettings(
                 acl.enabled(),

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentTokens;
-import dev.praetor.agent.acl.LocalRights;
+import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cache.AgentCache;
 import dev.praetor.agent.check.CheckSettings;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.HttpServer;
 import dev.praetor.agent.http.HttpSettings;
 import dev.praetor.agent.http.LiveSettings;
@@ -66,7 +66,7 @@ class AgentEndpointsTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private final NodeIdentity node = new NodeIdentity(ID, "n", "dc1", "127.0.0.1", Map.of(), Map.of(), null);
     private final LiveSettings settings = new LiveSettings(HttpSettings.defaults());
-    private final Guard guard = new Guard(LocalRights.OFF, request -> "", "n");
+    private final AclGuard guard = new AclGuard(LocalPermissions.OFF, request -> "", "n");
     private ServerNode server;
     private AgentCache cache;
     private LocalParts local;

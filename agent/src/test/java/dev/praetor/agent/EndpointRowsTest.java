@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code endpoint-rights.txt} lists the required permissions of every endpoint. {@code EndpointRightsTest} in
+ * {@code endpoint-rights.txt} lists the required permissions of every endpoint. {@code EndpointPermissionsTest} in
  * {@code interop} verifies them.
  */
 class EndpointRowsTest {

@@ -10,7 +10,7 @@ import dev.praetor.base.tls.FreshAuthority;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.grpc.PublicMethods;
-import dev.praetor.grpc.Replies;
+import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.proto.MessageReader;
@@ -92,7 +92,7 @@ final class GrpcPortsTest {
 
     private static byte[] ask(ClientConnection connection, byte[] request) throws InterruptedException {
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
-        connection.call(PublicMethods.DNS_QUERY, request, new Replies() {
+        connection.call(PublicMethods.DNS_QUERY, request, new ResponseListener() {
             @Override
             public void message(byte[] message) {
                 heard.add(message);

@@ -1,7 +1,7 @@
 package dev.praetor.bench;
 
 import dev.praetor.bench.load.RefusedException;
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.report.Table;
 import dev.praetor.bench.scenario.ClientMemory;
 import dev.praetor.bench.scenario.Commands;
@@ -9,8 +9,8 @@ import dev.praetor.bench.scenario.Load;
 import dev.praetor.bench.scenario.Scenario;
 import dev.praetor.bench.scenario.Scenarios;
 import dev.praetor.bench.scenario.Start;
+import dev.praetor.bench.subject.AgentProcess;
 import dev.praetor.bench.subject.Https;
-import dev.praetor.bench.subject.Program;
 import dev.praetor.bench.subject.Servers;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
@@ -66,7 +66,7 @@ public final class Main {
             }
         }
         if (options.wants("commands")) {
-            List<List<Figure>> figures = Commands.measure(
+            List<List<Measurement>> figures = Commands.measure(
                     programs.stream().map(Options.Subject::place).toList());
             for (int each = 0; each < programs.size(); each++) {
                 table.add(programs.get(each).name(), figures.get(each));
@@ -87,23 +87,23 @@ public final class Main {
             return new Target.Remote(subject.address());
         }
         return options.servers() == 0
-                ? Program.start(subject.place(), options.durable(), scenario.access(), scenario.guarded())
+                ? AgentProcess.start(subject.place(), options.durable(), scenario.access(), scenario.guarded())
                 : Servers.start(subject.place(), options.servers());
     }
 
     /** Runs a scenario on a fresh process, so that memory left over from one scenario does not affect the next. */
-    private static List<Figure> run(Scenario scenario, Options.Subject subject, Options options)
+    private static List<Measurement> run(Scenario scenario, Options.Subject subject, Options options)
             throws IOException, InterruptedException {
         try (Target target = start(subject, options, scenario)) {
-            List<Figure> figures = new ArrayList<>(scenario.run(target));
+            List<Measurement> figures = new ArrayList<>(scenario.run(target));
             if (target.process().isPresent()) {
                 double megabytes = target.process().get().residentBytes() / 1e6;
-                figures.add(new Figure(scenario.name() + ": resident memory after", "MB", megabytes));
+                figures.add(new Measurement(scenario.name() + ": resident memory after", "MB", megabytes));
             }
             return figures;
         } catch (RefusedException refused) {
             System.err.println(scenario.name() + " on " + subject.name() + ": " + refused.getMessage());
-            return List.of(new Figure(scenario.name(), "", Double.NaN).refused(refused.status()));
+            return List.of(new Measurement(scenario.name(), "", Double.NaN).refused(refused.status()));
         }
     }
 }

@@ -13,11 +13,11 @@ import dev.praetor.cli.command.acl.binding.BindingRuleDeleteCommand;
 import dev.praetor.cli.command.acl.binding.BindingRuleListCommand;
 import dev.praetor.cli.command.acl.binding.BindingRuleReadCommand;
 import dev.praetor.cli.command.acl.binding.BindingRuleUpdateCommand;
-import dev.praetor.cli.command.acl.method.MethodCreateCommand;
-import dev.praetor.cli.command.acl.method.MethodDeleteCommand;
-import dev.praetor.cli.command.acl.method.MethodReadCommand;
-import dev.praetor.cli.command.acl.method.MethodUpdateCommand;
-import dev.praetor.cli.command.acl.method.MethodView;
+import dev.praetor.cli.command.acl.method.AuthMethodCreateCommand;
+import dev.praetor.cli.command.acl.method.AuthMethodDeleteCommand;
+import dev.praetor.cli.command.acl.method.AuthMethodReadCommand;
+import dev.praetor.cli.command.acl.method.AuthMethodUpdateCommand;
+import dev.praetor.cli.command.acl.method.AuthMethodView;
 import dev.praetor.cli.command.acl.policy.PolicyCreateCommand;
 import dev.praetor.cli.command.acl.policy.PolicyDeleteCommand;
 import dev.praetor.cli.command.acl.policy.PolicyReadCommand;
@@ -65,11 +65,11 @@ final class AclCommands {
 
                   Run a subcommand with -h for details.
                 """, Commands.listOf("acl auth-method"));
-            case "acl auth-method create" -> new MethodCreateCommand();
-            case "acl auth-method delete" -> new MethodDeleteCommand();
-            case "acl auth-method list" -> new AclListCommand(Listed.AUTH_METHOD, new MethodView());
-            case "acl auth-method read" -> new MethodReadCommand();
-            case "acl auth-method update" -> new MethodUpdateCommand();
+            case "acl auth-method create" -> new AuthMethodCreateCommand();
+            case "acl auth-method delete" -> new AuthMethodDeleteCommand();
+            case "acl auth-method list" -> new AclListCommand(Listed.AUTH_METHOD, new AuthMethodView());
+            case "acl auth-method read" -> new AuthMethodReadCommand();
+            case "acl auth-method update" -> new AuthMethodUpdateCommand();
             case "acl binding-rule" -> new GroupCommand("""
                 Usage: praetor acl binding-rule <subcommand> [options] [args]
 

@@ -1,7 +1,7 @@
 package dev.praetor.client;
 
-import dev.praetor.client.json.Form;
-import dev.praetor.client.json.Forms;
+import dev.praetor.client.json.JsonAdapter;
+import dev.praetor.client.json.JsonAdapters;
 import dev.praetor.client.json.JsonException;
 import dev.praetor.client.json.JsonText;
 import java.nio.charset.StandardCharsets;
@@ -60,11 +60,11 @@ public final class Key<T> {
      * @throws IllegalArgumentException if the type or one of its components is not supported
      */
     public static <T> Key<T> json(String name, Class<T> type) {
-        Form<T> form = Forms.of(type);
+        JsonAdapter<T> form = JsonAdapters.of(type);
         return of(
                 name,
                 value -> JsonText.write(form.write(value)).getBytes(StandardCharsets.UTF_8),
-                bytes -> Forms.read(form, new String(bytes, StandardCharsets.UTF_8)));
+                bytes -> JsonAdapters.read(form, new String(bytes, StandardCharsets.UTF_8)));
     }
 
     /**

@@ -17,7 +17,7 @@ import javax.tools.Diagnostic;
  * {@code <Name>Builder} if the record has more than five components, and {@code <Name>Selectors} if it is annotated
  * with {@code @Filterable}.
  */
-@SupportedAnnotationTypes(Names.GO_STRUCT)
+@SupportedAnnotationTypes(TypeNames.GO_STRUCT)
 public final class CodecProcessor extends AbstractProcessor {
 
     private static final int LARGEST_WITHOUT_BUILDER = 5;

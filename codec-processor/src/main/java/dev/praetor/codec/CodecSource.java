@@ -12,7 +12,7 @@ final class CodecSource {
         Source source = new Source();
         source.line("/** The JSON and msgpack codec for {@link " + struct.name() + "}. */");
         source.line("@javax.annotation.processing.Generated(\"dev.praetor.codec.CodecProcessor\")");
-        source.open("public final class " + codec + " implements " + Names.WIRE + ".Codec<" + struct.name() + ">");
+        source.open("public final class " + codec + " implements " + TypeNames.WIRE + ".Codec<" + struct.name() + ">");
         source.line("");
         source.line("public static final " + codec + " INSTANCE = new " + codec + "();")
                 .line("");

@@ -34,7 +34,7 @@ record Field(
         boolean smallIsSeconds,
         boolean nullable,
         boolean filterable,
-        Form form,
+        WireType form,
         String goType) {
 
     /** Returns the expression for the field's zero value. */
@@ -43,10 +43,10 @@ record Field(
             return "null";
         }
         return switch (form) {
-            case Form.Scalar scalar -> scalar.zero();
-            case Form.Struct struct -> struct.codec() + ".ZERO";
-            case Form.ListOf list -> "java.util.List.of()";
-            case Form.MapOf map -> "java.util.Map.of()";
+            case WireType.Scalar scalar -> scalar.zero();
+            case WireType.Struct struct -> struct.codec() + ".ZERO";
+            case WireType.ListOf list -> "java.util.List.of()";
+            case WireType.MapOf map -> "java.util.Map.of()";
         };
     }
 
@@ -58,7 +58,7 @@ record Field(
         int simple = form.javaType().indexOf('<') < 0
                 ? form.javaType().lastIndexOf('.')
                 : form.javaType().substring(0, form.javaType().indexOf('<')).lastIndexOf('.');
-        return form.javaType().substring(0, simple + 1) + "@" + Names.NULLABLE + " "
+        return form.javaType().substring(0, simple + 1) + "@" + TypeNames.NULLABLE + " "
                 + form.javaType().substring(simple + 1);
     }
 }

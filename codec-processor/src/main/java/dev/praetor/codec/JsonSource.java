@@ -26,8 +26,8 @@ final class JsonSource {
                         + field.aliases().stream().map(Source::quoted).collect(Collectors.joining(", ")) + ")")
                 .collect(Collectors.joining(", "));
         boolean aliased = fields.stream().anyMatch(field -> !field.aliases().isEmpty());
-        source.line("private static final " + Names.WIRE + ".JsonFields JSON_FIELDS =");
-        source.line("        new " + Names.WIRE + ".JsonFields(" + Source.quoted(struct.goName()) + ", "
+        source.line("private static final " + TypeNames.WIRE + ".JsonFields JSON_FIELDS =");
+        source.line("        new " + TypeNames.WIRE + ".JsonFields(" + Source.quoted(struct.goName()) + ", "
                 + Source.quoted(struct.goType()) + ", " + struct.lenient() + ", " + struct.ownDecoder()
                 + ", java.util.List.of(" + paths + "), "
                 + (aliased ? "java.util.List.of(" + aliases + ")" : "java.util.List.of()") + ", java.util.List.of("
@@ -37,7 +37,7 @@ final class JsonSource {
 
     void writer() {
         source.line("@Override");
-        source.open("public void writeJson(" + struct.name() + " value, " + Names.WIRE + ".JsonWriter out)");
+        source.open("public void writeJson(" + struct.name() + " value, " + TypeNames.WIRE + ".JsonWriter out)");
         source.line("out.beginObject();");
         fields.stream().filter(Field::jsonFirst).forEach(this::write);
         fields.stream().filter(field -> !field.jsonFirst()).forEach(this::write);
@@ -60,40 +60,41 @@ final class JsonSource {
 
     private static String writeCall(Field field, String value) {
         return switch (field.form()) {
-            case Form.Scalar scalar when field.durationString() -> "durationString(" + value + ")";
-            case Form.Scalar scalar -> scalar.method() + "(" + value + ")";
-            case Form.Struct nested ->
+            case WireType.Scalar scalar when field.durationString() -> "durationString(" + value + ")";
+            case WireType.Scalar scalar -> scalar.method() + "(" + value + ")";
+            case WireType.Struct nested ->
                 (field.nullable() ? "nullable(" : "value(") + value + ", " + nested.codec() + ".INSTANCE)";
-            case Form.ListOf list -> "list(" + value + ", " + list.element().codecExpression() + ")";
-            case Form.MapOf map -> "map(" + value + ", " + map.element().codecExpression() + ")";
+            case WireType.ListOf list -> "list(" + value + ", " + list.element().codecExpression() + ")";
+            case WireType.MapOf map -> "map(" + value + ", " + map.element().codecExpression() + ")";
         };
     }
 
     private static String present(Field field, String value) {
-        if (field.form() instanceof Form.ListOf || field.form() instanceof Form.MapOf) {
-            return Names.WIRE + ".JsonWriter.isPresent(" + value + ")";
+        if (field.form() instanceof WireType.ListOf || field.form() instanceof WireType.MapOf) {
+            return TypeNames.WIRE + ".JsonWriter.isPresent(" + value + ")";
         }
-        if (field.form() instanceof Form.Scalar scalar && scalar.javaType().equals(Names.BYTES)) {
-            return Names.WIRE + ".JsonWriter.isPresent(" + value + ")";
+        if (field.form() instanceof WireType.Scalar scalar && scalar.javaType().equals(TypeNames.BYTES)) {
+            return TypeNames.WIRE + ".JsonWriter.isPresent(" + value + ")";
         }
         if (field.nullable()) {
             return value + " != null";
         }
         return switch (field.form()) {
-            case Form.Scalar scalar when scalar.javaType().equals("java.lang.String") -> "!" + value + ".isEmpty()";
-            case Form.Scalar scalar when scalar.javaType().equals("boolean") -> value;
-            case Form.Scalar scalar when scalar.javaType().equals("java.time.Duration") -> "!" + value + ".isZero()";
-            case Form.Scalar scalar
+            case WireType.Scalar scalar when scalar.javaType().equals("java.lang.String") -> "!" + value + ".isEmpty()";
+            case WireType.Scalar scalar when scalar.javaType().equals("boolean") -> value;
+            case WireType.Scalar scalar
+            when scalar.javaType().equals("java.time.Duration") -> "!" + value + ".isZero()";
+            case WireType.Scalar scalar
             when scalar.javaType().equals("java.time.Instant") -> "!" + value + ".equals(" + field.zero() + ")";
-            case Form.Scalar scalar -> value + " != 0";
+            case WireType.Scalar scalar -> value + " != 0";
             default -> "!" + value + ".equals(" + field.zero() + ")";
         };
     }
 
     void reader() {
         source.line("@Override");
-        source.open(
-                "public " + struct.name() + " readJson(" + Names.WIRE + ".JsonReader in, " + struct.name() + " value)");
+        source.open("public " + struct.name() + " readJson(" + TypeNames.WIRE + ".JsonReader in, " + struct.name()
+                + " value)");
         source.open("if (!in.beginObject(JSON_FIELDS))").line("return value;").close();
         for (Field field : struct.fields()) {
             source.line(field.declaration() + " " + field.local() + " = value" + field.accessor() + ";");
@@ -115,15 +116,16 @@ final class JsonSource {
     private static String readCall(Field field) {
         String type = Source.quoted(field.goType());
         return switch (field.form()) {
-            case Form.Scalar scalar when scalar.method().equals("any") -> "any()";
-            case Form.Scalar scalar
+            case WireType.Scalar scalar when scalar.method().equals("any") -> "any()";
+            case WireType.Scalar scalar
             when field.smallIsSeconds() -> "durationOrSeconds(" + field.local() + ", " + type + ")";
-            case Form.Scalar scalar -> scalar.method() + "(" + field.local() + ", " + type + ")";
-            case Form.Struct nested ->
+            case WireType.Scalar scalar -> scalar.method() + "(" + field.local() + ", " + type + ")";
+            case WireType.Struct nested ->
                 (field.nullable() ? "nullable(" : "value(") + field.local() + ", " + nested.codec() + ".INSTANCE)";
-            case Form.ListOf list ->
+            case WireType.ListOf list ->
                 "list(" + field.local() + ", " + list.element().codecExpression() + ", " + type + ")";
-            case Form.MapOf map -> "map(" + field.local() + ", " + map.element().codecExpression() + ", " + type + ")";
+            case WireType.MapOf map ->
+                "map(" + field.local() + ", " + map.element().codecExpression() + ", " + type + ")";
         };
     }
 }

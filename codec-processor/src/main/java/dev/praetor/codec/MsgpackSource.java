@@ -30,15 +30,15 @@ final class MsgpackSource {
                 .filter(field -> !field.jsonOnly())
                 .map(field -> Integer.toString(sorted.indexOf(field)))
                 .collect(Collectors.joining(", "));
-        source.line("private static final " + Names.WIRE + ".MsgpackFields MSGPACK_FIELDS =");
-        source.line("        new " + Names.WIRE + ".MsgpackFields(java.util.List.of(" + names + "), java.util.List.of("
-                + order + "));");
+        source.line("private static final " + TypeNames.WIRE + ".MsgpackFields MSGPACK_FIELDS =");
+        source.line("        new " + TypeNames.WIRE + ".MsgpackFields(java.util.List.of(" + names
+                + "), java.util.List.of(" + order + "));");
         source.line("");
     }
 
     void writer() {
         source.line("@Override");
-        source.open("public void writeMsgpack(" + struct.name() + " value, " + Names.WIRE + ".MsgpackWriter out)");
+        source.open("public void writeMsgpack(" + struct.name() + " value, " + TypeNames.WIRE + ".MsgpackWriter out)");
         source.line("out.mapHeader(" + size() + ");");
         for (String name : namesWritten()) {
             String addition = sorted.stream()
@@ -91,17 +91,17 @@ final class MsgpackSource {
             return "callerToken(" + value + ")";
         }
         return switch (field.form()) {
-            case Form.Scalar scalar -> scalar.method() + "(" + value + ")";
-            case Form.Struct nested ->
+            case WireType.Scalar scalar -> scalar.method() + "(" + value + ")";
+            case WireType.Struct nested ->
                 (field.nullable() ? "nullable(" : "value(") + value + ", " + nested.codec() + ".INSTANCE)";
-            case Form.ListOf list -> "list(" + value + ", " + list.element().codecExpression() + ")";
-            case Form.MapOf map -> "map(" + value + ", " + map.element().codecExpression() + ")";
+            case WireType.ListOf list -> "list(" + value + ", " + list.element().codecExpression() + ")";
+            case WireType.MapOf map -> "map(" + value + ", " + map.element().codecExpression() + ")";
         };
     }
 
     void reader() {
         source.line("@Override");
-        source.open("public " + struct.name() + " readMsgpack(" + Names.WIRE + ".MsgpackReader in)");
+        source.open("public " + struct.name() + " readMsgpack(" + TypeNames.WIRE + ".MsgpackReader in)");
         source.open("if (!in.beginStruct(MSGPACK_FIELDS))").line("return ZERO;").close();
         for (Field field : struct.fields()) {
             source.line(field.declaration() + " " + field.local() + " = " + field.zero() + ";");
@@ -121,12 +121,12 @@ final class MsgpackSource {
 
     private static String readCall(Field field) {
         return switch (field.form()) {
-            case Form.Scalar scalar -> scalar.method() + "()";
-            case Form.Struct nested ->
+            case WireType.Scalar scalar -> scalar.method() + "()";
+            case WireType.Struct nested ->
                 (field.nullable() ? "nullable(" : "value(") + nested.codec() + ".INSTANCE"
                         + (field.nullable() ? ")" : ", " + nested.codec() + ".ZERO)");
-            case Form.ListOf list -> "list(" + list.element().codecExpression() + ")";
-            case Form.MapOf map -> "map(" + map.element().codecExpression() + ")";
+            case WireType.ListOf list -> "list(" + list.element().codecExpression() + ")";
+            case WireType.MapOf map -> "map(" + map.element().codecExpression() + ")";
         };
     }
 }

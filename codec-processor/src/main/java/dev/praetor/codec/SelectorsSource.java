@@ -7,15 +7,17 @@ final class SelectorsSource {
 
     static String of(GoStructModel struct) {
         String selectors = struct.name() + "Selectors";
-        String type = Names.FILTER + ".Selectors<" + struct.name() + ">";
+        String type = TypeNames.FILTER + ".Selectors<" + struct.name() + ">";
         Source source = new Source();
         source.line("/** The fields of {@link " + struct.name() + "} that filter expressions can select. */");
         source.line("@javax.annotation.processing.Generated(\"dev.praetor.codec.CodecProcessor\")");
         source.open("public final class " + selectors).line("");
-        source.line("public static final " + type + " ALL = " + Names.FILTER + ".Selectors.of(" + selectors + "::add);")
+        source.line("public static final " + type + " ALL = " + TypeNames.FILTER + ".Selectors.of(" + selectors
+                        + "::add);")
                 .line("");
         source.line("private " + selectors + "() {}").line("");
-        source.open("private static void add(" + Names.FILTER + ".Selectors.Builder<" + struct.name() + "> fields)");
+        source.open(
+                "private static void add(" + TypeNames.FILTER + ".Selectors.Builder<" + struct.name() + "> fields)");
         for (Component component : struct.components()) {
             Field field = component.field();
             if (field != null && field.filterable()) {
@@ -27,13 +29,13 @@ final class SelectorsSource {
         return new Imports(struct.packageName(), struct.name(), selectors).apply(source.toString());
     }
 
-    private static String shape(Form form) {
-        String shapes = Names.FILTER + ".Shapes.";
+    private static String shape(WireType form) {
+        String shapes = TypeNames.FILTER + ".Shapes.";
         return switch (form) {
-            case Form.Struct struct -> struct.javaType() + "Selectors.ALL";
-            case Form.ListOf list -> shapes + "list(" + shape(list.element()) + ")";
-            case Form.MapOf map -> shapes + "map(" + shape(map.element()) + ")";
-            case Form.Scalar scalar ->
+            case WireType.Struct struct -> struct.javaType() + "Selectors.ALL";
+            case WireType.ListOf list -> shapes + "list(" + shape(list.element()) + ")";
+            case WireType.MapOf map -> shapes + "map(" + shape(map.element()) + ")";
+            case WireType.Scalar scalar ->
                 shapes
                         + switch (scalar.codec()) {
                             case "STRING" -> "TEXT";

@@ -33,26 +33,26 @@ final class StructReader {
      * @throws UnsupportedTypeException if a component's type has no wire encoding
      */
     GoStructModel read(TypeElement record) {
-        String goName = text(record, Names.GO_STRUCT, "value");
+        String goName = text(record, TypeNames.GO_STRUCT, "value");
         return new GoStructModel(
                 elements.getPackageOf(record).getQualifiedName().toString(),
                 record.getSimpleName().toString(),
                 goName.substring(goName.indexOf('.') + 1),
                 goType(record),
-                Boolean.parseBoolean(text(record, Names.GO_STRUCT, "lenient")),
-                Boolean.parseBoolean(text(record, Names.GO_STRUCT, "ownDecoder")),
-                mirror(record, Names.FILTERABLE) != null,
-                texts(record, Names.GO_STRUCT, "nilFields"),
-                texts(record, Names.GO_STRUCT, "droppedKeys"),
+                Boolean.parseBoolean(text(record, TypeNames.GO_STRUCT, "lenient")),
+                Boolean.parseBoolean(text(record, TypeNames.GO_STRUCT, "ownDecoder")),
+                mirror(record, TypeNames.FILTERABLE) != null,
+                texts(record, TypeNames.GO_STRUCT, "nilFields"),
+                texts(record, TypeNames.GO_STRUCT, "droppedKeys"),
                 components(record, "", "", ""));
     }
 
     private String goType(TypeElement record) {
-        String type = text(record, Names.GO_STRUCT, "type");
+        String type = text(record, TypeNames.GO_STRUCT, "type");
         if (!type.isEmpty()) {
             return type;
         }
-        String goName = text(record, Names.GO_STRUCT, "value");
+        String goName = text(record, TypeNames.GO_STRUCT, "value");
         return goName.indexOf('.') >= 0 ? goName : "structs." + goName;
     }
 
@@ -68,99 +68,99 @@ final class StructReader {
             RecordComponentElement component, String accessor, String localPrefix, String embeddedIn) {
         String name = component.getSimpleName().toString();
         String path = accessor + "." + name + "()";
-        String local = localPrefix.isEmpty() ? name : localPrefix + Names.capitalized(name);
-        if (mirror(component, Names.INLINE) != null) {
+        String local = localPrefix.isEmpty() ? name : localPrefix + TypeNames.capitalized(name);
+        if (mirror(component, TypeNames.INLINE) != null) {
             TypeElement embedded = (TypeElement) ((DeclaredType) component.asType()).asElement();
-            boolean inGo = Boolean.parseBoolean(text(component, Names.INLINE, "inGo"));
-            String within = inGo ? embeddedIn + text(embedded, Names.GO_STRUCT, "value") + "." : embeddedIn;
+            boolean inGo = Boolean.parseBoolean(text(component, TypeNames.INLINE, "inGo"));
+            String within = inGo ? embeddedIn + text(embedded, TypeNames.GO_STRUCT, "value") + "." : embeddedIn;
             return new Component(
                     name, embedded.getQualifiedName().toString(), null, components(embedded, path, local, within));
         }
-        boolean nullable = has(component.asType(), Names.NULLABLE)
-                || has(component.getAccessor().getReturnType(), Names.NULLABLE);
-        Form form = form(component, component.asType(), nullable);
-        String goName = textOr(component, Names.KEY, Names.capitalized(name));
-        boolean addition = mirror(component, Names.ADDITION) != null;
+        boolean nullable = has(component.asType(), TypeNames.NULLABLE)
+                || has(component.getAccessor().getReturnType(), TypeNames.NULLABLE);
+        WireType form = form(component, component.asType(), nullable);
+        String goName = textOr(component, TypeNames.KEY, TypeNames.capitalized(name));
+        boolean addition = mirror(component, TypeNames.ADDITION) != null;
         Field field = new Field(
                 path,
                 RESERVED_LOCALS.contains(local) ? local + "Value" : local,
                 embeddedIn,
                 goName,
-                textOr(component, Names.JSON_NAME, goName),
-                texts(component, Names.ALIAS, "value"),
+                textOr(component, TypeNames.JSON_NAME, goName),
+                texts(component, TypeNames.ALIAS, "value"),
                 addition,
-                mirror(component, Names.OMIT_EMPTY) != null,
-                mirror(component, Names.JSON_ONLY) != null,
-                mirror(component, Names.CALLER_TOKEN) != null,
-                addition || mirror(component, Names.JSON_SKIP) != null,
-                mirror(component, Names.JSON_FIRST) != null,
-                mirror(component, Names.DURATION_STRING) != null,
-                mirror(component, Names.SMALL_IS_SECONDS) != null,
+                mirror(component, TypeNames.OMIT_EMPTY) != null,
+                mirror(component, TypeNames.JSON_ONLY) != null,
+                mirror(component, TypeNames.CALLER_TOKEN) != null,
+                addition || mirror(component, TypeNames.JSON_SKIP) != null,
+                mirror(component, TypeNames.JSON_FIRST) != null,
+                mirror(component, TypeNames.DURATION_STRING) != null,
+                mirror(component, TypeNames.SMALL_IS_SECONDS) != null,
                 nullable,
-                mirror(component, Names.NOT_FILTERABLE) == null,
+                mirror(component, TypeNames.NOT_FILTERABLE) == null,
                 form,
-                textOr(component, Names.GO_TYPE, form.goType()));
+                textOr(component, TypeNames.GO_TYPE, form.goType()));
         return new Component(name, form.javaType(), field, List.of());
     }
 
-    private Form form(RecordComponentElement component, TypeMirror type, boolean nullable) {
+    private WireType form(RecordComponentElement component, TypeMirror type, boolean nullable) {
         return switch (type.getKind()) {
-            case BOOLEAN -> new Form.Scalar("boolean", "bool", "bool", "false", "BOOL");
-            case INT -> new Form.Scalar("int", "int32", "int", "0", "INT");
+            case BOOLEAN -> new WireType.Scalar("boolean", "bool", "bool", "false", "BOOL");
+            case INT -> new WireType.Scalar("int", "int32", "int", "0", "INT");
             case LONG -> longForm(component, type);
-            case FLOAT -> new Form.Scalar("float", "float32", "float32", "0", "FLOAT32");
-            case DOUBLE -> new Form.Scalar("double", "float64", "float64", "0", "FLOAT64");
+            case FLOAT -> new WireType.Scalar("float", "float32", "float32", "0", "FLOAT32");
+            case DOUBLE -> new WireType.Scalar("double", "float64", "float64", "0", "FLOAT64");
             case DECLARED -> declared(component, (DeclaredType) type, nullable);
             default -> throw new UnsupportedTypeException(component, type);
         };
     }
 
-    private static Form longForm(RecordComponentElement component, TypeMirror type) {
+    private static WireType longForm(RecordComponentElement component, TypeMirror type) {
         boolean unsigned =
-                has(type, Names.UNSIGNED) || has(component.getAccessor().getReturnType(), Names.UNSIGNED);
+                has(type, TypeNames.UNSIGNED) || has(component.getAccessor().getReturnType(), TypeNames.UNSIGNED);
         return unsigned
-                ? new Form.Scalar("long", "uint64", "uint64", "0", "UINT64")
-                : new Form.Scalar("long", "int64", "int64", "0", "INT64");
+                ? new WireType.Scalar("long", "uint64", "uint64", "0", "UINT64")
+                : new WireType.Scalar("long", "int64", "int64", "0", "INT64");
     }
 
-    private Form declared(RecordComponentElement component, DeclaredType type, boolean nullable) {
+    private WireType declared(RecordComponentElement component, DeclaredType type, boolean nullable) {
         TypeElement element = (TypeElement) type.asElement();
         String name = element.getQualifiedName().toString();
         return switch (name) {
             case "java.lang.String" ->
                 nullable
-                        ? new Form.Scalar(name, "stringPointer", "string", "null", "STRING")
-                        : new Form.Scalar(name, "string", "string", "\"\"", "STRING");
-            case "java.lang.Boolean" -> new Form.Scalar(name, "boolPointer", "bool", "null", "BOOL");
-            case "java.lang.Integer" -> new Form.Scalar(name, "int32Pointer", "int", "null", "INT");
-            case "java.lang.Double" -> new Form.Scalar(name, "float64Pointer", "float64", "null", "FLOAT64");
+                        ? new WireType.Scalar(name, "stringPointer", "string", "null", "STRING")
+                        : new WireType.Scalar(name, "string", "string", "\"\"", "STRING");
+            case "java.lang.Boolean" -> new WireType.Scalar(name, "boolPointer", "bool", "null", "BOOL");
+            case "java.lang.Integer" -> new WireType.Scalar(name, "int32Pointer", "int", "null", "INT");
+            case "java.lang.Double" -> new WireType.Scalar(name, "float64Pointer", "float64", "null", "FLOAT64");
             case "java.time.Duration" ->
                 nullable
-                        ? new Form.Scalar(name, "durationPointer", "time.Duration", "null", "DURATION")
-                        : new Form.Scalar(name, "duration", "time.Duration", name + ".ZERO", "DURATION");
+                        ? new WireType.Scalar(name, "durationPointer", "time.Duration", "null", "DURATION")
+                        : new WireType.Scalar(name, "duration", "time.Duration", name + ".ZERO", "DURATION");
             case "java.time.Instant" ->
                 nullable
-                        ? new Form.Scalar(name, "timePointer", "time.Time", "null", "TIME")
-                        : new Form.Scalar(name, "time", "time.Time", Names.WIRE + ".GoTime.ZERO", "TIME");
-            case "java.lang.Object" -> new Form.Scalar(name, "any", "interface {}", "null", "ANY");
-            case Names.BYTES ->
+                        ? new WireType.Scalar(name, "timePointer", "time.Time", "null", "TIME")
+                        : new WireType.Scalar(name, "time", "time.Time", TypeNames.WIRE + ".GoTime.ZERO", "TIME");
+            case "java.lang.Object" -> new WireType.Scalar(name, "any", "interface {}", "null", "ANY");
+            case TypeNames.BYTES ->
                 nullable
-                        ? new Form.Scalar(name, "bytes", "[]uint8", "null", "BYTES")
-                        : new Form.Scalar(name, "rawString", "string", name + ".EMPTY", "RAW_STRING");
+                        ? new WireType.Scalar(name, "bytes", "[]uint8", "null", "BYTES")
+                        : new WireType.Scalar(name, "rawString", "string", name + ".EMPTY", "RAW_STRING");
             case "java.util.List" ->
-                new Form.ListOf(form(component, type.getTypeArguments().get(0), false));
+                new WireType.ListOf(form(component, type.getTypeArguments().get(0), false));
             case "java.util.Map" ->
-                new Form.MapOf(form(component, type.getTypeArguments().get(1), false));
+                new WireType.MapOf(form(component, type.getTypeArguments().get(1), false));
             default -> struct(component, type, element);
         };
     }
 
-    private Form struct(RecordComponentElement component, DeclaredType type, TypeElement element) {
+    private WireType struct(RecordComponentElement component, DeclaredType type, TypeElement element) {
         if (element.getKind() != ElementKind.RECORD) {
             throw new UnsupportedTypeException(component, type);
         }
         String name = element.getQualifiedName().toString();
-        return new Form.Struct(name, name + "Codec", goType(element));
+        return new WireType.Struct(name, name + "Codec", goType(element));
     }
 
     private static @Nullable AnnotationMirror mirror(AnnotatedConstruct of, String annotation) {

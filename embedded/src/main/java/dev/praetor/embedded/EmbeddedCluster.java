@@ -62,8 +62,8 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
     }
 
-    private final PushedTime time = new PushedTime();
-    private final Work work = new Work();
+    private final AdvanceableClock time = new AdvanceableClock();
+    private final TaskTracker work = new TaskTracker();
     private final MemoryGossip gossip = new MemoryGossip();
     private final LocalCluster consensus;
     private final List<Slot> slots;
@@ -101,11 +101,11 @@ public final class EmbeddedCluster implements AutoCloseable {
         return FIRST_SERVER_PORT + SERVER_PORT_STEP * number;
     }
 
-    PushedTime time() {
+    AdvanceableClock time() {
         return time;
     }
 
-    Work work() {
+    TaskTracker work() {
         return work;
     }
 

@@ -13,8 +13,8 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.local.LocalConsensus;
-import dev.praetor.gossip.LonePool;
 import dev.praetor.gossip.PoolHub;
+import dev.praetor.gossip.SingleMemberPool;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.server.LogObserver;
@@ -107,7 +107,8 @@ final class EmbeddedServer implements Surroundings, AutoCloseable {
         Pools pools = new Pools(
                 cluster.gossip().join(ServerTags.member(name, address, PraetorMark.on(tags.lan())), lan),
                 lan,
-                new LonePool(ServerTags.member(name + "." + datacenter, address, PraetorMark.on(tags.wan())), wan),
+                new SingleMemberPool(
+                        ServerTags.member(name + "." + datacenter, address, PraetorMark.on(tags.wan())), wan),
                 wan);
         return GossipPools.complete(pools, datacenter, timers);
     }

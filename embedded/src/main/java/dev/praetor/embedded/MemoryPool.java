@@ -1,14 +1,14 @@
 package dev.praetor.embedded;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.gossip.KeyringAnswer;
-import dev.praetor.gossip.LonePool;
+import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolHub;
 import dev.praetor.gossip.PoolListener;
+import dev.praetor.gossip.SingleMemberPool;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.coordinate.Coordinates;
@@ -23,7 +23,7 @@ final class MemoryPool implements Pool {
     private final MemoryGossip gossip;
     private final PoolHub hub;
     /** Holds this member's own state. */
-    private final LonePool own;
+    private final SingleMemberPool own;
 
     private volatile List<Member> seen = List.of();
     private volatile boolean open = true;
@@ -31,7 +31,7 @@ final class MemoryPool implements Pool {
     MemoryPool(MemoryGossip gossip, Member self, PoolHub hub) {
         this.gossip = gossip;
         this.hub = hub;
-        this.own = new LonePool(self, new PoolListener() {
+        this.own = new SingleMemberPool(self, new PoolListener() {
             @Override
             public void member(MemberEvent event) {}
 
@@ -127,22 +127,22 @@ final class MemoryPool implements Pool {
     }
 
     @Override
-    public Reply<KeyringAnswer> installKey(String key, int relayFactor) {
+    public Reply<KeyringResult> installKey(String key, int relayFactor) {
         return own.installKey(key, relayFactor);
     }
 
     @Override
-    public Reply<KeyringAnswer> useKey(String key, int relayFactor) {
+    public Reply<KeyringResult> useKey(String key, int relayFactor) {
         return own.useKey(key, relayFactor);
     }
 
     @Override
-    public Reply<KeyringAnswer> removeKey(String key, int relayFactor) {
+    public Reply<KeyringResult> removeKey(String key, int relayFactor) {
         return own.removeKey(key, relayFactor);
     }
 
     @Override
-    public Reply<KeyringAnswer> listKeys(int relayFactor) {
+    public Reply<KeyringResult> listKeys(int relayFactor) {
         return own.listKeys(relayFactor);
     }
 

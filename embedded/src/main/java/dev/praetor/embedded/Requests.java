@@ -37,7 +37,7 @@ import org.slf4j.event.Level;
  */
 public final class Requests implements Function<List<String>, String> {
 
-    private final NewestLines lines = new NewestLines();
+    private final RecentLogLines lines = new RecentLogLines();
     private final LogSystem.Attachment log = LogSystem.current().attach(Level.INFO, LogFormat.TEXT_IN_UTC, lines);
     private @Nullable EmbeddedCluster cluster;
 

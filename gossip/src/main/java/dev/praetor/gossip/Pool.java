@@ -73,16 +73,16 @@ public interface Pool extends AutoCloseable {
     Coord coordinate(String name);
 
     /** Installs a Base64 key in every member's keyring. */
-    Reply<KeyringAnswer> installKey(String key, int relayFactor);
+    Reply<KeyringResult> installKey(String key, int relayFactor);
 
     /** Makes an installed key the primary key on every member. */
-    Reply<KeyringAnswer> useKey(String key, int relayFactor);
+    Reply<KeyringResult> useKey(String key, int relayFactor);
 
     /** Removes a key from every member's keyring. */
-    Reply<KeyringAnswer> removeKey(String key, int relayFactor);
+    Reply<KeyringResult> removeKey(String key, int relayFactor);
 
     /** Lists the keys installed on the members. */
-    Reply<KeyringAnswer> listKeys(int relayFactor);
+    Reply<KeyringResult> listKeys(int relayFactor);
 
     /** Returns whether gossip is encrypted. */
     boolean encrypted();

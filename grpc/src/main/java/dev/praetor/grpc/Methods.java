@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Methods {
 
     private final Map<String, Map<String, Method>> services;
-    private final Map<String, Dialogue> dialogues;
+    private final Map<String, BidiStreamHandler> dialogues;
     private final Map<String, Status> refused;
 
     private Methods(Builder builder) {
@@ -26,7 +26,7 @@ public final class Methods {
     public static final class Builder {
 
         private final Map<String, Map<String, Method>> services = new TreeMap<>();
-        private final Map<String, Dialogue> dialogues = new HashMap<>();
+        private final Map<String, BidiStreamHandler> dialogues = new HashMap<>();
         private final Map<String, Status> refused = new HashMap<>();
 
         /** Adds a method by its full name, {@code package.Service/Method}. */
@@ -38,7 +38,7 @@ public final class Methods {
         }
 
         /** Adds a bidirectional streaming method. */
-        public Builder add(String name, Dialogue dialogue) {
+        public Builder add(String name, BidiStreamHandler dialogue) {
             dialogues.put(name, dialogue);
             return add(name, (_, responder) -> responder.end(Status.OK));
         }
@@ -92,7 +92,7 @@ public final class Methods {
     }
 
     /** Returns the bidirectional handler for a path, or {@code null} if the method takes a single request. */
-    public @Nullable Dialogue dialogue(String path) {
+    public @Nullable BidiStreamHandler dialogue(String path) {
         return dialogues.get(path.substring(1));
     }
 

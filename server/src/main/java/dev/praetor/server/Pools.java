@@ -1,9 +1,9 @@
 package dev.praetor.server;
 
-import dev.praetor.gossip.LonePool;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolHub;
+import dev.praetor.gossip.SingleMemberPool;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +33,9 @@ public record Pools(Pool lan, PoolHub lanEvents, @Nullable Pool wan, PoolHub wan
         PoolHub events = new PoolHub();
         PoolHub wanEvents = new PoolHub();
         return new Pools(
-                new LonePool(lan, events), events, wan == null ? null : new LonePool(wan, wanEvents), wanEvents);
+                new SingleMemberPool(lan, events),
+                events,
+                wan == null ? null : new SingleMemberPool(wan, wanEvents),
+                wanEvents);
     }
 }

@@ -1,10 +1,10 @@
 package dev.praetor.server;
 
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
-import dev.praetor.rpc.ArchiveExchange;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.SnapshotExchange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +39,7 @@ public record ServerLinks(
          *
          * @throws CallFailedException if connecting fails, in which case nothing was sent
          */
-        ArchiveExchange open(ServerAddress server) throws CallFailedException;
+        SnapshotExchange open(ServerAddress server) throws CallFailedException;
     }
 
     /** Returns a Raft peer's {@code ip:port}, or an empty string if it is unknown. */

@@ -8,23 +8,23 @@ import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.catalog.Node;
-import dev.praetor.rpc.ArchiveHandler;
 import dev.praetor.rpc.CallHandler;
+import dev.praetor.rpc.SnapshotRpcHandler;
 import dev.praetor.server.auth.AclChanges;
 import dev.praetor.server.auth.GuardedCalls;
-import dev.praetor.server.auth.StateRights;
+import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.auth.StreamTokens;
-import dev.praetor.server.auth.TokenRights;
+import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.autopilot.Autopilot;
-import dev.praetor.server.autopilot.Overview;
+import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.autopilot.ServerDirectory;
 import dev.praetor.server.autopilot.StatsSource;
 import dev.praetor.server.events.EventBroadcast;
 import dev.praetor.server.events.PoolBroadcast;
 import dev.praetor.server.history.CheckHistory;
-import dev.praetor.server.leader.AclStart;
+import dev.praetor.server.leader.AclInitializer;
+import dev.praetor.server.leader.BootstrapConfigEntries;
 import dev.praetor.server.leader.DeletionMark;
-import dev.praetor.server.leader.FirstEntries;
 import dev.praetor.server.leader.LeaderDuties;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LockDelayTracker;
@@ -43,20 +43,20 @@ import dev.praetor.server.members.ServerTags;
 import dev.praetor.server.raft.Bootstrap;
 import dev.praetor.server.raft.MissingCluster;
 import dev.praetor.server.replication.Replication;
-import dev.praetor.server.route.Admission;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.LeaderTokens;
-import dev.praetor.server.route.OtherLeader;
 import dev.praetor.server.route.Placement;
+import dev.praetor.server.route.RemoteLeader;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcCalls;
 import dev.praetor.server.route.ServerClient;
 import dev.praetor.server.route.ServerRouter;
 import dev.praetor.server.route.Services;
+import dev.praetor.server.route.StreamAdmission;
 import dev.praetor.server.snapshot.GuardedSnapshots;
 import dev.praetor.server.snapshot.LocalSnapshots;
-import dev.praetor.server.snapshot.PlacedSnapshots;
+import dev.praetor.server.snapshot.RoutedSnapshots;
 import dev.praetor.server.snapshot.SnapshotClient;
 import dev.praetor.server.snapshot.SnapshotConnections;
 import dev.praetor.server.snapshot.SnapshotService;
@@ -89,8 +89,8 @@ public final class ServerNode implements AutoCloseable {
     private final Router router;
     private final SnapshotService snapshots;
     private final CallHandler calls;
-    private final TokenRights rights;
-    private final Admission admission;
+    private final TokenResolver rights;
+    private final StreamAdmission admission;
     private final CheckHistory history;
     private final DatacenterRoutes remoteDatacenters;
     private final Runnable stopTools;
@@ -104,8 +104,8 @@ public final class ServerNode implements AutoCloseable {
             Router router,
             SnapshotService snapshots,
             CallHandler calls,
-            TokenRights rights,
-            Admission admission,
+            TokenResolver rights,
+            StreamAdmission admission,
             CheckHistory history,
             DatacenterRoutes remoteDatacenters,
             Runnable stopTools) {
@@ -145,7 +145,7 @@ public final class ServerNode implements AutoCloseable {
             @Nullable ServerLinks links,
             FatalErrorHandler fatal) {
         ServerRule rule = links == null ? ServerRule.ALL : new OwnServersOnly(pools, settings.datacenter());
-        OwnTools tools = new OwnTools(clock, timers, pools, rule, log, duties, links);
+        ServerExecutors tools = new ServerExecutors(clock, timers, pools, rule, log, duties, links);
         try {
             return start(settings, tools.tools(), ConsensusFactories.of(settings, tools.tools(), fatal), tools::close);
         } catch (RuntimeException failure) {
@@ -206,10 +206,10 @@ public final class ServerNode implements AutoCloseable {
         duties.add("leader_event", _ -> new NewLeaderEvent(events, settings.nodeName()));
         duties.add("stale_restore", _ -> new StaleRestore(consensus));
         if (inPrimary) {
-            duties.add("acl_init", _ -> new AclStart(consensus, settings.acl(), tools.clock()));
+            duties.add("acl_init", _ -> new AclInitializer(consensus, settings.acl(), tools.clock()));
             duties.add(
                     "config_entry_bootstrap",
-                    _ -> new FirstEntries(consensus, settings.datacenter(), settings.firstEntries()));
+                    _ -> new BootstrapConfigEntries(consensus, settings.datacenter(), settings.firstEntries()));
         }
         addReapers(duties, settings, tools, consensus, deletions);
         // A restart gives every session its full TTL again, so one session that keeps failing must not cause restarts.
@@ -229,15 +229,15 @@ public final class ServerNode implements AutoCloseable {
         replication.addDuties(duties);
         replacement.attach(duties);
         ServerLinks links = tools.links();
-        OtherLeader leader = links == null ? null : new OtherLeader(consensus, settings.nodeId(), links.servers());
+        RemoteLeader leader = links == null ? null : new RemoteLeader(consensus, settings.nodeId(), links.servers());
         LeaderHold hold = new LeaderHold(
                 settings.timings().rpcHold(), tools.timers(), tools.watchExecutor(), tools.random(), leader != null);
-        TokenRights tokens = settings.acl().enabled()
+        TokenResolver tokens = settings.acl().enabled()
                 ? settings.acl()
                         .around()
                         .apply(replication.rights(
                                 LeaderTokens.awaited(
-                                        new StateRights(
+                                        new StateTokenResolver(
                                                 consensus::snapshot,
                                                 tools.clock(),
                                                 settings.datacenter(),
@@ -246,10 +246,12 @@ public final class ServerNode implements AutoCloseable {
                                         leader,
                                         tools.timers()),
                                 tools.watchExecutor()))
-                : TokenRights.OFF;
+                : TokenResolver.OFF;
         GuardedCalls guard = new GuardedCalls(
                 tokens,
-                () -> inPrimary ? AclStart.isDone(consensus.snapshot(), settings.acl()) : replication.isPrepared());
+                () -> inPrimary
+                        ? AclInitializer.isDone(consensus.snapshot(), settings.acl())
+                        : replication.isPrepared());
         aclChanges.attach(guard);
         CallTimes times = new CallTimes(
                 settings.timings().rpcClient(),
@@ -264,7 +266,7 @@ public final class ServerNode implements AutoCloseable {
                         tools.timers(),
                         tools.random(),
                         times,
-                        token -> StateRights.isLocal(consensus.snapshot(), token));
+                        token -> StateTokenResolver.isLocal(consensus.snapshot(), token));
         Services services = new ServiceWiring(
                         settings,
                         consensus,
@@ -300,7 +302,7 @@ public final class ServerNode implements AutoCloseable {
                 snapshotExecutor,
                 tools.leaderExecutor(),
                 SnapshotSettings.of(settings.dataDirectory()));
-        SnapshotService snapshots = new PlacedSnapshots(
+        SnapshotService snapshots = new RoutedSnapshots(
                 placement,
                 new GuardedSnapshots(localSnapshots, guard::rightsAtStart),
                 links == null || leader == null
@@ -323,7 +325,7 @@ public final class ServerNode implements AutoCloseable {
                 snapshots,
                 calls,
                 tokens,
-                new Admission(placement, guard, new StreamTokens(tokens, tools.timers(), tools.watchExecutor())),
+                new StreamAdmission(placement, guard, new StreamTokens(tokens, tools.timers(), tools.watchExecutor())),
                 history,
                 remoteDatacenters,
                 stopTools);
@@ -430,7 +432,7 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Returns the handler for snapshot connections on the server port. */
-    public ArchiveHandler archives() {
+    public SnapshotRpcHandler archives() {
         return new SnapshotConnections(snapshots);
     }
 
@@ -440,12 +442,12 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Returns the token resolver for requests that the enclosing agent handles itself. */
-    public TokenRights rights() {
+    public TokenResolver rights() {
         return rights;
     }
 
     /** Returns the admission check for change streams. */
-    public Admission admission() {
+    public StreamAdmission admission() {
         return admission;
     }
 
@@ -460,7 +462,7 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Returns the health of the servers, for metrics. */
-    public Overview servers() {
+    public AutopilotOverview servers() {
         return autopilot.overview();
     }
 
@@ -472,7 +474,7 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Registers a listener that receives server health every few seconds and on changes. It must not block. */
-    public void onServers(Consumer<Overview> listener) {
+    public void onServers(Consumer<AutopilotOverview> listener) {
         autopilot.onLook(listener);
     }
 

@@ -5,11 +5,11 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
-import dev.praetor.server.auth.TokenRights;
+import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.auth.method.MethodTools;
 import dev.praetor.server.autopilot.Autopilot;
+import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.LockDelays;
-import dev.praetor.server.endpoint.Nearest;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.acl.AclEndpoints;
 import dev.praetor.server.endpoint.acl.AclTools;
@@ -116,7 +116,7 @@ final class ServiceWiring {
     private final UnaryOperator<String> nodeNames;
     private final Timers timers;
     private final Clock clock;
-    private final TokenRights tokens;
+    private final TokenResolver tokens;
     private final CheckHistory history;
     private final DatacenterCalls others;
     private final Replication replication;
@@ -131,7 +131,7 @@ final class ServiceWiring {
             UnaryOperator<String> nodeNames,
             Timers timers,
             Clock clock,
-            TokenRights tokens,
+            TokenResolver tokens,
             CheckHistory history,
             DatacenterCalls others,
             Replication replication) {
@@ -152,7 +152,7 @@ final class ServiceWiring {
 
     Services services(LockDelays lockDelays, SessionExpiry expiry) {
         Proposals proposals = new Proposals(consensus);
-        Nearest nearest = new Nearest(consensus, settings.datacenter());
+        DistanceSorter nearest = new DistanceSorter(consensus, settings.datacenter());
         Services.Builder services = Services.builder();
         addKeys(services, proposals, lockDelays);
         addSessions(services, settings, consensus, proposals, watches, expiry);
@@ -247,7 +247,10 @@ final class ServiceWiring {
     }
 
     private void addQueries(
-            Services.Builder services, Proposals proposals, Nearest nearest, CatalogListDatacenters datacenters) {
+            Services.Builder services,
+            Proposals proposals,
+            DistanceSorter nearest,
+            CatalogListDatacenters datacenters) {
         services.add(
                 QueryMethods.APPLY,
                 new PreparedQueryApply(proposals, () -> UUID.randomUUID().toString()));
@@ -280,7 +283,7 @@ final class ServiceWiring {
         services.add(ConfigMethods.LIST_ALL, new ConfigEntryListAll(watches));
     }
 
-    private void addCatalog(Services.Builder services, Proposals proposals, Nearest nearest) {
+    private void addCatalog(Services.Builder services, Proposals proposals, DistanceSorter nearest) {
         services.add(Methods.CATALOG_REGISTER, new CatalogRegister(proposals));
         services.add(Methods.CATALOG_DEREGISTER, new CatalogDeregister(proposals));
         services.add(
@@ -294,7 +297,7 @@ final class ServiceWiring {
         services.add(Methods.CATALOG_NODE_SERVICE_LIST, new CatalogNodeServiceList(watches, proposals, clock));
     }
 
-    private static void addHealth(Services.Builder services, Watches watches, Nearest nearest) {
+    private static void addHealth(Services.Builder services, Watches watches, DistanceSorter nearest) {
         services.add(Methods.HEALTH_SERVICE_NODES, new HealthServiceNodes(watches, nearest));
         services.add(Methods.HEALTH_SERVICE_CHECKS, new HealthServiceChecks(watches, nearest));
         services.add(Methods.HEALTH_NODE_CHECKS, new HealthNodeChecks(watches));

@@ -11,11 +11,11 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.members.LanServers;
-import dev.praetor.server.members.ServerChoice;
-import dev.praetor.server.route.BriefRouter;
+import dev.praetor.server.members.ServerSelector;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.ClientRouter;
+import dev.praetor.server.route.FailFastRouter;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.QueryTimes;
@@ -40,8 +40,8 @@ class ClientRouterTest {
     private final Pools pools = cluster.gossip.join(TestServer.settings());
     private final LanServers servers =
             new LanServers(TestServer.DATACENTER, () -> pools.lan().members());
-    private final ServerChoice choice =
-            new ServerChoice(servers, server -> false, new Random(1), failures::incrementAndGet);
+    private final ServerSelector choice =
+            new ServerSelector(servers, server -> false, new Random(1), failures::incrementAndGet);
     private final LeaderHold hold = LeaderHold.ofClient(HOLD, cluster.timers, Runnable::run, new Random(1));
     private final ClientRouter client = new ClientRouter(
             new ServerClient(cluster.links().calls(), choice),
@@ -99,7 +99,7 @@ class ClientRouterTest {
     @Test
     void failFastRouterTriesTwoServersThenFails() {
         running.getFirst().put("k", "v");
-        BriefRouter brief = new BriefRouter(
+        FailFastRouter brief = new FailFastRouter(
                 new ServerClient(cluster.links().calls(), choice),
                 new CallTimes(() -> Duration.ofSeconds(60), HOLD, QueryTimes.DEFAULT));
         KeyRequest request = new KeyRequest(
@@ -170,7 +170,8 @@ class ClientRouterTest {
     void clientsSpreadOverTheServers() {
         Set<ServerAddress> first = new HashSet<>();
         for (int seed = 0; seed < 32; seed++) {
-            first.add(new ServerChoice(servers, server -> false, new Random(seed), failures::incrementAndGet).server());
+            first.add(
+                    new ServerSelector(servers, server -> false, new Random(seed), failures::incrementAndGet).server());
         }
         assertThat(first).hasSize(3);
     }

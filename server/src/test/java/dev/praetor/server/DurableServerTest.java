@@ -20,10 +20,10 @@ import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.replication.PrimarySettings;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.WatchSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,8 +83,8 @@ class DurableServerTest {
         CompletableFuture<R> result = new CompletableFuture<>();
         node.router().call(method, request, Caller.SELF).whenDone(outcome -> {
             switch (outcome) {
-                case Outcome.Success<Answer<R>>(Answer<R> answer) -> result.complete(answer.value());
-                case Outcome.Failure<Answer<R>>(Throwable cause) -> result.completeExceptionally(cause);
+                case Outcome.Success<RpcResponse<R>>(RpcResponse<R> answer) -> result.complete(answer.value());
+                case Outcome.Failure<RpcResponse<R>>(Throwable cause) -> result.completeExceptionally(cause);
             }
         });
         return result.join();

@@ -1,7 +1,7 @@
 package dev.praetor.server;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.gossip.KeyringAnswer;
+import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
@@ -192,23 +192,23 @@ public final class FakeGossip {
         }
 
         @Override
-        public Reply<KeyringAnswer> installKey(String key, int relayFactor) {
+        public Reply<KeyringResult> installKey(String key, int relayFactor) {
             return listKeys(relayFactor);
         }
 
         @Override
-        public Reply<KeyringAnswer> useKey(String key, int relayFactor) {
+        public Reply<KeyringResult> useKey(String key, int relayFactor) {
             return listKeys(relayFactor);
         }
 
         @Override
-        public Reply<KeyringAnswer> removeKey(String key, int relayFactor) {
+        public Reply<KeyringResult> removeKey(String key, int relayFactor) {
             return listKeys(relayFactor);
         }
 
         @Override
-        public Reply<KeyringAnswer> listKeys(int relayFactor) {
-            return Reply.of(new KeyringAnswer(1, 1, 0, Map.of(), Map.of("key", 1), Map.of("key", 1), ""));
+        public Reply<KeyringResult> listKeys(int relayFactor) {
+            return Reply.of(new KeyringResult(1, 1, 0, Map.of(), Map.of("key", 1), Map.of("key", 1), ""));
         }
 
         @Override

@@ -18,10 +18,10 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.replication.PrimarySettings;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.WatchSettings;
 import dev.praetor.state.Tables;
 import java.time.Duration;
@@ -121,10 +121,10 @@ public final class TestServer implements AutoCloseable {
     /** An RPC in progress and its outcome. */
     public static final class Call<R> {
 
-        private final Reply<Answer<R>> reply;
-        private final List<Outcome<Answer<R>>> outcomes = new ArrayList<>();
+        private final Reply<RpcResponse<R>> reply;
+        private final List<Outcome<RpcResponse<R>>> outcomes = new ArrayList<>();
 
-        Call(Reply<Answer<R>> reply) {
+        Call(Reply<RpcResponse<R>> reply) {
             this.reply = reply;
             reply.whenDone(outcomes::add);
         }
@@ -137,10 +137,10 @@ public final class TestServer implements AutoCloseable {
             reply.cancel();
         }
 
-        public Answer<R> answer() {
+        public RpcResponse<R> answer() {
             return switch (outcomes.getFirst()) {
-                case Outcome.Success<Answer<R>> success -> success.value();
-                case Outcome.Failure<Answer<R>> failure -> throw new AssertionError(failure.cause());
+                case Outcome.Success<RpcResponse<R>> success -> success.value();
+                case Outcome.Failure<RpcResponse<R>> failure -> throw new AssertionError(failure.cause());
             };
         }
 
@@ -149,14 +149,14 @@ public final class TestServer implements AutoCloseable {
         }
 
         public boolean failed() {
-            return outcomes.getFirst() instanceof Outcome.Failure<Answer<R>>;
+            return outcomes.getFirst() instanceof Outcome.Failure<RpcResponse<R>>;
         }
 
         /** Returns the error message. */
         public String error() {
             return switch (outcomes.getFirst()) {
-                case Outcome.Success<Answer<R>> success -> throw new AssertionError("succeeded: " + success);
-                case Outcome.Failure<Answer<R>> failure ->
+                case Outcome.Success<RpcResponse<R>> success -> throw new AssertionError("succeeded: " + success);
+                case Outcome.Failure<RpcResponse<R>> failure ->
                     String.valueOf(failure.cause().getMessage());
             };
         }

@@ -3,12 +3,12 @@ package dev.praetor.state;
 import dev.praetor.base.task.DeepStack;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.state.catalog.Touches;
+import dev.praetor.state.catalog.TouchedSubjects;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandFailedException;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.command.MessageType;
-import dev.praetor.state.command.Refusal;
 import dev.praetor.state.snapshot.Restoration;
 import dev.praetor.state.snapshot.Staging;
 import dev.praetor.state.table.Transaction;
@@ -137,9 +137,9 @@ public final class StateMachine {
         transaction.begin(index);
         try {
             Object result = command.type().apply(command.request(), transaction);
-            Touches.raiseMarks(transaction);
+            TouchedSubjects.raiseMarks(transaction);
             return new Applied(result, ChangeSet.of(transaction.takeChanges()));
-        } catch (Refusal refusal) {
+        } catch (CommandRejectedException refusal) {
             transaction.rollback();
             return new Applied(new ApplyError(refusal.text()), ChangeSet.EMPTY);
         }
@@ -151,7 +151,7 @@ public final class StateMachine {
         try {
             // Snapshots can nest deeply, and a step cannot be retried.
             return new Applied(null, ChangeSet.EMPTY, DeepStack.call(() -> step(raftIndex, request)));
-        } catch (Refusal refusal) {
+        } catch (CommandRejectedException refusal) {
             abandon(request);
             return new Applied(new ApplyError(refusal.text()), ChangeSet.EMPTY);
         } catch (RuntimeException | StackOverflowError failure) {
@@ -180,7 +180,7 @@ public final class StateMachine {
             return false;
         }
         if (!known || present == null) {
-            throw new Refusal("restore failed: aborted by another restore or a leader change");
+            throw new CommandRejectedException("restore failed: aborted by another restore or a leader change");
         }
         if (request.op().equals(RestoreRequest.COMMIT)) {
             StateSnapshot restored = present.finish(request);

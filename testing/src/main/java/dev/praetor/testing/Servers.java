@@ -103,7 +103,7 @@ final class Servers implements AutoCloseable {
 
     private String run(Host running, int port, String line) {
         List<String> words = new ArrayList<>(List.of("command", "127.0.0.1:" + port, token));
-        words.addAll(Words.of(line));
+        words.addAll(ShellWords.of(line));
         return running.ask(words.toArray(new String[0]));
     }
 

@@ -4,7 +4,7 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -20,35 +20,35 @@ public final class RecoveryToken {
     private final String nodeName;
 
     /** Created on first use, to avoid parsing rules at startup. */
-    private @Nullable Rights own;
+    private @Nullable Permissions own;
 
     public RecoveryToken(AgentTokens tokens, String nodeName) {
         this.tokens = tokens;
         this.nodeName = nodeName;
     }
 
-    private synchronized Rights own() {
+    private synchronized Permissions own() {
         if (own == null) {
             own = rights(nodeName);
         }
         return own;
     }
 
-    private static Rights rights(String nodeName) {
+    private static Permissions rights(String nodeName) {
         JsonWriter rules = new JsonWriter();
         rules.any(Map.of(
                 "agent", Map.of(nodeName, Map.of("policy", "write")),
                 "node_prefix", Map.of("", Map.of("policy", "read"))));
         try {
             RuleSet set = RuleSet.parse(new String(rules.toByteArray(), StandardCharsets.UTF_8));
-            return new Rights(Authorizer.of(List.of(set), false), "agent-recovery:" + nodeName);
+            return new Permissions(Authorizer.of(List.of(set), false), "agent-recovery:" + nodeName);
         } catch (RulesException impossible) {
             throw new IllegalStateException("the rules of the recovery token are well-formed", impossible);
         }
     }
 
     /** Returns the recovery permissions if the secret is the recovery token, otherwise {@code null}. */
-    public @Nullable Rights rightsOf(String secret) {
+    public @Nullable Permissions rightsOf(String secret) {
         return tokens.isRecovery(secret) ? own() : null;
     }
 }

@@ -1,6 +1,6 @@
 package dev.praetor.agent.cache;
 
-import dev.praetor.agent.acl.LocalRights;
+import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
@@ -60,7 +60,7 @@ public final class AgentCache implements AutoCloseable {
     private final Clock clock;
     private final Timers timers;
     private final RandomGenerator random;
-    private final LocalRights rights;
+    private final LocalPermissions rights;
     private final int maximumEntries;
     private final long maximumBytes;
     private final CacheObserver observer;
@@ -92,13 +92,13 @@ public final class AgentCache implements AutoCloseable {
         private long usedNanos;
         private boolean present;
 
-        private Slot(Key key, Source<?, R> source, long requestBytes) {
-            Question.Kind kind = source.question().kind();
+        private Slot(Key key, CacheSource<?, R> source, long requestBytes) {
+            CacheRequest.Kind kind = source.question().kind();
             this.key = key;
-            this.entry = kind == Question.Kind.REFRESHED
+            this.entry = kind == CacheRequest.Kind.REFRESHED
                     ? new RefreshedEntry<>(source, clock, timers, random, this)
                     : new SimpleEntry<>(source, clock, this);
-            this.permissions = kind == Question.Kind.PUBLIC || rights.equals(LocalRights.OFF)
+            this.permissions = kind == CacheRequest.Kind.PUBLIC || rights.equals(LocalPermissions.OFF)
                     ? null
                     : new PermissionCheck(rights, source.token(), clock, timers, entry::invalidate);
             this.emptySize = ENTRY_BYTES + COPIES * requestBytes + FilterSize.of(source.filter());
@@ -137,7 +137,7 @@ public final class AgentCache implements AutoCloseable {
     public AgentCache(Router router, Clock clock, Timers timers, RandomGenerator random, int maximumEntries) {
         this(
                 router,
-                LocalRights.OFF,
+                LocalPermissions.OFF,
                 clock,
                 timers,
                 random,
@@ -152,7 +152,7 @@ public final class AgentCache implements AutoCloseable {
      */
     public AgentCache(
             Router router,
-            LocalRights rights,
+            LocalPermissions rights,
             Clock clock,
             Timers timers,
             RandomGenerator random,
@@ -172,10 +172,10 @@ public final class AgentCache implements AutoCloseable {
      * Reads through the cache. The filter always applies; blocking query options apply to refreshed entries, and
      * {@code Cache-Control} options to simple entries. If nothing is cached, an RPC failure is passed to the caller.
      */
-    public <Q, R> Reply<Cached<R>> read(Question<Q, R> question, QueryOptions options) {
+    public <Q, R> Reply<Cached<R>> read(CacheRequest<Q, R> question, QueryOptions options) {
         // A public entry outlives its first reader, and must not keep that reader's token.
-        String token = question.kind() == Question.Kind.PUBLIC ? "" : options.token();
-        Source<Q, R> source = new Source<>(router, question, token, options.filter());
+        String token = question.kind() == CacheRequest.Kind.PUBLIC ? "" : options.token();
+        CacheSource<Q, R> source = new CacheSource<>(router, question, token, options.filter());
         QueryOptions lasting =
                 new QueryOptionsBuilder().filter(options.filter()).build();
         Key key = new Key(question.method().name(), question.request().apply(lasting), token, question.variety());
@@ -194,7 +194,7 @@ public final class AgentCache implements AutoCloseable {
                 .then(allowed -> allowed ? read(slot, question, options) : source.unshared(options));
     }
 
-    private <R> Reply<Cached<R>> read(Slot<R> slot, Question<?, R> question, QueryOptions options) {
+    private <R> Reply<Cached<R>> read(Slot<R> slot, CacheRequest<?, R> question, QueryOptions options) {
         return slot.entry.read(options).map(cached -> {
             observer.read(question.method().name(), cached.hit());
             return cached;
@@ -203,7 +203,7 @@ public final class AgentCache implements AutoCloseable {
 
     /** The slot for a request; {@code null} if the request is not cached. */
     @SuppressWarnings("unchecked") // the key includes the method, which determines the response type
-    private synchronized <R> @Nullable Slot<R> find(Key key, Source<?, R> source, List<Entry<?>> evicted) {
+    private synchronized <R> @Nullable Slot<R> find(Key key, CacheSource<?, R> source, List<Entry<?>> evicted) {
         if (closed) {
             return null;
         }

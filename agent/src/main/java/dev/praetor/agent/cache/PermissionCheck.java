@@ -1,14 +1,14 @@
 package dev.praetor.agent.cache;
 
-import dev.praetor.agent.acl.LocalRights;
+import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.acl.rule.Authorizer;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.auth.remote.RemoteRights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.auth.remote.RemoteTokenResolver;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,7 +25,7 @@ final class PermissionCheck {
     private static final Duration MAX_WAIT = Duration.ofMillis(250);
     private static final Duration REMOTE_INTERVAL = Duration.ofSeconds(1);
 
-    private final LocalRights resolver;
+    private final LocalPermissions resolver;
     private final String token;
     private final Clock clock;
     private final Timers timers;
@@ -36,7 +36,7 @@ final class PermissionCheck {
     private volatile long nextCheckNanos;
 
     /** @param changed runs before any reader that saw new permissions continues */
-    PermissionCheck(LocalRights resolver, String token, Clock clock, Timers timers, Runnable changed) {
+    PermissionCheck(LocalPermissions resolver, String token, Clock clock, Timers timers, Runnable changed) {
         this.resolver = resolver;
         this.token = token;
         this.clock = clock;
@@ -58,15 +58,15 @@ final class PermissionCheck {
         AtomicBoolean resolved = new AtomicBoolean();
         resolve().whenDone(outcome -> {
             resolved.set(true);
-            if (outcome instanceof Outcome.Failure<Rights>(Throwable cause) && Freshness.endsRights(cause)) {
+            if (outcome instanceof Outcome.Failure<Permissions>(Throwable cause) && Freshness.endsRights(cause)) {
                 rejected.run();
                 verdict.succeed(false);
                 return;
             }
-            Authorizer now =
-                    outcome instanceof Outcome.Success<Rights>(Rights rights) && !RemoteRights.isFallback(rights)
-                            ? rights.authorizer()
-                            : null;
+            Authorizer now = outcome instanceof Outcome.Success<Permissions>(Permissions rights)
+                            && !RemoteTokenResolver.isFallback(rights)
+                    ? rights.authorizer()
+                    : null;
             if (isChange(now)) {
                 changed.run();
                 applied(now);
@@ -80,7 +80,7 @@ final class PermissionCheck {
         return verdict;
     }
 
-    private Reply<Rights> resolve() {
+    private Reply<Permissions> resolve() {
         try {
             return resolver.of(token);
         } catch (RuntimeException failure) {

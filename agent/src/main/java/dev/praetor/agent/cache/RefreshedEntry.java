@@ -1,12 +1,12 @@
 package dev.praetor.agent.cache;
 
-import dev.praetor.agent.follow.Follower;
+import dev.praetor.agent.follow.BlockingQueryLoop;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefreshedEntry<Q, R> implements Entry<R> {
 
-    private final Source<Q, R> source;
+    private final CacheSource<Q, R> source;
     private final Clock clock;
     private final Timers timers;
     private final RandomGenerator random;
     private final Owner owner;
 
     private final List<Waiter<R>> waiters = new ArrayList<>();
-    private @Nullable Answer<R> latest;
+    private @Nullable RpcResponse<R> latest;
     private long index;
     /** The time of the first failure since the latest response; {@code null} while refreshes succeed. */
     private @Nullable Long firstFailureNanos;
@@ -37,7 +37,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     private boolean closed;
 
     /** Creates an entry that sends no request before its first reader arrives. */
-    RefreshedEntry(Source<Q, R> source, Clock clock, Timers timers, RandomGenerator random, Owner owner) {
+    RefreshedEntry(CacheSource<Q, R> source, Clock clock, Timers timers, RandomGenerator random, Owner owner) {
         this.source = source;
         this.clock = clock;
         this.timers = timers;
@@ -46,13 +46,18 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     }
 
     /** One sequence of background reads. Its results are ignored once another one has replaced it. */
-    private final class Refresh implements Follower.Listener<Answer<R>> {
+    private final class Refresh implements BlockingQueryLoop.Listener<RpcResponse<R>> {
 
-        private final Follower<Answer<R>> follower = new Follower<>(
-                new Follower.Subject<>(source::since, source::indexOf), Duration.ZERO, this, clock, timers, random);
+        private final BlockingQueryLoop<RpcResponse<R>> follower = new BlockingQueryLoop<>(
+                new BlockingQueryLoop.Subject<>(source::since, source::indexOf),
+                Duration.ZERO,
+                this,
+                clock,
+                timers,
+                random);
 
         @Override
-        public void answered(Answer<R> answer) {
+        public void answered(RpcResponse<R> answer) {
             RefreshedEntry.this.answered(this, answer);
         }
 
@@ -69,7 +74,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
         boolean late;
         synchronized (this) {
             late = closed;
-            Answer<R> known = latest;
+            RpcResponse<R> known = latest;
             if (!late && known != null && Freshness.isAfter(index, waiter.minimum)) {
                 return Reply.of(new Cached<>(known, true, ageSeconds()));
             }
@@ -103,7 +108,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
      * Handles a blocking reader's timeout: the reader gets the cached response, or else the first response to arrive.
      */
     private void timeOut(Waiter<R> waiter) {
-        Answer<R> known;
+        RpcResponse<R> known;
         synchronized (this) {
             known = latest;
             waiter.minimum = 0;
@@ -127,7 +132,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
         }
     }
 
-    private void answered(Refresh from, Answer<R> answer) {
+    private void answered(Refresh from, RpcResponse<R> answer) {
         List<Waiter<R>> served = new ArrayList<>();
         synchronized (this) {
             if (!from.equals(refresh)) {

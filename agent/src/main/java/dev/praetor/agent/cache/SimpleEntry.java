@@ -3,7 +3,7 @@ package dev.praetor.agent.cache;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimpleEntry<Q, R> implements Entry<R> {
 
-    private final Source<Q, R> source;
+    private final CacheSource<Q, R> source;
     private final Clock clock;
     private final Owner owner;
 
@@ -22,7 +22,7 @@ final class SimpleEntry<Q, R> implements Entry<R> {
     /** Counts invalidations, so that a response fetched under older permissions is not stored. */
     private volatile int generation;
 
-    private record Stored<R>(Answer<R> answer, long nanos) {
+    private record Stored<R>(RpcResponse<R> answer, long nanos) {
 
         Duration age(long now) {
             return Duration.ofNanos(now - nanos);
@@ -33,7 +33,7 @@ final class SimpleEntry<Q, R> implements Entry<R> {
         }
     }
 
-    SimpleEntry(Source<Q, R> source, Clock clock, Owner owner) {
+    SimpleEntry(CacheSource<Q, R> source, Clock clock, Owner owner) {
         this.source = source;
         this.clock = clock;
         this.owner = owner;
@@ -51,7 +51,7 @@ final class SimpleEntry<Q, R> implements Entry<R> {
         return source.now().map(answer -> store(answer, started)).otherwise(cause -> failed(cause, allowsStale));
     }
 
-    private Cached<R> store(Answer<R> answer, int started) {
+    private Cached<R> store(RpcResponse<R> answer, int started) {
         synchronized (this) {
             if (started != generation) {
                 return Cached.missed(answer);

@@ -36,7 +36,7 @@ public final class CheckFactory {
     private final DefinitionStore store;
     private final Router router;
     private final Supplier<String> defaultToken;
-    private final Results results;
+    private final CheckResultWriter results;
     private final Timers timers;
     private final Clock clock;
     private final Executor executor;
@@ -67,7 +67,7 @@ public final class CheckFactory {
         this.store = store;
         this.router = router;
         this.defaultToken = defaultToken;
-        this.results = new Results(state, clock, settings.discardOutput());
+        this.results = new CheckResultWriter(state, clock, settings.discardOutput());
         this.timers = timers;
         this.clock = clock;
         this.executor = executor;
@@ -103,7 +103,7 @@ public final class CheckFactory {
 
     /** Returns a placeholder for a check that is not allowed to run. */
     RunningCheck refused(LocalCheck check, String reason) {
-        return new RefusedCheck(check, reason, results);
+        return new DisallowedCheck(check, reason, results);
     }
 
     private RunningCheck alias(LocalCheck check) {

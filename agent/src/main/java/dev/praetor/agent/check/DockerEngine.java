@@ -41,7 +41,7 @@ record DockerEngine(DockerHost host, Deadline deadline) {
             JsonText.quote(body, command.get(at));
         }
         String path = "/containers/" + URLEncoder.encode(container, StandardCharsets.UTF_8) + "/exec";
-        HttpAnswer response;
+        CheckHttpResponse response;
         try {
             response = call("POST", path, body.append("]}").toString(), MAX_DESCRIPTION);
         } catch (IOException cause) {
@@ -60,7 +60,7 @@ record DockerEngine(DockerHost host, Deadline deadline) {
 
     /** Runs an exec instance to completion and returns its output. */
     String start(String container, String command, int outputMaximum) throws IOException {
-        HttpAnswer response;
+        CheckHttpResponse response;
         try {
             response = call("POST", "/exec/" + command + "/start", "{\"Detach\":false,\"Tty\":true}", outputMaximum);
         } catch (IOException cause) {
@@ -80,7 +80,7 @@ record DockerEngine(DockerHost host, Deadline deadline) {
 
     /** Waits for a command's exit code. The engine may close the output before it records the exit. */
     int exitCode(String container, String command) throws IOException {
-        HttpAnswer response = inspect(container, command);
+        CheckHttpResponse response = inspect(container, command);
         String context = "inspect exec response for container " + container;
         while (Boolean.TRUE.equals(fields(response, context).get("Running"))) {
             pause();
@@ -104,8 +104,8 @@ record DockerEngine(DockerHost host, Deadline deadline) {
         }
     }
 
-    private HttpAnswer inspect(String container, String command) throws IOException {
-        HttpAnswer response;
+    private CheckHttpResponse inspect(String container, String command) throws IOException {
+        CheckHttpResponse response;
         try {
             response = call("GET", "/exec/" + command + "/json", "", MAX_DESCRIPTION);
         } catch (IOException cause) {
@@ -121,7 +121,7 @@ record DockerEngine(DockerHost host, Deadline deadline) {
         return response;
     }
 
-    private static String field(HttpAnswer response, String name, String context) throws IOException {
+    private static String field(CheckHttpResponse response, String name, String context) throws IOException {
         Object value = fields(response, context).get(name);
         if (value == null) {
             throw new IOException(context + " cannot be parsed: it has no " + name);
@@ -129,7 +129,7 @@ record DockerEngine(DockerHost host, Deadline deadline) {
         return String.valueOf(value);
     }
 
-    private static Map<?, ?> fields(HttpAnswer response, String context) throws IOException {
+    private static Map<?, ?> fields(CheckHttpResponse response, String context) throws IOException {
         try {
             Object parsed = JsonTree.parse(response.body().getBytes(StandardCharsets.UTF_8));
             return parsed instanceof Map<?, ?> fields ? fields : Map.of();
@@ -138,7 +138,7 @@ record DockerEngine(DockerHost host, Deadline deadline) {
         }
     }
 
-    private HttpAnswer call(String method, String path, String body, int maximum) throws IOException {
+    private CheckHttpResponse call(String method, String path, String body, int maximum) throws IOException {
         byte[] content = body.getBytes(StandardCharsets.UTF_8);
         String head = method + " " + path + " HTTP/1.1\r\nHost: " + (host.unix() ? "docker" : host.address())
                 + "\r\nUser-Agent: Consul Health Check\r\nContent-Type: application/json\r\nContent-Length: "
@@ -169,9 +169,9 @@ record DockerEngine(DockerHost host, Deadline deadline) {
         }
     }
 
-    private static HttpAnswer exchange(InputStream in, OutputStream out, String request, int maximum)
+    private static CheckHttpResponse exchange(InputStream in, OutputStream out, String request, int maximum)
             throws IOException {
         out.write(request.getBytes(StandardCharsets.UTF_8));
-        return new HttpAnswerReader(in).read(false, maximum);
+        return new CheckHttpResponseReader(in).read(false, maximum);
     }
 }

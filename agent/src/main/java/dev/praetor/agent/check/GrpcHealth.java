@@ -1,6 +1,6 @@
 package dev.praetor.agent.check;
 
-import dev.praetor.agent.check.http2.Answer;
+import dev.praetor.agent.check.http2.Http2Response;
 import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.proto.MessageReader;
 import java.io.ByteArrayOutputStream;
@@ -69,7 +69,7 @@ final class GrpcHealth {
     }
 
     /** Returns the RPC error, or an empty string if the call succeeded. */
-    static String failure(Answer response) {
+    static String failure(Http2Response response) {
         String status = response.header("grpc-status");
         if (status.isEmpty()) {
             String http = response.header(":status");
@@ -113,7 +113,7 @@ final class GrpcHealth {
     }
 
     /** Returns an error message unless the status is SERVING, in which case it returns an empty string. */
-    static String notServing(Answer response, String target) {
+    static String notServing(Http2Response response, String target) {
         int status;
         try {
             status = status(response.body());

@@ -1,8 +1,8 @@
 package dev.praetor.agent.check;
 
-import dev.praetor.agent.check.http2.Answer;
 import dev.praetor.agent.check.http2.Header;
 import dev.praetor.agent.check.http2.Http2Connection;
+import dev.praetor.agent.check.http2.Http2Response;
 import dev.praetor.agent.local.Probe;
 import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.socket.HostPort;
@@ -76,7 +76,7 @@ final class GrpcProber implements Prober {
         Http2Connection connection = null;
         try {
             connection = new Http2Connection(socket.getInputStream(), socket.getOutputStream());
-            Answer response = connection.ask(headers(), question);
+            Http2Response response = connection.ask(headers(), question);
             String failure = GrpcHealth.failure(response);
             return failure.isEmpty() ? GrpcHealth.notServing(response, target) : failure;
         } catch (IOException cause) {

@@ -30,7 +30,7 @@ public final class HttpCaller {
     private final Supplier<CheckTls> tls;
     private final ProxySettings proxies;
     /** The most recent request, already encoded. */
-    private volatile @Nullable PreparedQuestion last;
+    private volatile @Nullable PreparedCheckRequest last;
 
     /** Creates a client that presents no client certificate. */
     public HttpCaller(Timers timers, ProxySettings proxies) {
@@ -84,18 +84,18 @@ public final class HttpCaller {
 
     /** Sends the request and blocks until it completes. */
     public Result call(Call call) {
-        HttpQuestion question = new HttpQuestion(call.method(), call.url(), call.headers(), call.body(), null);
+        CheckHttpRequest question = new CheckHttpRequest(call.method(), call.url(), call.headers(), call.body(), null);
         try (Deadline deadline = new Deadline(timers, call.timeout())) {
             return follow(call, question, deadline);
         }
     }
 
-    private Result follow(Call call, HttpQuestion first, Deadline deadline) {
-        HttpQuestion question = first;
+    private Result follow(Call call, CheckHttpRequest first, Deadline deadline) {
+        CheckHttpRequest question = first;
         String shownUrl = question.url();
         for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
             try {
-                HttpAnswer answer = send(call, question, deadline);
+                CheckHttpResponse answer = send(call, question, deadline);
                 String location = answer.location();
                 if (!call.followsRedirects() || location == null || location.isEmpty() || !isRedirect(answer.code())) {
                     return new Result.Answered(answer.code(), answer.status(), answer.body(), answer.output());
@@ -116,8 +116,8 @@ public final class HttpCaller {
         return code == 301 || code == 302 || code == 303 || code == 307 || code == 308;
     }
 
-    private HttpAnswer send(Call call, HttpQuestion question, Deadline deadline) throws IOException {
-        PreparedQuestion prepared = prepare(question);
+    private CheckHttpResponse send(Call call, CheckHttpRequest question, Deadline deadline) throws IOException {
+        PreparedCheckRequest prepared = prepare(question);
         HttpTarget target = prepared.target();
         ProxyAddress proxy = prepared.proxy();
         Socket socket = proxy == null
@@ -129,16 +129,16 @@ public final class HttpCaller {
             socket = Dialer.secure(socket, name, call.tlsSkipVerify(), tls.get(), deadline);
         }
         socket.getOutputStream().write(prepared.bytes());
-        return new HttpAnswerReader(socket.getInputStream())
+        return new CheckHttpResponseReader(socket.getInputStream())
                 .read(question.method().equals("HEAD"), call.outputMaximum());
     }
 
-    private PreparedQuestion prepare(HttpQuestion question) throws IOException {
-        PreparedQuestion known = last;
+    private PreparedCheckRequest prepare(CheckHttpRequest question) throws IOException {
+        PreparedCheckRequest known = last;
         if (known != null && known.question().equals(question)) {
             return known;
         }
-        PreparedQuestion prepared = PreparedQuestion.of(question, proxies);
+        PreparedCheckRequest prepared = PreparedCheckRequest.of(question, proxies);
         last = prepared;
         return prepared;
     }
@@ -147,7 +147,7 @@ public final class HttpCaller {
         return cause instanceof SSLException secured ? TlsFailure.ofHttp(secured) : String.valueOf(cause.getMessage());
     }
 
-    private static Result failed(HttpQuestion question, String url, String reason) {
+    private static Result failed(CheckHttpRequest question, String url, String reason) {
         String method = question.method();
         String shown = method.substring(0, 1).toUpperCase(Locale.ROOT)
                 + method.substring(1).toLowerCase(Locale.ROOT);

@@ -16,14 +16,14 @@ final class LocalAlias implements RunningCheck {
 
     private final LocalCheck check;
     private final LocalState state;
-    private final Results results;
+    private final CheckResultWriter results;
     private final Executor executor;
     private final AtomicBoolean refreshPending = new AtomicBoolean();
     private @Nullable CheckResult lastResult;
     private volatile boolean stopped;
     private volatile LocalState.@Nullable Subscription subscription;
 
-    LocalAlias(LocalCheck check, LocalState state, Results results, Executor executor) {
+    LocalAlias(LocalCheck check, LocalState state, CheckResultWriter results, Executor executor) {
         this.check = check;
         this.state = state;
         this.results = results;

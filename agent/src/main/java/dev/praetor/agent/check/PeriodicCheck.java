@@ -23,7 +23,7 @@ final class PeriodicCheck implements RunningCheck {
     private final Duration firstDelay;
     private final Prober prober;
     private final Thresholds thresholds;
-    private final Results results;
+    private final CheckResultWriter results;
     private final Timers timers;
     private final Executor executor;
     private Timers.@Nullable Timeout next;
@@ -37,7 +37,7 @@ final class PeriodicCheck implements RunningCheck {
             Duration interval,
             Duration firstDelay,
             Prober prober,
-            Results results,
+            CheckResultWriter results,
             Timers timers,
             Executor executor) {
         this.check = check;

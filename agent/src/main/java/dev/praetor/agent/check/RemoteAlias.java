@@ -1,6 +1,6 @@
 package dev.praetor.agent.check;
 
-import dev.praetor.agent.follow.Follower;
+import dev.praetor.agent.follow.BlockingQueryLoop;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.Probe;
 import dev.praetor.base.reply.Reply;
@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** An alias check that mirrors the health of another node or its service by watching the catalog. Thread-safe. */
-final class RemoteAlias implements RunningCheck, Follower.Listener<RemoteAlias.Seen> {
+final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<RemoteAlias.Seen> {
 
     private static final Duration WAIT = Duration.ofMinutes(1);
     private static final Duration MIN_QUERY_INTERVAL = Duration.ofSeconds(1);
@@ -30,8 +30,8 @@ final class RemoteAlias implements RunningCheck, Follower.Listener<RemoteAlias.S
     private final Router router;
     private final Supplier<String> defaultToken;
     private final String datacenter;
-    private final Results results;
-    private final Follower<Seen> follower;
+    private final CheckResultWriter results;
+    private final BlockingQueryLoop<Seen> follower;
 
     /** The alias result and the index of the checks it was computed from. */
     record Seen(CheckResult result, long index) {}
@@ -41,7 +41,7 @@ final class RemoteAlias implements RunningCheck, Follower.Listener<RemoteAlias.S
             Router router,
             Supplier<String> defaultToken,
             String datacenter,
-            Results results,
+            CheckResultWriter results,
             Clock clock,
             Timers timers,
             RandomGenerator random) {
@@ -50,8 +50,13 @@ final class RemoteAlias implements RunningCheck, Follower.Listener<RemoteAlias.S
         this.defaultToken = defaultToken;
         this.datacenter = datacenter;
         this.results = results;
-        this.follower = new Follower<>(
-                new Follower.Subject<>(this::query, Seen::index), MIN_QUERY_INTERVAL, this, clock, timers, random);
+        this.follower = new BlockingQueryLoop<>(
+                new BlockingQueryLoop.Subject<>(this::query, Seen::index),
+                MIN_QUERY_INTERVAL,
+                this,
+                clock,
+                timers,
+                random);
     }
 
     @Override

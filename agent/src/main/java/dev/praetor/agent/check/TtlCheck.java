@@ -17,7 +17,7 @@ final class TtlCheck implements RunningCheck {
     private final LocalCheck check;
     private final Duration ttl;
     private final int outputMaximum;
-    private final Results results;
+    private final CheckResultWriter results;
     private final Timers timers;
     private final Clock clock;
     private final Consumer<CheckState> persistence;
@@ -37,7 +37,7 @@ final class TtlCheck implements RunningCheck {
             LocalCheck check,
             @Nullable CheckState resumed,
             int outputMaximum,
-            Results results,
+            CheckResultWriter results,
             Timers timers,
             Clock clock,
             Consumer<CheckState> persistence) {

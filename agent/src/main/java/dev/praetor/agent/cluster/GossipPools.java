@@ -1,6 +1,6 @@
 package dev.praetor.agent.cluster;
 
-import dev.praetor.agent.SideBySide;
+import dev.praetor.agent.ParallelTasks;
 import dev.praetor.agent.config.GossipConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
@@ -10,7 +10,7 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolHub;
-import dev.praetor.gossip.swim.PoolPace;
+import dev.praetor.gossip.swim.PoolTimings;
 import dev.praetor.server.Pools;
 import dev.praetor.server.members.Advertisement;
 import dev.praetor.server.members.ClientLog;
@@ -20,7 +20,7 @@ import dev.praetor.server.members.LanServers;
 import dev.praetor.server.members.PraetorMark;
 import dev.praetor.server.members.ServerLog;
 import dev.praetor.server.members.ServerTags;
-import dev.praetor.server.members.WanIntroducer;
+import dev.praetor.server.members.WanFloodJoiner;
 import dev.praetor.server.members.WanRule;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -113,7 +113,7 @@ public final class GossipPools implements AutoCloseable {
                 ? null
                 : new WanJoin(
                         joining("WAN", wan, gossip.wan(), () -> {}, timers, fatal),
-                        new WanIntroducer(datacenter, lan, events, wan, timers));
+                        new WanFloodJoiner(datacenter, lan, events, wan, timers));
         Runnable attempted = () -> {
             advertisement.joined();
             if (wanJoin != null) {
@@ -148,7 +148,7 @@ public final class GossipPools implements AutoCloseable {
     }
 
     /** Joins the WAN pool once the LAN members are known. */
-    private record WanJoin(RetryJoin join, WanIntroducer introducer) {
+    private record WanJoin(RetryJoin join, WanFloodJoiner introducer) {
 
         void start() {
             join.start(() -> {});
@@ -225,7 +225,7 @@ public final class GossipPools implements AutoCloseable {
                 address(network.advertise(), port),
                 config.gossip(),
                 config.gossip().lan(),
-                PoolPace.LAN,
+                PoolTimings.LAN,
                 file(config, "local"));
     }
 
@@ -240,7 +240,7 @@ public final class GossipPools implements AutoCloseable {
                 address(network.advertiseWan(), port),
                 config.gossip(),
                 config.gossip().wan(),
-                PoolPace.WAN,
+                PoolTimings.WAN,
                 file(config, "remote"));
     }
 
@@ -299,6 +299,6 @@ public final class GossipPools implements AutoCloseable {
             pools.lan().close();
             return;
         }
-        SideBySide.run(wan::close, pools.lan()::close);
+        ParallelTasks.run(wan::close, pools.lan()::close);
     }
 }

@@ -13,7 +13,7 @@ import dev.praetor.gossip.serf.SerfPools;
 import dev.praetor.gossip.serf.SerfSettings;
 import dev.praetor.gossip.serf.SerfTimings;
 import dev.praetor.gossip.swim.MemberlistSettings;
-import dev.praetor.gossip.swim.PoolPace;
+import dev.praetor.gossip.swim.PoolTimings;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -41,7 +41,7 @@ record PoolOpening(
         InetSocketAddress advertised,
         GossipConfig gossip,
         GossipConfig.Pool pool,
-        PoolPace pace,
+        PoolTimings pace,
         @Nullable Path file) {
 
     private static final String MEMBERLIST =

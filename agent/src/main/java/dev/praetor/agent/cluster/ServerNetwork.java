@@ -7,18 +7,18 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.consensus.jraft.net.NetworkTransport;
 import dev.praetor.consensus.jraft.net.PortDialer;
 import dev.praetor.consensus.jraft.rpc.MeasuredTransport;
-import dev.praetor.rpc.ArchiveHandler;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.ChannelTakeover;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.RpcObserver;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.SnapshotRpcHandler;
 import dev.praetor.rpc.TransportSecurity;
-import dev.praetor.rpc.client.ArchiveDialer;
 import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
+import dev.praetor.rpc.client.SnapshotDialer;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.rpc.port.PortServices;
 import dev.praetor.rpc.port.ServerPort;
@@ -74,7 +74,7 @@ public final class ServerNetwork implements AutoCloseable {
                         new PortDialer(dialer, (id, expected) -> servers.server(id)));
         links = new ServerLinks(
                 calls,
-                new ArchiveDialer(dialer)::open,
+                new SnapshotDialer(dialer)::open,
                 servers,
                 raft == null ? null : new MeasuredTransport(raft, metrics));
     }
@@ -100,7 +100,7 @@ public final class ServerNetwork implements AutoCloseable {
      * @param grpc handles gRPC connections
      * @throws IOException if the address cannot be bound
      */
-    public void open(CallHandler handler, ArchiveHandler archives, ChannelTakeover grpc) throws IOException {
+    public void open(CallHandler handler, SnapshotRpcHandler archives, ChannelTakeover grpc) throws IOException {
         PortServices services = new PortServices(handler).archives(archives).takeover(PortProtocol.GRPC, grpc);
         NetworkTransport transport = raft;
         if (transport != null) {

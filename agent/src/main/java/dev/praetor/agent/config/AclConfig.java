@@ -1,6 +1,6 @@
 package dev.praetor.agent.config;
 
-import dev.praetor.server.auth.remote.AnswerTimes;
+import dev.praetor.server.auth.remote.AclTtls;
 import dev.praetor.server.auth.remote.RemoteSettings;
 import java.time.Duration;
 
@@ -59,7 +59,7 @@ public record AclConfig(
 
     /** Returns the settings for resolving tokens on remote servers. */
     public RemoteSettings remote() {
-        return new RemoteSettings(allowByDefault, downPolicy, new AnswerTimes(tokenTtl, policyTtl, roleTtl));
+        return new RemoteSettings(allowByDefault, downPolicy, new AclTtls(tokenTtl, policyTtl, roleTtl));
     }
 
     static AclConfig of(Settings settings) {

@@ -53,7 +53,7 @@ final class ConfigBuilder {
         }
         warnOfAddresses("auto_encrypt.ip_san", "AutoEncrypt.IPSAN");
         warnOfAddresses("auto_config.ip_sans", "auto_config.ip_sans");
-        OldNames.warnOfUi(settings, warnings);
+        DeprecatedKeys.warnOfUi(settings, warnings);
         NodeConfig node = node(network);
         TlsConfig tls = new TlsBuilder(settings, collected).build();
         TlsBuilder.checkGrpcPort(settings, tls);

@@ -71,9 +71,9 @@ public final class ConfigLoader {
         Map<String, Object> effective = new LinkedHashMap<>(tree);
         effective.keySet().removeAll(WITHOUT_EFFECT);
         Settings given = new Settings(effective);
-        OldNames.warnOfDead(given, warnings);
+        DeprecatedKeys.warnOfDead(given, warnings);
         EnterpriseKeys.warn(given, warnings);
-        Settings settings = new Settings(OldNames.replace(effective, warnings));
+        Settings settings = new Settings(DeprecatedKeys.replace(effective, warnings));
         return new ConfigBuilder(settings, sources, host, warnings).build();
     }
 }

@@ -54,7 +54,7 @@ public final class RestartSettings {
         return KeyTable.load().paths("root").stream()
                 .map(RestartSettings::outermostList)
                 .distinct()
-                .filter(key -> needsRestart(key) && !OldNames.isReplaced(key))
+                .filter(key -> needsRestart(key) && !DeprecatedKeys.isReplaced(key))
                 .filter(key -> !Objects.equals(
                         started.settings().find(key), reloaded.settings().find(key)))
                 .sorted()

@@ -5,7 +5,7 @@ import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.event.UserEvent;
-import dev.praetor.model.event.UserEventForm;
+import dev.praetor.model.event.UserEventEncoding;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.server.events.EventNames;
@@ -113,7 +113,7 @@ public final class UserEvents implements EventReceiver {
     private void take(@Unsigned long time, byte[] payload) {
         UserEvent event;
         try {
-            event = UserEventForm.decode(payload).at(time);
+            event = UserEventEncoding.decode(payload).at(time);
             if (!EventRules.concerns(
                     event, nodeName, local.snapshot().services().values())) {
                 return;

@@ -31,7 +31,8 @@ final class BodyMemory {
     }
 
     static BodyMemory ofProcess() {
-        return new BodyMemory(Math.max(2 * Edge.MAX_BODY, Runtime.getRuntime().maxMemory() / 4));
+        return new BodyMemory(
+                Math.max(2 * HttpServerContext.MAX_BODY, Runtime.getRuntime().maxMemory() / 4));
     }
 
     /** One connection's share of the budget. Confined to its event loop. */

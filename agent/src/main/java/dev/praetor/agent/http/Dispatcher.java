@@ -40,13 +40,13 @@ final class Dispatcher {
 
     /** Reports a completed request to the observer. */
     void answered(HttpRequest request, long nanoseconds) {
-        if (request.route().scope() != Answer.Scope.OUTSIDE) {
+        if (request.route().scope() != EncodedResponse.Scope.OUTSIDE) {
             RequestTarget target = request.head().target();
             observer.answered(request, request.route().pattern(), target.escapedPath(), target.query(), nanoseconds);
         }
     }
 
-    Verdict decide(RequestHead head, InetSocketAddress remote) {
+    RoutingDecision decide(RequestHead head, InetSocketAddress remote) {
         RequestTarget target = head.target();
         String escaped = target.escapedPath();
         if (escaped.equals("*")) {
@@ -68,13 +68,14 @@ final class Dispatcher {
         String redirect = redirect(target, match, cleaned, route != null);
         if (redirect != null) {
             String query = target.query().isEmpty() ? "" : "?" + target.query();
-            return new Verdict.Answered(Redirect.temporary(head.method(), redirect + query));
+            return new RoutingDecision.Answered(Redirect.temporary(head.method(), redirect + query));
         }
         return route == null ? outside(head, match) : endpoint(head, route, remote);
     }
 
-    private static Verdict bare(int status) {
-        return new Verdict.Answered(new Answer(status, null, List.of(), new byte[0], false, Answer.Scope.BARE));
+    private static RoutingDecision bare(int status) {
+        return new RoutingDecision.Answered(
+                new EncodedResponse(status, null, List.of(), new byte[0], false, EncodedResponse.Scope.BARE));
     }
 
     /** Returns the redirect target without the query, or {@code null} if there is no redirect. */
@@ -96,28 +97,29 @@ final class Dispatcher {
     }
 
     /** Handles a path that matches no endpoint. */
-    private Verdict outside(RequestHead head, String path) {
+    private RoutingDecision outside(RequestHead head, String path) {
         if (path.equals("/")) {
             String home = routes.home();
             return home == null
                     ? outside(200, UI_DISABLED)
-                    : new Verdict.Answered(Redirect.permanent(head.method(), home));
+                    : new RoutingDecision.Answered(Redirect.permanent(head.method(), home));
         }
         return outside(404, latin(head.target().path()).contains("/v1/") ? NO_ENDPOINT : NO_PATH);
     }
 
-    private static Verdict outside(int status, String text) {
-        return new Verdict.Answered(Answer.of(Response.text(status, text), Answer.Scope.OUTSIDE));
+    private static RoutingDecision outside(int status, String text) {
+        return new RoutingDecision.Answered(
+                EncodedResponse.of(Response.text(status, text), EncodedResponse.Scope.OUTSIDE));
     }
 
-    private Verdict endpoint(RequestHead head, Route route, InetSocketAddress remote) {
+    private RoutingDecision endpoint(RequestHead head, Route route, InetSocketAddress remote) {
         if (QueryString.hasTooManyParameters(head.target().query())) {
             return rejected(
                     Response.text(400, "Too many query parameters: the limit is " + QueryString.MAX_PARAMETERS));
         }
         QueryString parameters = QueryString.parse(head.target().query());
         if (!route.isApi()) {
-            return new Verdict.Served(route, parameters == null ? QueryString.NONE : parameters);
+            return new RoutingDecision.Served(route, parameters == null ? QueryString.NONE : parameters);
         }
         if (parameters == null) {
             return rejected(new Response(500, Response.TEXT, List.of(), Body.EMPTY));
@@ -143,11 +145,11 @@ final class Dispatcher {
                 return rejected(Response.text(403, "Access is restricted"));
             }
         }
-        return new Verdict.Served(route, parameters);
+        return new RoutingDecision.Served(route, parameters);
     }
 
-    private static Verdict rejected(Response response) {
-        return new Verdict.Answered(Answer.of(response, Answer.Scope.ENDPOINT));
+    private static RoutingDecision rejected(Response response) {
+        return new RoutingDecision.Answered(EncodedResponse.of(response, EncodedResponse.Scope.ENDPOINT));
     }
 
     private boolean isBlocked(String path) {
@@ -174,7 +176,7 @@ final class Dispatcher {
     }
 
     /** Converts a handler's outcome to a response, indented and compressed if the client asked for that. */
-    Answer answer(HttpRequest request, Outcome<Response> outcome) {
+    EncodedResponse answer(HttpRequest request, Outcome<Response> outcome) {
         try {
             return encode(
                     request,
@@ -183,9 +185,9 @@ final class Dispatcher {
                         case Outcome.Failure<Response> failure -> failed(request, failure.cause());
                     });
         } catch (MemoryLimitException cause) {
-            return Answer.of(failed(request, cause), Answer.Scope.ENDPOINT);
+            return EncodedResponse.of(failed(request, cause), EncodedResponse.Scope.ENDPOINT);
         } catch (RuntimeException | Error cause) {
-            return Answer.of(StatusMapping.answer(cause), Answer.Scope.ENDPOINT);
+            return EncodedResponse.of(StatusMapping.answer(cause), EncodedResponse.Scope.ENDPOINT);
         }
     }
 
@@ -207,7 +209,7 @@ final class Dispatcher {
         if (!(outcome instanceof Outcome.Success<Response>(Response response)) || response.stream() != null) {
             return false;
         }
-        if (request.route().scope() == Answer.Scope.OUTSIDE) {
+        if (request.route().scope() == EncodedResponse.Scope.OUTSIDE) {
             return false;
         }
         Body formatted = formatted(request, response);
@@ -221,16 +223,17 @@ final class Dispatcher {
         return compact < 0 ? formatted.isShared() || !own : compact > QUICK_BYTES;
     }
 
-    private Answer encode(HttpRequest request, Response response) {
-        Answer.Scope scope = request.route().scope();
-        if (response.stream() != null || scope == Answer.Scope.OUTSIDE) {
-            return Answer.of(response, scope);
+    private EncodedResponse encode(HttpRequest request, Response response) {
+        EncodedResponse.Scope scope = request.route().scope();
+        if (response.stream() != null || scope == EncodedResponse.Scope.OUTSIDE) {
+            return EncodedResponse.of(response, scope);
         }
         Body body = formatted(request, response);
         byte[] plain = body.bytes();
         boolean compressed = isCompressed(request, plain.length);
         byte[] bytes = compressed ? compressed(body).bytes() : plain;
-        return new Answer(response.status(), response.contentType(), response.headers(), bytes, compressed, scope);
+        return new EncodedResponse(
+                response.status(), response.contentType(), response.headers(), bytes, compressed, scope);
     }
 
     private static boolean isCompressed(HttpRequest request, int length) {

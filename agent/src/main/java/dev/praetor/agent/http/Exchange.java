@@ -18,9 +18,9 @@ final class Exchange implements Consumer<Outcome<Response>> {
     private final HttpRequest request;
     private final long startNanos = System.nanoTime();
     private @Nullable Reply<Response> reply;
-    private @Nullable Answer answer;
+    private @Nullable EncodedResponse answer;
 
-    Exchange(HttpConnection connection, LoopContext loop, Edge edge, HttpRequest request) {
+    Exchange(HttpConnection connection, LoopContext loop, HttpServerContext edge, HttpRequest request) {
         this.connection = connection;
         this.loop = loop;
         this.dispatcher = edge.dispatcher();

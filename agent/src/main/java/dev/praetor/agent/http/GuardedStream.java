@@ -3,7 +3,7 @@ package dev.praetor.agent.http;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.RpcException;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -15,11 +15,11 @@ final class GuardedStream implements Streaming {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final Streaming source;
-    private final Supplier<Reply<Rights>> authorize;
+    private final Supplier<Reply<Permissions>> authorize;
     private final Timers timers;
 
     /** @param authorize resolves the token again; fails with {@link RpcException} if it may no longer read the stream */
-    GuardedStream(Streaming source, Supplier<Reply<Rights>> authorize, Timers timers) {
+    GuardedStream(Streaming source, Supplier<Reply<Permissions>> authorize, Timers timers) {
         this.source = source;
         this.authorize = authorize;
         this.timers = timers;
@@ -56,7 +56,7 @@ final class GuardedStream implements Streaming {
         private void check() {
             // Starting from a reply turns an exception of the resolver into a failure.
             Reply.done().then(_ -> authorize.get()).whenDone(outcome -> {
-                if (outcome instanceof Outcome.Failure<Rights>(RpcException _)) {
+                if (outcome instanceof Outcome.Failure<Permissions>(RpcException _)) {
                     output.end();
                 } else {
                     schedule();

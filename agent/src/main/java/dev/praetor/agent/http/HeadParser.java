@@ -29,7 +29,7 @@ final class HeadParser {
     sealed interface Result {
         record Accepted(RequestHead head) implements Result {}
 
-        record Refused(Refusal refusal) implements Result {}
+        record Refused(Rejection refusal) implements Result {}
     }
 
     /**
@@ -47,18 +47,18 @@ final class HeadParser {
         int first = line.indexOf(' ');
         int second = first < 0 ? -1 : line.indexOf(' ', first + 1);
         if (second < 0) {
-            return rejected(Refusal.BAD_REQUEST);
+            return rejected(Rejection.BAD_REQUEST);
         }
         String method = method(line.substring(0, first));
         String version = line.substring(second + 1);
         if (method == null || !isVersion(version)) {
-            return rejected(Refusal.BAD_REQUEST);
+            return rejected(Rejection.BAD_REQUEST);
         }
         String rawTarget = line.substring(first + 1, second);
         boolean authorityOnly = method.equals("CONNECT") && !rawTarget.startsWith("/");
         RequestTarget target = RequestTarget.parse(authorityOnly ? "http://" + rawTarget : rawTarget);
         if (target == null || !readHeaders()) {
-            return rejected(Refusal.BAD_REQUEST);
+            return rejected(Rejection.BAD_REQUEST);
         }
         return accept(method, target, version);
     }
@@ -68,31 +68,31 @@ final class HeadParser {
         if (version.charAt(HTTP.length()) != '1') {
             return rejected(
                     method.equals("PRI") && version.equals("HTTP/2.0")
-                            ? Refusal.BARE_BAD_REQUEST
-                            : Refusal.BAD_VERSION);
+                            ? Rejection.BARE_BAD_REQUEST
+                            : Rejection.BAD_VERSION);
         }
         if (!http10
                 && transferEncoding != null
                 && (transferEncodings > 1 || !transferEncoding.equalsIgnoreCase("chunked"))) {
-            return rejected(Refusal.BAD_TRANSFER_ENCODING);
+            return rejected(Rejection.BAD_TRANSFER_ENCODING);
         }
         if (hosts == 0 && !http10 && !method.equals("CONNECT")) {
-            return rejected(Refusal.NO_HOST);
+            return rejected(Rejection.NO_HOST);
         }
         if (hosts > 1) {
-            return rejected(Refusal.BAD_REQUEST);
+            return rejected(Rejection.BAD_REQUEST);
         }
         if (badHost) {
-            return rejected(Refusal.BAD_HOST);
+            return rejected(Rejection.BAD_HOST);
         }
         if (badHeaderName) {
-            return rejected(Refusal.BAD_HEADER_NAME);
+            return rejected(Rejection.BAD_HEADER_NAME);
         }
         if (target.escapedPath().equals("*") && !method.equals("OPTIONS")) {
-            return rejected(Refusal.BARE_BAD_REQUEST);
+            return rejected(Rejection.BARE_BAD_REQUEST);
         }
         if (expect != null && !expect.equalsIgnoreCase("100-continue")) {
-            return rejected(Refusal.EXPECTATION_FAILED);
+            return rejected(Rejection.EXPECTATION_FAILED);
         }
         boolean chunked = transferEncoding != null && !http10;
         long length = chunked ? CHUNKED : transferEncoding != null ? 0 : Math.max(contentLength, 0);
@@ -102,7 +102,7 @@ final class HeadParser {
                 new RequestHead(method, target, headers.trimmed(), length, http10, keepAlive, expect != null));
     }
 
-    private static Result rejected(Refusal refusal) {
+    private static Result rejected(Rejection refusal) {
         return new Result.Refused(refusal);
     }
 

@@ -37,17 +37,17 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NOTHING = {};
 
-    private final Edge edge;
+    private final HttpServerContext edge;
     private final LoopContext loop;
     private final Channel channel;
     private final InetSocketAddress remote;
     private final RequestParser parser;
     private final ReceivedBytes input;
-    private final AnswerSender sender;
+    private final ResponseSender sender;
     private final BodyMemory.Share memory;
-    private final ArrivalWatch arrivals;
+    private final ReadStallDetector arrivals;
     /** The endpoint of the request whose body is being read. */
-    private Verdict.@Nullable Served served;
+    private RoutingDecision.@Nullable Served served;
     /** The request in progress. */
     private @Nullable Exchange exchange;
     /** The estimated size of the head of the request being served or streamed, in bytes. */
@@ -73,16 +73,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private boolean reading;
 
-    HttpConnection(Edge edge, LoopContext loop, Channel channel, InetSocketAddress remote) {
+    HttpConnection(HttpServerContext edge, LoopContext loop, Channel channel, InetSocketAddress remote) {
         this.edge = edge;
         this.loop = loop;
         this.channel = channel;
         this.remote = remote;
         this.parser = new RequestParser(edge.settings().get().maxHeaderBytes());
         this.input = new ReceivedBytes(channel.alloc());
-        this.sender = new AnswerSender(edge, loop, channel);
+        this.sender = new ResponseSender(edge, loop, channel);
         this.memory = edge.memory().share(remote);
-        this.arrivals = new ArrivalWatch(channel.eventLoop(), this::waitsForMore, this::timeOut);
+        this.arrivals = new ReadStallDetector(channel.eventLoop(), this::waitsForMore, this::timeOut);
     }
 
     @Override
@@ -223,7 +223,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void timeOut() {
-        rejectIncomplete(408, "No request data arrived for " + ArrivalWatch.PATIENCE_SECONDS + " seconds.");
+        rejectIncomplete(408, "No request data arrived for " + ReadStallDetector.PATIENCE_SECONDS + " seconds.");
         sender.flush();
     }
 
@@ -232,9 +232,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         served = null;
         Response response = Response.text(status, text);
         if (parser.isInBody()) {
-            send(parser.head(), Answer.of(response, Answer.Scope.ENDPOINT), false);
+            send(parser.head(), EncodedResponse.of(response, EncodedResponse.Scope.ENDPOINT), false);
         } else {
-            refuse(Refusal.of(response));
+            refuse(Rejection.of(response));
         }
         parser.forget();
         input.release();
@@ -270,7 +270,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (parser.isInBody()) {
             abort("unexpected EOF");
         } else if (input.unread() != null) {
-            refuse(Refusal.BAD_REQUEST);
+            refuse(Rejection.BAD_REQUEST);
         } else {
             finished = true;
             closeAfterSending();
@@ -303,8 +303,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void begin(RequestHead head) {
         switch (edge.dispatcher().decide(head, remote)) {
-            case Verdict.Answered answered -> respondEarly(head, answered.answer());
-            case Verdict.Served endpoint -> {
+            case RoutingDecision.Answered answered -> respondEarly(head, answered.answer());
+            case RoutingDecision.Served endpoint -> {
                 served = endpoint;
                 expectBody(head, edge.bodyLimit(endpoint.route()));
             }
@@ -312,7 +312,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Responds without reading the body. A small body is discarded; a larger one closes the connection. */
-    private void respondEarly(RequestHead head, Answer answer) {
+    private void respondEarly(RequestHead head, EncodedResponse answer) {
         boolean dropped =
                 !head.expectContinue() && head.contentLength() >= 0 && head.contentLength() <= MAX_DROPPED_BODY;
         boolean keepAlive = head.keepAlive() && (!head.hasBody() || dropped);
@@ -343,7 +343,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void serveStreaming(RequestHead head) {
         sendContinue(head);
-        Verdict.Served endpoint = served();
+        RoutingDecision.Served endpoint = served();
         served = null;
         BodyInput body = new BodyInput(this::resumeFeeding);
         feeding = body;
@@ -374,10 +374,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         String text = "Request body(" + length + " bytes) too large, max size: " + edge.bodyLimit(route) + " bytes.";
-        send(parser.head(), Answer.of(Response.text(413, text), Answer.Scope.ENDPOINT), false);
+        send(parser.head(), EncodedResponse.of(Response.text(413, text), EncodedResponse.Scope.ENDPOINT), false);
     }
 
-    private Verdict.Served served() {
+    private RoutingDecision.Served served() {
         if (served == null) {
             throw new IllegalStateException("no endpoint waits for a body");
         }
@@ -386,7 +386,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     /** Calls the handler, which may respond immediately or later. */
     private void serve(byte[] body, long length) {
-        Verdict.Served endpoint = served();
+        RoutingDecision.Served endpoint = served();
         served = null;
         BodyMemory.Reservation reservation =
                 body.length == 0 ? null : edge.memory().reservation(remote);
@@ -411,7 +411,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (!memory.hold(headSize + request.body().length)) {
             breakFeeding("rejected");
             Response rejection = Response.text(503, edge.memory().refusal());
-            send(request.head(), Answer.of(rejection, Answer.Scope.ENDPOINT), false);
+            send(request.head(), EncodedResponse.of(rejection, EncodedResponse.Scope.ENDPOINT), false);
             return;
         }
         Exchange started = new Exchange(this, loop, edge, request);
@@ -420,7 +420,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Sends the handler's response. */
-    void answered(Exchange answered, Answer answer) {
+    void answered(Exchange answered, EncodedResponse answer) {
         if (exchange != answered) {
             return;
         }
@@ -449,7 +449,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void send(RequestHead head, Answer answer, boolean keepAlive) {
+    private void send(RequestHead head, EncodedResponse answer, boolean keepAlive) {
         sender.send(head, answer, keepAlive);
         finished = !keepAlive;
         if (answer.stream() == null) {
@@ -474,7 +474,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void refuse(Refusal refusal) {
+    private void refuse(Rejection refusal) {
         finished = true;
         channel.write(Unpooled.wrappedBuffer(refusal.bytes()), channel.voidPromise());
         closeAfterSending();
@@ -482,7 +482,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void abort(String problem) {
         served = null;
-        send(parser.head(), Answer.of(Response.text(500, problem), Answer.Scope.ENDPOINT), false);
+        send(parser.head(), EncodedResponse.of(Response.text(500, problem), EncodedResponse.Scope.ENDPOINT), false);
     }
 
     private void closeAfterSending() {

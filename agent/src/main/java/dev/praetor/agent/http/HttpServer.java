@@ -48,11 +48,11 @@ public final class HttpServer implements AutoCloseable {
 
     /**
      * The most unsent bytes that the kernel buffers per client. Without a limit it accepts megabytes at once and then
-     * nothing for so long that a slow client looks stalled ({@link DrainWatch}).
+     * nothing for so long that a slow client looks stalled ({@link WriteStallDetector}).
      */
     private static final long MAX_UNSENT = 128 * 1024;
 
-    private final Edge edge;
+    private final HttpServerContext edge;
     private final EventLoopGroup group;
     private final Map<EventLoop, LoopContext> loops = new HashMap<>();
     private final ListeningSockets listeners;
@@ -76,7 +76,7 @@ public final class HttpServer implements AutoCloseable {
             Clock clock,
             int threads,
             BodyMemory memory) {
-        edge = new Edge(
+        edge = new HttpServerContext(
                 new Dispatcher(routes, settings, observer),
                 settings,
                 new ConnectionLimits(settings),
@@ -88,7 +88,7 @@ public final class HttpServer implements AutoCloseable {
         listeners = new ListeningSockets(group);
         for (EventExecutor executor : group) {
             EventLoop loop = (EventLoop) executor;
-            loops.put(loop, new LoopContext(loop, new AnswerWriter(settings)));
+            loops.put(loop, new LoopContext(loop, new ResponseWriter(settings)));
         }
     }
 
@@ -195,7 +195,7 @@ public final class HttpServer implements AutoCloseable {
                 channel.close();
                 return;
             }
-            byte[] answer = Refusal.TOO_MANY_CONNECTIONS.bytes();
+            byte[] answer = Rejection.TOO_MANY_CONNECTIONS.bytes();
             if (lingerPermits.tryAcquire()) {
                 channel.closeFuture().addListener(_ -> lingerPermits.release());
                 Linger.afterAnswer(channel, answer);

@@ -1,11 +1,11 @@
 package dev.praetor.agent.http;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.function.Function;
 
 /**
- * Handles an endpoint that the agent serves locally, subject to the permissions of the client's token. {@link Guard#by}
+ * Handles an endpoint that the agent serves locally, subject to the permissions of the client's token. {@link AclGuard#by}
  * adapts it to a {@link Handler}.
  */
 @FunctionalInterface
@@ -17,5 +17,5 @@ public interface LocalHandler {
      * @return a function that serves the request with the given permissions
      * @throws HttpError if the request is invalid regardless of the token
      */
-    Function<Rights, Reply<Response>> handle(Request request);
+    Function<Permissions, Reply<Response>> handle(Request request);
 }

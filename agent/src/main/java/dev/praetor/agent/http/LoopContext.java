@@ -14,17 +14,17 @@ final class LoopContext {
     private static final int BATCH = 512;
 
     private final EventLoop loop;
-    private final AnswerWriter writer;
+    private final ResponseWriter writer;
     private final SharedBody sharedBody = new SharedBody();
     private final Queue<Exchange> completed = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
-    LoopContext(EventLoop loop, AnswerWriter writer) {
+    LoopContext(EventLoop loop, ResponseWriter writer) {
         this.loop = loop;
         this.writer = writer;
     }
 
-    AnswerWriter writer() {
+    ResponseWriter writer() {
         return writer;
     }
 

@@ -3,8 +3,8 @@ package dev.praetor.agent.http;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Method;
+import dev.praetor.server.route.RpcResponse;
 import java.util.function.BiFunction;
 
 /**
@@ -14,7 +14,7 @@ import java.util.function.BiFunction;
  * @param response builds the response from the result
  */
 public record NodeRead<R>(
-        Api api, Method<NodeSpecificRequest, R> method, BiFunction<Answer<R>, QueryOptions, Response> response)
+        Api api, Method<NodeSpecificRequest, R> method, BiFunction<RpcResponse<R>, QueryOptions, Response> response)
         implements Handler {
 
     @Override
@@ -25,7 +25,7 @@ public record NodeRead<R>(
         String node = request.requiredArgument("Missing node name");
         boolean merge = request.parameters().has("merge-central-config");
         NodeSpecificRequest call = new NodeSpecificRequest(common.datacenter(request), node, "", merge, options);
-        return Meta.onFailure(
+        return QueryMetaHeaders.onFailure(
                 api.router().call(method, call, common.caller(request)).map(answer -> response.apply(answer, options)));
     }
 }

@@ -7,22 +7,23 @@ import java.util.List;
 final class Redirect {
     private Redirect() {}
 
-    static Answer temporary(String method, String location) {
-        return answer(307, "Temporary Redirect", method, location, Answer.Scope.BARE);
+    static EncodedResponse temporary(String method, String location) {
+        return answer(307, "Temporary Redirect", method, location, EncodedResponse.Scope.BARE);
     }
 
-    static Answer permanent(String method, String location) {
-        return answer(301, "Moved Permanently", method, location, Answer.Scope.OUTSIDE);
+    static EncodedResponse permanent(String method, String location) {
+        return answer(301, "Moved Permanently", method, location, EncodedResponse.Scope.OUTSIDE);
     }
 
-    private static Answer answer(int status, String reason, String method, String location, Answer.Scope scope) {
+    private static EncodedResponse answer(
+            int status, String reason, String method, String location, EncodedResponse.Scope scope) {
         String ascii = escapeBeyondAscii(location);
         List<Response.Header> headers = List.of(new Response.Header("Location", ascii));
         if (!method.equals("GET") && !method.equals("HEAD")) {
-            return new Answer(status, null, headers, new byte[0], false, scope);
+            return new EncodedResponse(status, null, headers, new byte[0], false, scope);
         }
         String html = "<a href=\"" + escapeHtml(ascii) + "\">" + reason + "</a>.\n\n";
-        return new Answer(
+        return new EncodedResponse(
                 status, "text/html; charset=utf-8", headers, html.getBytes(StandardCharsets.US_ASCII), false, scope);
     }
 

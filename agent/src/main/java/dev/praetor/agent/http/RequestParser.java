@@ -57,7 +57,7 @@ final class RequestParser {
     private int scanned;
     private boolean withinRequest;
     private @Nullable RequestHead head;
-    private Refusal refusal = Refusal.BAD_REQUEST;
+    private Rejection refusal = Rejection.BAD_REQUEST;
     private String problem = "";
     private long remaining;
     private long received;
@@ -80,7 +80,7 @@ final class RequestParser {
         return head;
     }
 
-    Refusal refusal() {
+    Rejection refusal() {
         return refusal;
     }
 
@@ -176,14 +176,14 @@ final class RequestParser {
             if (in.isReadable() && in.getByte(start) == TLS_HANDSHAKE) {
                 // The client would wait for a handshake until it times out. The error tells it that this port is not
                 // TLS.
-                return refused(Refusal.BAD_REQUEST);
+                return refused(Rejection.BAD_REQUEST);
             }
             scanned = in.readableBytes();
-            return scanned > maxHeadBytes ? refused(Refusal.HEADERS_TOO_LARGE) : Step.MORE;
+            return scanned > maxHeadBytes ? refused(Rejection.HEADERS_TOO_LARGE) : Step.MORE;
         }
         scanned = 0;
         if (end - start > maxHeadBytes) {
-            return refused(Refusal.HEADERS_TOO_LARGE);
+            return refused(Rejection.HEADERS_TOO_LARGE);
         }
         byte[] bytes = new byte[end - start];
         in.readBytes(bytes);
@@ -197,7 +197,7 @@ final class RequestParser {
         };
     }
 
-    private Step refused(Refusal why) {
+    private Step refused(Rejection why) {
         refusal = why;
         withinRequest = true;
         return Step.REFUSED;

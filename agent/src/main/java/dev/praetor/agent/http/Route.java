@@ -21,7 +21,7 @@ record Route(
         List<String> methods,
         Handler handler,
         long bodyLimit,
-        Answer.Scope scope,
+        EncodedResponse.Scope scope,
         boolean streamsBody,
         boolean isLong,
         @Nullable String ending) {
@@ -36,7 +36,7 @@ record Route(
             List<String> methods,
             Handler handler,
             long bodyLimit,
-            Answer.Scope scope,
+            EncodedResponse.Scope scope,
             boolean streamsBody,
             boolean isLong) {
         this(pattern, methods, handler, bodyLimit, scope, streamsBody, isLong, null);
@@ -48,7 +48,7 @@ record Route(
 
     /** Whether the route is part of the API, with its method checks and headers. */
     boolean isApi() {
-        return scope == Answer.Scope.ENDPOINT;
+        return scope == EncodedResponse.Scope.ENDPOINT;
     }
 
     /** Whether a path that matches the prefix selects this action instead of the object itself. */

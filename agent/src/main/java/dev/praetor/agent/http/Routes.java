@@ -25,7 +25,7 @@ public final class Routes {
      * @param methods the allowed methods in the order of the Allow header, without OPTIONS
      */
     public Routes route(String pattern, List<String> methods, Handler handler) {
-        return add(new Route(pattern, methods, handler, Route.NO_LIMIT, Answer.Scope.ENDPOINT, false, false));
+        return add(new Route(pattern, methods, handler, Route.NO_LIMIT, EncodedResponse.Scope.ENDPOINT, false, false));
     }
 
     /**
@@ -36,7 +36,8 @@ public final class Routes {
      * @param ending a suffix such as {@code /execute}; empty for the object itself
      */
     public Routes named(String pattern, String ending, List<String> methods, Handler handler) {
-        Route route = new Route(pattern, methods, handler, Route.NO_LIMIT, Answer.Scope.ENDPOINT, false, false, ending);
+        Route route = new Route(
+                pattern, methods, handler, Route.NO_LIMIT, EncodedResponse.Scope.ENDPOINT, false, false, ending);
         if (ending.isEmpty()) {
             return add(route);
         }
@@ -46,12 +47,12 @@ public final class Routes {
 
     /** Registers an endpoint that builds results of unbounded size. It runs on a worker instead of an event loop. */
     public Routes listing(String pattern, List<String> methods, Handler handler) {
-        return add(new Route(pattern, methods, handler, Route.NO_LIMIT, Answer.Scope.ENDPOINT, false, true));
+        return add(new Route(pattern, methods, handler, Route.NO_LIMIT, EncodedResponse.Scope.ENDPOINT, false, true));
     }
 
     /** Registers an endpoint that runs on a worker and rejects oversized bodies itself. */
     public Routes listing(String pattern, List<String> methods, long bodyLimit, Handler handler) {
-        return add(new Route(pattern, methods, handler, bodyLimit, Answer.Scope.ENDPOINT, false, true));
+        return add(new Route(pattern, methods, handler, bodyLimit, EncodedResponse.Scope.ENDPOINT, false, true));
     }
 
     /**
@@ -59,7 +60,7 @@ public final class Routes {
      * handler is called with an empty body and must check {@link Request#bodyLength()}.
      */
     public Routes route(String pattern, List<String> methods, long bodyLimit, Handler handler) {
-        return add(new Route(pattern, methods, handler, bodyLimit, Answer.Scope.ENDPOINT, false, false));
+        return add(new Route(pattern, methods, handler, bodyLimit, EncodedResponse.Scope.ENDPOINT, false, false));
     }
 
     /**
@@ -67,12 +68,12 @@ public final class Routes {
      * and must read {@link Request#bodyStream()} on a thread that may block.
      */
     public Routes streamed(String pattern, List<String> methods, Handler handler) {
-        return add(new Route(pattern, methods, handler, Route.NO_LIMIT, Answer.Scope.ENDPOINT, true, false));
+        return add(new Route(pattern, methods, handler, Route.NO_LIMIT, EncodedResponse.Scope.ENDPOINT, true, false));
     }
 
     /** Registers a debug endpoint, which accepts every method and gets none of the API headers. */
     public Routes debug(String pattern, Handler handler) {
-        return add(new Route(pattern, List.of(), handler, Route.NO_LIMIT, Answer.Scope.BARE, false, true));
+        return add(new Route(pattern, List.of(), handler, Route.NO_LIMIT, EncodedResponse.Scope.BARE, false, true));
     }
 
     /**
@@ -80,7 +81,7 @@ public final class Routes {
      * logged. The handler receives no body and does its own compression.
      */
     public Routes page(String pattern, Handler handler) {
-        return add(new Route(pattern, List.of(), handler, 0, Answer.Scope.OUTSIDE, false, false));
+        return add(new Route(pattern, List.of(), handler, 0, EncodedResponse.Scope.OUTSIDE, false, false));
     }
 
     /** Redirects {@code /} to a registered path. */
@@ -144,7 +145,7 @@ public final class Routes {
     public List<String> names() {
         List<String> names = new ArrayList<>();
         for (Route route : byPattern.values()) {
-            for (String method : route.scope() == Answer.Scope.BARE ? List.of("GET") : route.methods()) {
+            for (String method : route.scope() == EncodedResponse.Scope.BARE ? List.of("GET") : route.methods()) {
                 names.add(method + " " + route.pattern());
             }
         }

@@ -6,7 +6,7 @@ import dev.praetor.rpc.CallOrigin;
 import dev.praetor.server.route.RpcException;
 
 /** Rate limits RPCs on the server port before decoding their bodies. Thread-safe. */
-public record LimitedCalls(CallHandler handler, CallLimiter limiter) implements CallHandler {
+public record LimitedCalls(CallHandler handler, RpcRateLimiter limiter) implements CallHandler {
 
     @Override
     public Reply<byte[]> call(String method, byte[] body, CallOrigin origin) {

@@ -11,7 +11,7 @@ import dev.praetor.grpc.Status.Code;
  *
  * @param name the method name given to the limiter
  */
-public record LimitedMethod(Method method, String name, CallLimiter limiter) implements Method {
+public record LimitedMethod(Method method, String name, RpcRateLimiter limiter) implements Method {
 
     @Override
     public void call(Request request, Responder responder) {
@@ -19,7 +19,7 @@ public record LimitedMethod(Method method, String name, CallLimiter limiter) imp
         if (refusal == null) {
             method.call(request, responder);
         } else {
-            Code code = refusal.equals(CallLimiter.LATER) ? Code.UNAVAILABLE : Code.RESOURCE_EXHAUSTED;
+            Code code = refusal.equals(RpcRateLimiter.LATER) ? Code.UNAVAILABLE : Code.RESOURCE_EXHAUSTED;
             responder.end(new Status(code, refusal));
         }
     }

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param given the tags of its definition, which differ from those of {@code service} if they were changed in the
  *     catalog under {@code EnableTagOverride}
  */
-public record LocalService(NodeService service, String token, Origin origin, GivenTags given) {
+public record LocalService(NodeService service, String token, Origin origin, DefinedTags given) {
 
     /** Creates a service with the tags of its definition. */
     public LocalService(NodeService definition, String token, Origin origin) {
-        this(definition, token, origin, new GivenTags(definition.tags()));
+        this(definition, token, origin, new DefinedTags(definition.tags()));
     }
 
     public String id() {

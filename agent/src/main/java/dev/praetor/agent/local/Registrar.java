@@ -50,7 +50,7 @@ public final class Registrar {
      * and output (semantics.md 5.10).
      *
      * @param replaceExistingChecks whether to remove the service's checks that are not in the definition
-     * @throws RefusedException if this agent cannot run one of the checks
+     * @throws DefinitionRejectedException if this agent cannot run one of the checks
      */
     public Reply<Done> registerService(
             ServiceDefinition definition, String token, Origin origin, boolean replaceExistingChecks) {
@@ -92,7 +92,7 @@ public final class Registrar {
      * Registers a check of the node or of a service.
      *
      * @throws UnknownServiceException when its service is not registered
-     * @throws RefusedException when this agent cannot run it
+     * @throws DefinitionRejectedException when this agent cannot run it
      */
     public Reply<Done> registerCheck(CheckDefinition definition, String token, Origin origin) {
         CheckType type = definition.type();
@@ -282,7 +282,7 @@ public final class Registrar {
             }
             if (reason != null) {
                 throw new ConfiguredDefinitionException("Failed reloading checks: Failed to register check '"
-                        + check.name() + "': " + reason + " " + CheckText.of(check));
+                        + check.name() + "': " + reason + " " + CheckDefinitionFormat.of(check));
             }
         }
     }
@@ -327,7 +327,7 @@ public final class Registrar {
 
     private static void refuse(@Nullable String reason) {
         if (reason != null) {
-            throw new RefusedException(reason);
+            throw new DefinitionRejectedException(reason);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.praetor.agent.profile;
 
-import dev.praetor.agent.http.Guard;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -33,16 +33,16 @@ public final class ProfileRoutes {
      * @param blocking runs blocking tasks
      */
     public static void register(
-            Routes routes, BooleanSupplier enabled, Guard guard, Executor blocking, Timers timers, Clock clock) {
+            Routes routes, BooleanSupplier enabled, AclGuard guard, Executor blocking, Timers timers, Clock clock) {
         Work work = new Work(blocking, timers);
         add(routes, enabled, guard, "", new NamedProfiles(work, clock));
         add(routes, enabled, guard, "cmdline", new CommandLine(work));
-        add(routes, enabled, guard, "profile", new ProcessorProfile(work, clock));
+        add(routes, enabled, guard, "profile", new CpuProfile(work, clock));
         add(routes, enabled, guard, "symbol", request -> Reply.of(Pages.text("num_symbols: 1\n")));
         add(routes, enabled, guard, "trace", new Trace(work));
     }
 
-    private static void add(Routes routes, BooleanSupplier enabled, Guard guard, String name, Handler handler) {
+    private static void add(Routes routes, BooleanSupplier enabled, AclGuard guard, String name, Handler handler) {
         routes.debug(
                 ROOT + name,
                 guard.isOff()

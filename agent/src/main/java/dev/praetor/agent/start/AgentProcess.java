@@ -3,7 +3,7 @@ package dev.praetor.agent.start;
 import dev.praetor.agent.Agent;
 import dev.praetor.agent.AgentTls;
 import dev.praetor.agent.Controls;
-import dev.praetor.agent.SideBySide;
+import dev.praetor.agent.ParallelTasks;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
@@ -143,7 +143,7 @@ public final class AgentProcess {
             Ending how = await(ending, config);
             manager.stopping();
             boolean done = !how.graceful() || leave(agent);
-            SideBySide.run(agent::close, () -> noteLastSeen(config));
+            ParallelTasks.run(agent::close, () -> noteLastSeen(config));
             pidFile.remove();
             return done ? how.code() : 1;
         } catch (StartException e) {

@@ -8,12 +8,12 @@ import java.util.function.Supplier;
  */
 final class FileWatch {
 
-    private final Supplier<FileMarks> look;
-    private FileMarks known;
-    private FileMarks last;
+    private final Supplier<FileFingerprints> look;
+    private FileFingerprints known;
+    private FileFingerprints last;
 
     /** Records the initial state of the files. */
-    FileWatch(Supplier<FileMarks> look) {
+    FileWatch(Supplier<FileFingerprints> look) {
         this.look = look;
         this.known = look.get();
         this.last = known;
@@ -21,7 +21,7 @@ final class FileWatch {
 
     /** Polls the files and returns whether there is a new, settled change. */
     boolean changed() {
-        FileMarks now = look.get();
+        FileFingerprints now = look.get();
         boolean settled = now.equals(last);
         last = now;
         if (!settled || now.equals(known)) {

@@ -54,7 +54,7 @@ final class Reloads implements Reload.Action {
     }
 
     private FileWatch watchOf(AutoReload watched) {
-        return new FileWatch(() -> FileMarks.of(watched.enabled() ? watched.files() : List.of()));
+        return new FileWatch(() -> FileFingerprints.of(watched.enabled() ? watched.files() : List.of()));
     }
 
     private void watchFiles() {

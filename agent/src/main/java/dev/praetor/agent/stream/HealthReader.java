@@ -7,7 +7,7 @@ import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,11 +23,11 @@ final class HealthReader {
 
     private final ServiceSpecificRequest request;
     private final Matching matching;
-    private final LongFunction<Reply<Answer<IndexedCheckServiceNodes>>> otherwise;
-    private final PendingReply<Answer<IndexedCheckServiceNodes>> reply;
+    private final LongFunction<Reply<RpcResponse<IndexedCheckServiceNodes>>> otherwise;
+    private final PendingReply<RpcResponse<IndexedCheckServiceNodes>> reply;
     private final Consumer<HealthReader> onCancel;
     private Timers.@Nullable Timeout deadline;
-    private @Nullable Reply<Answer<IndexedCheckServiceNodes>> asked;
+    private @Nullable Reply<RpcResponse<IndexedCheckServiceNodes>> asked;
     private boolean done;
     private boolean cancelled;
 
@@ -38,7 +38,7 @@ final class HealthReader {
     HealthReader(
             ServiceSpecificRequest request,
             Matching matching,
-            LongFunction<Reply<Answer<IndexedCheckServiceNodes>>> otherwise,
+            LongFunction<Reply<RpcResponse<IndexedCheckServiceNodes>>> otherwise,
             Consumer<HealthReader> onCancel) {
         this.request = request;
         this.matching = matching;
@@ -47,7 +47,7 @@ final class HealthReader {
         this.reply = new PendingReply<>(this::cancel);
     }
 
-    Reply<Answer<IndexedCheckServiceNodes>> reply() {
+    Reply<RpcResponse<IndexedCheckServiceNodes>> reply() {
         return reply;
     }
 
@@ -104,7 +104,7 @@ final class HealthReader {
 
     private void ask(@Unsigned long index) {
         finish();
-        Reply<Answer<IndexedCheckServiceNodes>> other = otherwise.apply(index);
+        Reply<RpcResponse<IndexedCheckServiceNodes>> other = otherwise.apply(index);
         boolean late;
         synchronized (this) {
             asked = other;
@@ -126,7 +126,7 @@ final class HealthReader {
     }
 
     private void cancel() {
-        Reply<Answer<IndexedCheckServiceNodes>> other;
+        Reply<RpcResponse<IndexedCheckServiceNodes>> other;
         synchronized (this) {
             cancelled = true;
             other = asked;

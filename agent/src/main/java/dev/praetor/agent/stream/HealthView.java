@@ -4,8 +4,8 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
-import dev.praetor.grpc.Refusals;
-import dev.praetor.grpc.Replies;
+import dev.praetor.grpc.ResponseListener;
+import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.ServerMethods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
@@ -104,7 +104,7 @@ final class HealthView {
     }
 
     /** One stream, from its first event to its end. */
-    private final class Stream implements Replies {
+    private final class Stream implements ResponseListener {
 
         private final FollowedInstances known = new FollowedInstances();
         private boolean current;
@@ -244,7 +244,7 @@ final class HealthView {
     }
 
     private static boolean isFromServer(Throwable failure) {
-        Status status = Refusals.of(failure);
+        Status status = RpcStatuses.of(failure);
         return isRefusal(status) || status.code() == Code.RESOURCE_EXHAUSTED;
     }
 

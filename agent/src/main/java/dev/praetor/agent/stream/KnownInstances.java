@@ -6,8 +6,8 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Encodings;
+import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class KnownInstances {
     private final @Unsigned long index;
     private final List<CheckServiceNode> instances;
     private final MemoryBudget memory;
-    private final Map<Matching, Answer<IndexedCheckServiceNodes>> answers = new ConcurrentHashMap<>();
+    private final Map<Matching, RpcResponse<IndexedCheckServiceNodes>> answers = new ConcurrentHashMap<>();
     private long charged;
     private boolean released;
 
@@ -50,8 +50,8 @@ final class KnownInstances {
      *
      * @param filterBytes the estimated size of the filter
      */
-    Answer<IndexedCheckServiceNodes> answer(Matching matching, long filterBytes) {
-        Answer<IndexedCheckServiceNodes> made = answers.get(matching);
+    RpcResponse<IndexedCheckServiceNodes> answer(Matching matching, long filterBytes) {
+        RpcResponse<IndexedCheckServiceNodes> made = answers.get(matching);
         if (made != null) {
             return made;
         }
@@ -60,9 +60,9 @@ final class KnownInstances {
                 : make(matching, Encodings.NONE);
     }
 
-    private Answer<IndexedCheckServiceNodes> make(Matching matching, Encodings encodings) {
+    private RpcResponse<IndexedCheckServiceNodes> make(Matching matching, Encodings encodings) {
         QueryMeta meta = new QueryMeta(index, Duration.ZERO, false, "", false, StreamedHealth.STREAMING, false);
-        return new Answer<>(new IndexedCheckServiceNodes(matching.see(instances), meta), encodings);
+        return new RpcResponse<>(new IndexedCheckServiceNodes(matching.see(instances), meta), encodings);
     }
 
     private synchronized boolean charge(long bytes) {

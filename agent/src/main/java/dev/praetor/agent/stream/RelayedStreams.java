@@ -1,9 +1,9 @@
 package dev.praetor.agent.stream;
 
 import dev.praetor.grpc.Method;
-import dev.praetor.grpc.Replies;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
+import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.ServerMethods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
@@ -76,7 +76,7 @@ public final class RelayedStreams implements Method {
     }
 
     /** Forwards events from the other datacenter, on that connection's event loop. */
-    private static final class Relay implements Replies {
+    private static final class Relay implements ResponseListener {
 
         private final Responder responder;
         private final AtomicInteger waiting = new AtomicInteger();

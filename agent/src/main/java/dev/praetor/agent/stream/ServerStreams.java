@@ -1,7 +1,7 @@
 package dev.praetor.agent.stream;
 
 import dev.praetor.base.task.Tasks;
-import dev.praetor.grpc.Replies;
+import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
@@ -88,7 +88,7 @@ final class ServerStreams implements AutoCloseable {
      * Starts a call with one request message. Every failure is reported as the end of the call, possibly before this
      * returns.
      */
-    ClientConnection.Open call(String method, byte[] request, Replies replies) {
+    ClientConnection.Open call(String method, byte[] request, ResponseListener replies) {
         Attempt attempt = new Attempt(method, request, replies);
         try {
             ServerAddress server = servers.server();
@@ -130,16 +130,16 @@ final class ServerStreams implements AutoCloseable {
     }
 
     /** A call that may not have its connection yet. */
-    private final class Attempt implements Replies, ClientConnection.Open {
+    private final class Attempt implements ResponseListener, ClientConnection.Open {
 
         private final String method;
         private final byte[] request;
-        private final Replies replies;
+        private final ResponseListener replies;
         private @Nullable Link awaited;
         private ClientConnection.@Nullable Open call;
         private boolean cancelled;
 
-        Attempt(String method, byte[] request, Replies replies) {
+        Attempt(String method, byte[] request, ResponseListener replies) {
             this.method = method;
             this.request = request;
             this.replies = replies;

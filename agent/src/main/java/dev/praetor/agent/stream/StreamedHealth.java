@@ -16,13 +16,13 @@ import dev.praetor.model.wire.Unsigned;
 import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.QueryTimes;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
@@ -154,11 +154,11 @@ public final class StreamedHealth implements Router, AutoCloseable {
 
     @Override
     @SuppressWarnings("unchecked") // the method determines the response type
-    public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         if (request instanceof ServiceSpecificRequest asked
                 && method.name().equals(Methods.HEALTH_SERVICE_NODES.name())
                 && isFollowed(asked)) {
-            return (Reply<Answer<R>>) (Reply<?>) read(asked, caller);
+            return (Reply<RpcResponse<R>>) (Reply<?>) read(asked, caller);
         }
         return others.call(method, request, caller);
     }
@@ -188,7 +188,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
                 && asked.source().node().isEmpty();
     }
 
-    private Reply<Answer<IndexedCheckServiceNodes>> read(ServiceSpecificRequest asked, Caller caller) {
+    private Reply<RpcResponse<IndexedCheckServiceNodes>> read(ServiceSpecificRequest asked, Caller caller) {
         QueryOptions options = asked.options();
         Matching matching;
         try {
@@ -268,7 +268,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
     }
 
     /** Sends an ordinary query for the reader's remaining time. */
-    private Reply<Answer<IndexedCheckServiceNodes>> ask(
+    private Reply<RpcResponse<IndexedCheckServiceNodes>> ask(
             ServiceSpecificRequest asked, @Unsigned long index, Caller caller, long end) {
         Duration left = Duration.ofNanos(end - System.nanoTime());
         QueryOptions options = QueryOptionsBuilder.from(asked.options())

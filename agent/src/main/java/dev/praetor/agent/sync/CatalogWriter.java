@@ -1,6 +1,6 @@
 package dev.praetor.agent.sync;
 
-import dev.praetor.agent.acl.AclRefusal;
+import dev.praetor.agent.acl.AclDenial;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.base.reply.Reply;
@@ -64,7 +64,7 @@ final class CatalogWriter {
             return Reply.of(Nothing.INSTANCE);
         }
         return send(step)
-                .otherwise(cause -> AclRefusal.of(cause) == null
+                .otherwise(cause -> AclDenial.of(cause) == null
                         ? Reply.failed(cause)
                         : reportStatuses(checksOf(step)).then(done -> Reply.failed(cause)));
     }
@@ -111,7 +111,7 @@ final class CatalogWriter {
                     journal.syncedWithAgentToken(update.id());
                     return record(new SyncStep.PushCheck(update));
                 })
-                .otherwise(cause -> AclRefusal.of(cause) == null ? Reply.failed(cause) : withdraw(update.check()));
+                .otherwise(cause -> AclDenial.of(cause) == null ? Reply.failed(cause) : withdraw(update.check()));
     }
 
     /** The catalog's own definition with the local result; {@code null} unless the catalog has this check with another status. */

@@ -1,6 +1,6 @@
 package dev.praetor.agent.sync;
 
-import dev.praetor.agent.acl.AclRefusal;
+import dev.praetor.agent.acl.AclDenial;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.task.Tasks;
@@ -8,11 +8,11 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.coordinate.CoordinateUpdateRequest;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -79,9 +79,9 @@ public final class CoordinateSender implements AutoCloseable {
         router.call(Methods.COORDINATE_UPDATE, request, Caller.SELF).whenDone(this::sent);
     }
 
-    private void sent(Outcome<Answer<Nothing>> outcome) {
-        if (outcome instanceof Outcome.Failure<Answer<Nothing>>(Throwable cause)) {
-            AclRefusal refusal = AclRefusal.of(cause);
+    private void sent(Outcome<RpcResponse<Nothing>> outcome) {
+        if (outcome instanceof Outcome.Failure<RpcResponse<Nothing>>(Throwable cause)) {
+            AclDenial refusal = AclDenial.of(cause);
             if (refusal == null) {
                 log.atError().addKeyValue("error", cause.getMessage()).log("Coordinate update error");
             } else {

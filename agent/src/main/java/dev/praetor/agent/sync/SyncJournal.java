@@ -1,7 +1,7 @@
 package dev.praetor.agent.sync;
 
+import dev.praetor.agent.acl.AclDenial;
 import dev.praetor.agent.acl.AclObserver;
-import dev.praetor.agent.acl.AclRefusal;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
@@ -64,7 +64,7 @@ record SyncJournal(String nodeId, AclObserver observer) {
                 yield true;
             }
             case Outcome.Failure<Nothing>(Throwable cause) -> {
-                AclRefusal refusal = AclRefusal.of(cause);
+                AclDenial refusal = AclDenial.of(cause);
                 if (refusal == null) {
                     log.atWarn().addKeyValue("error", cause.getMessage()).log("{} failed.", verb(step));
                 } else {
@@ -104,7 +104,7 @@ record SyncJournal(String nodeId, AclObserver observer) {
         }
     }
 
-    private void blocked(SyncStep step, AclRefusal refusal) {
+    private void blocked(SyncStep step, AclDenial refusal) {
         switch (step) {
             case SyncStep.PushNode() -> blocked("Node info update", "node.registration", "node", nodeId, refusal);
             case SyncStep.PushService(LocalService service, var checks) ->
@@ -118,7 +118,7 @@ record SyncJournal(String nodeId, AclObserver observer) {
         }
     }
 
-    private void blocked(String what, String metric, String key, String id, AclRefusal refusal) {
+    private void blocked(String what, String metric, String key, String id, AclDenial refusal) {
         observer.blocked(metric);
         log.atWarn()
                 .addKeyValue(key, id)

@@ -1,6 +1,6 @@
 package dev.praetor.agent.sync;
 
-import dev.praetor.agent.local.GivenTags;
+import dev.praetor.agent.local.DefinedTags;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.SentTags;
@@ -22,7 +22,7 @@ import java.util.Set;
 final class TagOverrides {
 
     /** The synced tags by service ID. */
-    private final Map<String, GivenTags> sent = new HashMap<>();
+    private final Map<String, DefinedTags> sent = new HashMap<>();
 
     /** The persisted form of the synced tags. */
     private final Map<String, SentTags> stored = new HashMap<>();
@@ -43,7 +43,7 @@ final class TagOverrides {
     }
 
     /** Returns whether a service's defined tags still need to be synced. */
-    @SuppressWarnings("ReferenceEquality") // one object for each change of the tags, see GivenTags
+    @SuppressWarnings("ReferenceEquality") // one object for each change of the tags, see DefinedTags
     boolean areUnsent(LocalService service) {
         return service.service().enableTagOverride() && sent.get(service.id()) != service.given();
     }

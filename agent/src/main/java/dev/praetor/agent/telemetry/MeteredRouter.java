@@ -4,10 +4,10 @@ import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -48,9 +48,9 @@ public final class MeteredRouter implements Router {
     }
 
     @Override
-    public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         calls.increment();
-        Reply<Answer<R>> reply = router.call(method, request, caller);
+        Reply<RpcResponse<R>> reply = router.call(method, request, caller);
         Api api = counted.get(method.name());
         if (api == null) {
             return reply;

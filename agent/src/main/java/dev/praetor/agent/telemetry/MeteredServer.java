@@ -3,10 +3,10 @@ package dev.praetor.agent.telemetry;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -56,14 +56,14 @@ public final class MeteredServer implements Router {
     }
 
     @Override
-    public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         Sample timer = timed.get(method.name());
         if (timer != null) {
             writes.increment();
             return timed(timer, method, request, caller);
         }
         reads.increment();
-        Reply<Answer<R>> reply = router.call(method, request, caller);
+        Reply<RpcResponse<R>> reply = router.call(method, request, caller);
         if (!CatalogTelemetry.isAboutServices(request)) {
             return reply;
         }
@@ -73,7 +73,7 @@ public final class MeteredServer implements Router {
         });
     }
 
-    private <Q, R> Reply<Answer<R>> timed(Sample timer, Method<Q, R> method, Q request, Caller caller) {
+    private <Q, R> Reply<RpcResponse<R>> timed(Sample timer, Method<Q, R> method, Q request, Caller caller) {
         long start = System.nanoTime();
         return router.call(method, request, caller).map(answer -> {
             timer.addSince(start);

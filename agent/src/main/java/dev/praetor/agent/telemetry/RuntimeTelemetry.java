@@ -16,7 +16,7 @@ public final class RuntimeTelemetry implements Runnable {
     private final Gauge taken;
     private final Gauge threads;
     private final Gauge version;
-    private final CollectionTelemetry collections;
+    private final GcTelemetry collections;
 
     /** Registers the gauges. */
     public RuntimeTelemetry(Metrics metrics, String release) {
@@ -25,7 +25,7 @@ public final class RuntimeTelemetry implements Runnable {
         taken = metrics.gauge("runtime.sys_bytes");
         threads = metrics.gauge("runtime.num_goroutines");
         version = metrics.gauge("version", new Label("version", release), new Label("pre_release", ""));
-        collections = new CollectionTelemetry(metrics);
+        collections = new GcTelemetry(metrics);
         metrics.collector(this);
     }
 

@@ -9,7 +9,7 @@ import dev.praetor.consensus.RaftStats;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.autopilot.Overview;
+import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.members.ServerMember;
 import java.util.List;
 
@@ -67,7 +67,7 @@ public final class ServerTelemetry implements Runnable {
         List<Member> members = lan.members();
         servers.set(withRole(members, ServerMember.ROLE));
         clients.set(withRole(members, "node"));
-        Overview overview = server.servers();
+        AutopilotOverview overview = server.servers();
         tolerance.set(overview.failureTolerance());
         healthy.set(overview.healthy() ? 1 : 0);
         waiting.set(server.watches().figures().waiters());

@@ -25,8 +25,8 @@ final class LocalSource implements WatchSource {
     }
 
     @Override
-    public WatchAnswer ask(WatchPlan plan, String last) throws InterruptedException {
-        WatchQuestion question = plan.question();
+    public WatchResponse ask(WatchPlan plan, String last) throws InterruptedException {
+        WatchQuery question = plan.question();
         List<InternalCalls.Parameter> parameters = new ArrayList<>();
         question.parameters().forEach(each -> parameters.add(new InternalCalls.Parameter(each.name(), each.value())));
         if (!plan.datacenter().isEmpty()) {
@@ -50,8 +50,8 @@ final class LocalSource implements WatchSource {
         }
     }
 
-    private static WatchAnswer answer(Response response) {
-        return new WatchAnswer(
+    private static WatchResponse answer(Response response) {
+        return new WatchResponse(
                 response.status(),
                 header(response, "X-Consul-Index"),
                 header(response, "X-Consul-ContentHash"),

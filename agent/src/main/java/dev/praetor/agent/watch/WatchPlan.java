@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record WatchPlan(
         String datacenter,
         String token,
-        WatchQuestion question,
+        WatchQuery question,
         @Nullable HttpHandlerSettings http,
         Map<String, @Nullable Object> exempt) {
 
@@ -37,7 +37,7 @@ public record WatchPlan(
         if (parameters.text("handler_type").equals("http")) {
             http = httpHandler(parameters);
         }
-        WatchQuestion question = WatchQuestions.of(type, parameters);
+        WatchQuery question = WatchQueries.of(type, parameters);
         Map<String, @Nullable Object> kept = new TreeMap<>();
         for (String name : exempt) {
             if (parameters.has(name)) {

@@ -32,12 +32,12 @@ final class WatchProgress {
         record Retry(String error, Duration pause) implements Step {}
     }
 
-    private final WatchQuestion question;
+    private final WatchQuery question;
     private String last = "";
     private byte @Nullable [] lastResult;
     private int failures;
 
-    WatchProgress(WatchQuestion question) {
+    WatchProgress(WatchQuery question) {
         this.question = question;
     }
 
@@ -53,7 +53,7 @@ final class WatchProgress {
         return new Step.Retry(error, pause.compareTo(LONGEST_RETRY) > 0 ? LONGEST_RETRY : pause);
     }
 
-    Step answered(WatchAnswer answer) {
+    Step answered(WatchResponse answer) {
         boolean missing = answer.status() == 404 && question.mayBeMissing();
         if (answer.status() != 200 && !missing) {
             String text = new String(answer.body(), StandardCharsets.UTF_8);

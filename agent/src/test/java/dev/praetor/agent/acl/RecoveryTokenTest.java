@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.io.IOException;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class RecoveryTokenTest {
         tokens.set(AgentToken.RECOVERY, "secret");
         RecoveryToken token = new RecoveryToken(tokens, "n");
 
-        Rights rights = Objects.requireNonNull(token.rightsOf("secret"));
+        Permissions rights = Objects.requireNonNull(token.rightsOf("secret"));
         assertThat(rights.allows(Resource.AGENT, Access.WRITE, "n")).isTrue();
         assertThat(rights.allows(Resource.AGENT, Access.READ, "other")).isFalse();
         assertThat(rights.allows(Resource.NODE, Access.READ, "other")).isTrue();

@@ -10,13 +10,13 @@ import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.request.DatacentersRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,14 +41,14 @@ class AgentCacheTest {
     private static final class Call {
         private final QueryOptions options;
         private boolean cancelled;
-        private final PendingReply<Answer<List<String>>> reply = new PendingReply<>(() -> cancelled = true);
+        private final PendingReply<RpcResponse<List<String>>> reply = new PendingReply<>(() -> cancelled = true);
 
         private Call(QueryOptions options) {
             this.options = options;
         }
 
         private void succeed(long index) {
-            reply.succeed(new Answer<>(List.of(Long.toString(index)), Encodings.NONE));
+            reply.succeed(new RpcResponse<>(List.of(Long.toString(index)), Encodings.NONE));
         }
 
         private void fail(String message) {
@@ -62,10 +62,10 @@ class AgentCacheTest {
 
         @Override
         @SuppressWarnings("unchecked") // the only method asked answers a list of strings
-        public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             Call call = new Call(((DatacentersRequest) request).options());
             calls.add(call);
-            return (Reply<Answer<R>>) (Reply<?>) call.reply;
+            return (Reply<RpcResponse<R>>) (Reply<?>) call.reply;
         }
 
         private Call last() {
@@ -73,16 +73,16 @@ class AgentCacheTest {
         }
     }
 
-    private static Question<DatacentersRequest, List<String>> refreshed(String variety) {
-        return Question.refreshed(
+    private static CacheRequest<DatacentersRequest, List<String>> refreshed(String variety) {
+        return CacheRequest.refreshed(
                 Methods.CATALOG_LIST_DATACENTERS,
                 DatacentersRequest::new,
                 list -> Long.parseLong(list.getFirst()),
                 variety);
     }
 
-    private static final Question<DatacentersRequest, List<String>> SIMPLE =
-            Question.simple(Methods.CATALOG_LIST_DATACENTERS, DatacentersRequest::new);
+    private static final CacheRequest<DatacentersRequest, List<String>> SIMPLE =
+            CacheRequest.simple(Methods.CATALOG_LIST_DATACENTERS, DatacentersRequest::new);
 
     private static QueryOptions options() {
         return new QueryOptionsBuilder().useCache(true).build();
@@ -96,7 +96,7 @@ class AgentCacheTest {
     }
 
     private Reply<String> reply(
-            Question<DatacentersRequest, List<String>> question, QueryOptions options, String token) {
+            CacheRequest<DatacentersRequest, List<String>> question, QueryOptions options, String token) {
         return cache.read(
                         question, QueryOptionsBuilder.from(options).token(token).build())
                 .map(cached -> (cached.hit() ? "hit " : "miss ")
@@ -104,7 +104,7 @@ class AgentCacheTest {
     }
 
     private AtomicReference<String> read(
-            Question<DatacentersRequest, List<String>> question, QueryOptions options, String token) {
+            CacheRequest<DatacentersRequest, List<String>> question, QueryOptions options, String token) {
         AtomicReference<String> shown = new AtomicReference<>("pending");
         reply(question, options, token)
                 .whenDone(outcome -> shown.set(

@@ -11,14 +11,14 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.request.DatacentersRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -31,15 +31,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CacheLimitsTest {
 
     private static final int BYTES = 100_000;
-    private static final Rights WIDE = new Rights(Authorizer.byDefault(), "accessor");
-    private static final Rights NARROW = new Rights(Authorizer.nothing(), "accessor");
+    private static final Permissions WIDE = new Permissions(Authorizer.byDefault(), "accessor");
+    private static final Permissions NARROW = new Permissions(Authorizer.nothing(), "accessor");
     private static final QueryOptions OPTIONS =
             new QueryOptionsBuilder().useCache(true).token("secret").build();
 
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
     private final Server server = new Server();
-    private Reply<Rights> rights = Reply.of(WIDE);
+    private Reply<Permissions> rights = Reply.of(WIDE);
     private final AgentCache cache = new AgentCache(
             server, _ -> rights, clock, timers, new Random(1), new AgentCache.Limits(1000, BYTES), CacheObserver.NONE);
 
@@ -52,23 +52,24 @@ class CacheLimitsTest {
 
         @Override
         @SuppressWarnings("unchecked") // the only method in use returns a list of strings
-        public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             if (((DatacentersRequest) request).options().minQueryIndex() != 0) {
                 parked++;
                 return new PendingReply<>(() -> parked--);
             }
             return error.isEmpty()
-                    ? Reply.of(new Answer<>((R) List.of(value), Encodings.NONE))
+                    ? Reply.of(new RpcResponse<>((R) List.of(value), Encodings.NONE))
                     : Reply.failed(new RpcException(error));
         }
     }
 
-    private Reply<Cached<List<String>>> start(Question.Kind kind, String name, QueryOptions options) {
+    private Reply<Cached<List<String>>> start(CacheRequest.Kind kind, String name, QueryOptions options) {
         return cache.read(
-                new Question<>(Methods.CATALOG_LIST_DATACENTERS, DatacentersRequest::new, _ -> 5, kind, name), options);
+                new CacheRequest<>(Methods.CATALOG_LIST_DATACENTERS, DatacentersRequest::new, _ -> 5, kind, name),
+                options);
     }
 
-    private AtomicReference<String> read(Question.Kind kind, String name, QueryOptions options) {
+    private AtomicReference<String> read(CacheRequest.Kind kind, String name, QueryOptions options) {
         AtomicReference<String> result = new AtomicReference<>("pending");
         start(kind, name, options)
                 .map(cached -> (cached.hit() ? "hit " : "miss ")
@@ -79,13 +80,13 @@ class CacheLimitsTest {
         return result;
     }
 
-    private String read(Question.Kind kind) {
+    private String read(CacheRequest.Kind kind) {
         return read(kind, "", OPTIONS).get();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"SIMPLE", "REFRESHED"})
-    void aNarrowedTokenLosesItsEntry(Question.Kind kind) {
+    void aNarrowedTokenLosesItsEntry(CacheRequest.Kind kind) {
         read(kind);
         assertThat(read(kind)).isEqualTo("hit wide");
 
@@ -98,7 +99,7 @@ class CacheLimitsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SIMPLE", "REFRESHED"})
-    void aDeletedTokenLosesItsEntry(Question.Kind kind) {
+    void aDeletedTokenLosesItsEntry(CacheRequest.Kind kind) {
         read(kind);
         timers.advance(Duration.ofSeconds(1));
 
@@ -112,7 +113,7 @@ class CacheLimitsTest {
 
     @Test
     void staleIfErrorDoesNotCoverAPermissionError() {
-        read(Question.Kind.SIMPLE);
+        read(CacheRequest.Kind.SIMPLE);
         timers.advance(Duration.ofSeconds(3));
         QueryOptions lenient = QueryOptionsBuilder.from(OPTIONS)
                 .maxAge(Duration.ofSeconds(1))
@@ -120,21 +121,21 @@ class CacheLimitsTest {
                 .build();
 
         server.error = "No cluster leader";
-        assertThat(read(Question.Kind.SIMPLE, "", lenient)).hasValue("hit wide");
+        assertThat(read(CacheRequest.Kind.SIMPLE, "", lenient)).hasValue("hit wide");
         server.error = "Permission denied";
-        assertThat(read(Question.Kind.SIMPLE, "", lenient)).hasValue("Permission denied");
+        assertThat(read(CacheRequest.Kind.SIMPLE, "", lenient)).hasValue("Permission denied");
         assertThat(cache.size()).isZero();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"SIMPLE", "REFRESHED"})
-    void anOutageKeepsTheEntry(Question.Kind kind) {
+    void anOutageKeepsTheEntry(CacheRequest.Kind kind) {
         read(kind);
         server.error = "No known Consul servers";
-        rights = Reply.of(new Rights(Authorizer.nothing(), "primary-dc-down"));
+        rights = Reply.of(new Permissions(Authorizer.nothing(), "primary-dc-down"));
         assertThat(read(kind)).isEqualTo("hit wide");
 
-        PendingReply<Rights> slow = new PendingReply<>();
+        PendingReply<Permissions> slow = new PendingReply<>();
         rights = slow;
         AtomicReference<String> waiting = read(kind, "", OPTIONS);
         timers.advance(Duration.ofMillis(250));
@@ -147,7 +148,7 @@ class CacheLimitsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SIMPLE", "REFRESHED"})
-    void aLongRequestIsNotCached(Question.Kind kind) {
+    void aLongRequestIsNotCached(CacheRequest.Kind kind) {
         QueryOptions longToken =
                 QueryOptionsBuilder.from(OPTIONS).token("t".repeat(9_000)).build();
 
@@ -157,7 +158,7 @@ class CacheLimitsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SIMPLE", "REFRESHED"})
-    void largeResponsesEvictTheLeastRecentlyUsedEntries(Question.Kind kind) {
+    void largeResponsesEvictTheLeastRecentlyUsedEntries(CacheRequest.Kind kind) {
         server.value = "x".repeat(BYTES / 10);
         for (int name = 0; name < 20; name++) {
             read(kind, "name" + name, OPTIONS);
@@ -170,16 +171,16 @@ class CacheLimitsTest {
 
     @Test
     void aBlockingReaderContinuesWithoutTheCacheWhenTheResponseIsTooLarge() {
-        read(Question.Kind.REFRESHED);
+        read(CacheRequest.Kind.REFRESHED);
         server.value = "x".repeat(BYTES);
         QueryOptions blocking =
                 QueryOptionsBuilder.from(OPTIONS).minQueryIndex(5).build();
 
-        Reply<Cached<List<String>>> waiting = start(Question.Kind.REFRESHED, "large", blocking);
+        Reply<Cached<List<String>>> waiting = start(CacheRequest.Kind.REFRESHED, "large", blocking);
         waiting.whenDone(_ -> fail("nothing has changed"));
 
         assertThat(server.parked).isOne();
-        assertThat(read(Question.Kind.REFRESHED)).isEqualTo("hit wide");
+        assertThat(read(CacheRequest.Kind.REFRESHED)).isEqualTo("hit wide");
         assertThat(cache.size()).isOne();
         waiting.cancel();
         assertThat(server.parked).isZero();

@@ -2,8 +2,8 @@ package dev.praetor.agent.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.check.http2.Answer;
 import dev.praetor.agent.check.http2.Header;
+import dev.praetor.agent.check.http2.Http2Response;
 import dev.praetor.grpc.proto.MessageWriter;
 import java.util.HexFormat;
 import java.util.List;
@@ -15,7 +15,7 @@ final class GrpcHealthTest {
 
     private static String verdict(String message) {
         byte[] body = MessageWriter.frame(HexFormat.of().parseHex(message));
-        return GrpcHealth.notServing(new Answer(List.of(), body), "t");
+        return GrpcHealth.notServing(new Http2Response(List.of(), body), "t");
     }
 
     @ParameterizedTest
@@ -33,7 +33,8 @@ final class GrpcHealthTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "00000000030801", "01000000020801", "0000000003080112"})
     void aMalformedResponseIsNotHealthy(String body) {
-        assertThat(GrpcHealth.notServing(new Answer(List.of(), HexFormat.of().parseHex(body)), "t"))
+        assertThat(GrpcHealth.notServing(
+                        new Http2Response(List.of(), HexFormat.of().parseHex(body)), "t"))
                 .startsWith("rpc error: code = Internal desc = grpc: failed to unmarshal");
     }
 
@@ -48,7 +49,7 @@ final class GrpcHealthTest {
         "500, Unknown"
     })
     void mapsHttpStatusesToCodes(String status, String code) {
-        assertThat(GrpcHealth.failure(new Answer(List.of(new Header(":status", status)), new byte[0])))
+        assertThat(GrpcHealth.failure(new Http2Response(List.of(new Header(":status", status)), new byte[0])))
                 .isEqualTo("rpc error: code = " + code + " desc = unexpected HTTP status code received from server: "
                         + status);
     }

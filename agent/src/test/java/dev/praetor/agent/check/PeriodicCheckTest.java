@@ -30,7 +30,7 @@ class PeriodicCheckTest {
             Duration.ofSeconds(10),
             Duration.ofSeconds(3),
             this::look,
-            new Results(state, clock, false),
+            new CheckResultWriter(state, clock, false),
             timers,
             Runnable::run);
 

@@ -17,13 +17,13 @@ import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryMetaBuilder;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,27 +39,34 @@ class RemoteAliasTest {
     private final LocalState state = new LocalState();
     private final List<Long> indexes = new ArrayList<>();
     private final LocalCheck check = CheckTypes.local("\"AliasNode\":\"far\",\"AliasService\":\"web\"");
-    private PendingReply<Answer<IndexedHealthChecks>> parked = new PendingReply<>();
+    private PendingReply<RpcResponse<IndexedHealthChecks>> parked = new PendingReply<>();
     private int cancelled;
     private final RemoteAlias alias = new RemoteAlias(
-            check, new Catalog(), () -> "", "dc1", new Results(state, clock, false), clock, timers, new Random(1));
+            check,
+            new Catalog(),
+            () -> "",
+            "dc1",
+            new CheckResultWriter(state, clock, false),
+            clock,
+            timers,
+            new Random(1));
 
     /** Blocks check queries and returns a node without services. */
     private final class Catalog implements Router {
         @Override
         @SuppressWarnings("unchecked") // the method says which type its reply has
-        public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             NodeSpecificRequest asked = (NodeSpecificRequest) request;
             assertThat(asked.node()).isEqualTo("far");
             if (method.equals(Methods.HEALTH_NODE_CHECKS)) {
                 indexes.add(asked.options().minQueryIndex());
                 parked = new PendingReply<>(() -> cancelled++);
-                return (Reply<Answer<R>>) (Reply<?>) parked;
+                return (Reply<RpcResponse<R>>) (Reply<?>) parked;
             }
             NodeServices services =
                     new NodeServices(new NodeBuilder().node("far").build(), Map.of());
-            return (Reply<Answer<R>>) (Reply<?>) Reply.of(
-                    new Answer<>(new IndexedNodeServices(services, new QueryMetaBuilder().build()), Encodings.NONE));
+            return (Reply<RpcResponse<R>>) (Reply<?>) Reply.of(new RpcResponse<>(
+                    new IndexedNodeServices(services, new QueryMetaBuilder().build()), Encodings.NONE));
         }
     }
 
@@ -69,7 +76,7 @@ class RemoteAliasTest {
     }
 
     private void answer(long index, HealthCheck... checks) {
-        parked.succeed(new Answer<>(
+        parked.succeed(new RpcResponse<>(
                 new IndexedHealthChecks(
                         List.of(checks), new QueryMetaBuilder().index(index).build()),
                 Encodings.NONE));

@@ -24,7 +24,7 @@ class TtlCheckTest {
 
     private TtlCheck start(CheckState resumed) {
         state.update(snapshot -> snapshot.with(check));
-        Results results = new Results(state, clock, false);
+        CheckResultWriter results = new CheckResultWriter(state, clock, false);
         TtlCheck ttl = new TtlCheck(check, resumed, 5, results, timers, clock, persisted::add);
         ttl.start();
         return ttl;

@@ -13,7 +13,7 @@ import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.event.UserEvent;
-import dev.praetor.model.event.UserEventForm;
+import dev.praetor.model.event.UserEventEncoding;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ class UserEventsTest {
 
     private void deliver(String name, String node, String service, String tag) {
         UserEvent event = new UserEvent(UUID.randomUUID().toString(), name, Bytes.of("p"), node, service, tag, 1, 0);
-        events.deliver(time++, "consul:event:" + name, UserEventForm.encode(event));
+        events.deliver(time++, "consul:event:" + name, UserEventEncoding.encode(event));
     }
 
     private List<String> names() {

@@ -243,7 +243,7 @@ class ExchangeTest {
         try (RawClient client = server.connect()) {
             client.send(put("/v1/wait", "x")).sendNothingMore();
             awaitParked(1);
-            nextParked().succeed(Answers.TRUE);
+            nextParked().succeed(Responses.TRUE);
 
             assertThat(client.readAll()).endsWith("true");
         }
@@ -259,7 +259,7 @@ class ExchangeTest {
         awaitParked(150);
         for (int i = 0; i < 150; i++) {
             PendingReply<Response> reply = nextParked();
-            Thread.ofVirtual().start(() -> reply.succeed(Answers.TRUE));
+            Thread.ofVirtual().start(() -> reply.succeed(Responses.TRUE));
         }
         for (RawClient client : clients) {
             assertThat(client.readAnswer()).endsWith("true");

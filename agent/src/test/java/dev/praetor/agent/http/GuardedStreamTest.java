@@ -7,7 +7,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.acl.rule.Authorizer;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.TryAgainException;
 import java.time.Duration;
@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 class GuardedStreamTest {
 
     private final ManualTimers timers = new ManualTimers(new ManualClock());
-    private Supplier<Reply<Rights>> resolver = () -> Reply.of(Rights.UNLIMITED);
+    private Supplier<Reply<Permissions>> resolver = () -> Reply.of(Permissions.UNLIMITED);
     private boolean ended;
     private boolean sourceStopped;
 
     private Runnable open() {
-        Guard guard = new Guard(_ -> resolver.get(), _ -> "secret", "node");
+        AclGuard guard = new AclGuard(_ -> resolver.get(), _ -> "secret", "node");
         Handler handler =
                 guard.agentReadStream(timers, _ -> Reply.of(Response.streaming(_ -> () -> sourceStopped = true)));
         AtomicReference<Response> response = new AtomicReference<>();
@@ -72,7 +72,7 @@ class GuardedStreamTest {
         timers.advance(Duration.ofSeconds(2));
         assertThat(ended).isFalse();
 
-        resolver = () -> Reply.of(new Rights(Authorizer.nothing(), "accessor"));
+        resolver = () -> Reply.of(new Permissions(Authorizer.nothing(), "accessor"));
         timers.advance(Duration.ofSeconds(1));
         assertThat(ended).isTrue();
     }

@@ -21,7 +21,7 @@ final class LargeRequestTest {
         int chunks = 2_000_000;
         RequestParser parser = new RequestParser(HttpSettings.DEFAULT_MAX_HEADER_BYTES);
         parser.advance(ascii("PUT /v1/x HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"));
-        parser.collectBody(Edge.MAX_BODY);
+        parser.collectBody(HttpServerContext.MAX_BODY);
         ByteBuf some = ascii("1\r\nx\r\n".repeat(10_000));
         for (int sent = 0; sent < chunks; sent += 10_000) {
             assertThat(parser.advance(some.readerIndex(0))).isEqualTo(RequestParser.Step.MORE);

@@ -35,14 +35,14 @@ import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.event.UserEvent;
-import dev.praetor.model.event.UserEventForm;
+import dev.praetor.model.event.UserEventEncoding;
 import dev.praetor.server.Pools;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -136,7 +136,7 @@ class PermissionsTest {
     /** No server is called here. */
     private static final class Nobody implements Router {
         @Override
-        public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             return Reply.failed(new RpcException("No cluster leader"));
         }
     }
@@ -195,10 +195,10 @@ class PermissionsTest {
         }
     }
 
-    private static Reply<Rights> rights(String rules) {
+    private static Reply<Permissions> rights(String rules) {
         try {
             RuleSet set = RuleSet.parse(rules);
-            return Reply.of(new Rights(Authorizer.of(List.of(set), false), "a"));
+            return Reply.of(new Permissions(Authorizer.of(List.of(set), false), "a"));
         } catch (RulesException wrong) {
             throw new AssertionError(rules, wrong);
         }
@@ -208,7 +208,7 @@ class PermissionsTest {
     void start() throws IOException {
         LiveSettings settings = new LiveSettings(HttpSettings.defaults());
         Api servers = new Api(nobody, cache, settings, "dc1", "n", () -> "");
-        Guard guard = new Guard(PermissionsTest::rights, servers.parameters()::token, "n");
+        AclGuard guard = new AclGuard(PermissionsTest::rights, servers.parameters()::token, "n");
         api = local.api(servers.parameters(), guard);
         AgentRoutes.registerLocal(routes, api);
         AgentRoutes.registerSelf(
@@ -237,7 +237,7 @@ class PermissionsTest {
                 + server.bind(new InetSocketAddress("127.0.0.1", 0)).getPort() + "/v1/";
         UserEvent event =
                 new UserEvent("00000000-0000-0001-0000-000000000004", "deploy", null, "", "", "", UserEvent.VERSION, 0);
-        events.deliver(1, "consul:event:deploy", UserEventForm.encode(event));
+        events.deliver(1, "consul:event:deploy", UserEventEncoding.encode(event));
     }
 
     /** This server doubles as the metrics server and responds that the path does not exist. */
@@ -284,11 +284,11 @@ class PermissionsTest {
         assertThat(routes.all())
                 .filteredOn(route -> route.pattern().startsWith("/v1/agent/"))
                 .allSatisfy(route -> {
-                    assertThat(route.handler()).as(route.pattern()).isInstanceOf(Guard.Guarded.class);
+                    assertThat(route.handler()).as(route.pattern()).isInstanceOf(AclGuard.Guarded.class);
                     assertThat(withRow).contains(route.pattern());
                 });
         assertThat(routes.all())
-                .filteredOn(route -> route.handler() instanceof Guard.Guarded)
+                .filteredOn(route -> route.handler() instanceof AclGuard.Guarded)
                 .extracting(Route::pattern)
                 .allSatisfy(pattern -> assertThat(withRow).contains(pattern));
     }

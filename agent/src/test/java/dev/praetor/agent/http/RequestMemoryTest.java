@@ -38,7 +38,7 @@ class RequestMemoryTest {
                     .contains(LIMIT + " bytes");
             assertThat(server.ask("GET", "/v1/exact")).startsWith("HTTP/1.1 200");
 
-            server.parked.remove().succeed(Answers.TRUE);
+            server.parked.remove().succeed(Responses.TRUE);
             assertThat(first.readAll()).startsWith("HTTP/1.1 200");
             assertThat(server.ask("GET", "/v1/exact" + query)).startsWith("HTTP/1.1 200");
         }

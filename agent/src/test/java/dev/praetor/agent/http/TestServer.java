@@ -63,7 +63,7 @@ final class TestServer implements AutoCloseable {
         routes.route("/v1/call", List.of("GET"), request -> {
             calls.add(request.parameters().text("name"));
             whenCalled.run();
-            return Reply.of(Answers.TRUE);
+            return Reply.of(Responses.TRUE);
         });
         routes.route("/v1/wait", List.of("GET", "PUT"), this::park);
         routes.route("/v1/large", List.of("GET"), TestServer::large);
@@ -91,9 +91,9 @@ final class TestServer implements AutoCloseable {
             throw new HttpError(400, "Missing key name");
         }
         if (request.bodyLength() > SMALL_BODY) {
-            throw Answers.tooLarge(request.bodyLength(), SMALL_BODY, "kv_max_value_size");
+            throw Responses.tooLarge(request.bodyLength(), SMALL_BODY, "kv_max_value_size");
         }
-        return Reply.of(Answers.TRUE);
+        return Reply.of(Responses.TRUE);
     }
 
     /** Counts and sums a streamed body on its own thread. The path can make it read slowly or not at all. */

@@ -60,7 +60,7 @@ class ConfiguredDefinitionsTest {
 
     @Test
     void printsACheckAsItsStruct() {
-        assertThat(CheckText.of(ConfiguredDefinitions.check(tree("""
+        assertThat(CheckDefinitionFormat.of(ConfiguredDefinitions.check(tree("""
             {"id":"ID","name":"NAME","service_id":"SID","status":"STATUS","notes":"NOTES",
             "args":["A1","A2"],"http":"HTTP","header":{"H":["v1","v2"],"B":["q"],"X-Token":["t"]},"method":"METHOD",
             "body":"BODY","disable_redirects":true,"tcp":"TCP","tcp_use_tls":true,"udp":"UDP",
@@ -73,7 +73,7 @@ class ConfiguredDefinitionsTest {
                 .isEqualTo("&{ID NAME NOTES SID <hidden> STATUS [A1 A2] HTTP H2 true map[B:[q] H:[v1 v2]"
                         + " X-Token:[<hidden>]] METHOD BODY"
                         + " true TCP true UDP 3s DCI SHELL GRPC true OSS TSN true   4s 0s 11 12 13 5m0s 77 {}}");
-        assertThat(CheckText.of(ConfiguredDefinitions.check(tree("{\"ttl\":\"1s\"}"))))
+        assertThat(CheckDefinitionFormat.of(ConfiguredDefinitions.check(tree("{\"ttl\":\"1s\"}"))))
                 .isEqualTo("&{      []   false map[]   false  false  0s    false   false   0s 1s 0 0 0 0s 4096 {}}");
     }
 }

@@ -127,7 +127,7 @@ class RegistrarTest {
     void rejectsTheWholeServiceIfACheckCannotRun() {
         runners.refusal = "Scripts are disabled";
         assertThatThrownBy(() -> register("{\"Name\":\"bad\",\"Check\":{\"Args\":[\"a\"],\"Interval\":\"1s\"}}"))
-                .isInstanceOf(RefusedException.class);
+                .isInstanceOf(DefinitionRejectedException.class);
         assertThat(state.snapshot().services()).isEmpty();
     }
 

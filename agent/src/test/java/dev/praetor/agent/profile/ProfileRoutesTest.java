@@ -2,9 +2,9 @@ package dev.praetor.agent.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.acl.LocalRights;
+import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.CommonParameters;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.HttpServer;
 import dev.praetor.agent.http.HttpSettings;
 import dev.praetor.agent.http.InternalCalls;
@@ -16,7 +16,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.acl.rule.Authorizer;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.RpcException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -60,7 +60,12 @@ class ProfileRoutesTest {
     void start() throws Exception {
         Routes routes = new Routes();
         ProfileRoutes.register(
-                routes, enabled::get, new Guard(LocalRights.OFF, request -> "", "n"), blocking, timers, Clock.SYSTEM);
+                routes,
+                enabled::get,
+                new AclGuard(LocalPermissions.OFF, request -> "", "n"),
+                blocking,
+                timers,
+                Clock.SYSTEM);
         server = new HttpServer(routes, new LiveSettings(HttpSettings.defaults()));
         InetSocketAddress address = server.bind(new InetSocketAddress("127.0.0.1", 0));
         base = "http://127.0.0.1:" + address.getPort() + "/debug/pprof/";
@@ -212,17 +217,17 @@ class ProfileRoutesTest {
     /** As in Consul 1.21.4, ACLs take precedence over {@code enable_debug}. */
     @Test
     void requiresOperatorPermissionWhenAclsAreEnabled() {
-        Rights operator = new Rights(Authorizer.everything(), "a");
-        LocalRights rights = token -> switch (token) {
+        Permissions operator = new Permissions(Authorizer.everything(), "a");
+        LocalPermissions rights = token -> switch (token) {
             case "operator" -> Reply.of(operator);
-            case "" -> Reply.of(new Rights(Authorizer.nothing(), ""));
+            case "" -> Reply.of(new Permissions(Authorizer.nothing(), ""));
             default -> Reply.failed(new RpcException("ACL not found"));
         };
         Routes routes = new Routes();
         ProfileRoutes.register(
                 routes,
                 () -> false,
-                new Guard(rights, CommonParameters::headerToken, "n"),
+                new AclGuard(rights, CommonParameters::headerToken, "n"),
                 blocking,
                 timers,
                 Clock.SYSTEM);

@@ -19,13 +19,13 @@ class FileWatchTest {
     @TempDir
     Path directory;
 
-    private static FileMarks marks(String mark) {
-        return new FileMarks(Map.of(Path.of("a.hcl"), mark));
+    private static FileFingerprints marks(String mark) {
+        return new FileFingerprints(Map.of(Path.of("a.hcl"), mark));
     }
 
     @Test
     void reportsAChangeOnceItHasSettled() {
-        Deque<FileMarks> looks = new ArrayDeque<>();
+        Deque<FileFingerprints> looks = new ArrayDeque<>();
         for (String mark : List.of("1", "1", "2", "3", "3", "3", "1", "3", "3")) {
             looks.add(marks(mark));
         }
@@ -44,23 +44,23 @@ class FileWatchTest {
         Path next = Files.writeString(directory.resolve("v2"), "a = 2");
         Path link = Files.createSymbolicLink(directory.resolve("c.hcl"), version);
         List<Path> watched = List.of(inside, link, directory.resolve("later.pem"));
-        FileMarks first = FileMarks.of(watched);
-        assertThat(FileMarks.of(watched)).isEqualTo(first);
+        FileFingerprints first = FileFingerprints.of(watched);
+        assertThat(FileFingerprints.of(watched)).isEqualTo(first);
 
         Path added = Files.writeString(inside.resolve("b.json"), "{}");
-        FileMarks second = FileMarks.of(watched);
+        FileFingerprints second = FileFingerprints.of(watched);
         assertThat(second).isNotEqualTo(first);
 
         Files.writeString(added, "{ }");
-        FileMarks third = FileMarks.of(watched);
+        FileFingerprints third = FileFingerprints.of(watched);
         assertThat(third).isNotEqualTo(second);
 
         Files.delete(link);
         Files.createSymbolicLink(link, next);
-        FileMarks fourth = FileMarks.of(watched);
+        FileFingerprints fourth = FileFingerprints.of(watched);
         assertThat(fourth).isNotEqualTo(third);
 
         Files.writeString(directory.resolve("later.pem"), "x");
-        assertThat(FileMarks.of(watched)).isNotEqualTo(fourth);
+        assertThat(FileFingerprints.of(watched)).isNotEqualTo(fourth);
     }
 }

@@ -29,13 +29,13 @@ import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.rpc.port.PortServices;
 import dev.praetor.rpc.port.ServerPort;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.QueryTimes;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -88,8 +88,8 @@ final class StreamedHealthTest {
         });
         Router servers = new Router() {
             @Override
-            public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                PendingReply<Answer<R>> reply = new PendingReply<>();
+            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+                PendingReply<RpcResponse<R>> reply = new PendingReply<>();
                 queries.add(new Query((ServiceSpecificRequest) request, reply));
                 return reply;
             }
@@ -119,11 +119,11 @@ final class StreamedHealthTest {
         health.call(Methods.HEALTH_SERVICE_NODES, request, Caller.SELF)
                 .whenDone(outcome -> result.complete(
                         switch (outcome) {
-                            case Outcome.Success<Answer<IndexedCheckServiceNodes>> success ->
+                            case Outcome.Success<RpcResponse<IndexedCheckServiceNodes>> success ->
                                 success.value().value().nodes().stream()
                                         .map(instance -> instance.service().id())
                                         .toList();
-                            case Outcome.Failure<Answer<IndexedCheckServiceNodes>> failure ->
+                            case Outcome.Failure<RpcResponse<IndexedCheckServiceNodes>> failure ->
                                 failure.cause().getMessage();
                         }));
         return result.orTimeout(LONG.toSeconds(), TimeUnit.SECONDS);

@@ -14,7 +14,6 @@ import dev.praetor.model.removal.RemovalDoneRequest;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Method;
@@ -22,6 +21,7 @@ import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,12 +56,12 @@ final class FakeCatalog implements Router {
 
     @Override
     @SuppressWarnings("unchecked") // the method says which type its reply has
-    public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         if (!holding) {
-            return (Reply<Answer<R>>) (Reply<?>) answer(method, request);
+            return (Reply<RpcResponse<R>>) (Reply<?>) answer(method, request);
         }
-        PendingReply<Answer<R>> pending = new PendingReply<>();
-        held.add(() -> ((Reply<Answer<R>>) (Reply<?>) answer(method, request)).whenDone(pending::complete));
+        PendingReply<RpcResponse<R>> pending = new PendingReply<>();
+        held.add(() -> ((Reply<RpcResponse<R>>) (Reply<?>) answer(method, request)).whenDone(pending::complete));
         return pending;
     }
 
@@ -73,7 +73,7 @@ final class FakeCatalog implements Router {
         now.forEach(Runnable::run);
     }
 
-    private Reply<? extends Answer<?>> answer(Method<?, ?> method, Object request) {
+    private Reply<? extends RpcResponse<?>> answer(Method<?, ?> method, Object request) {
         if (failure != null) {
             return Reply.failed(new RpcException(failure));
         }
@@ -103,7 +103,7 @@ final class FakeCatalog implements Router {
         };
     }
 
-    private Reply<? extends Answer<?>> register(RegisterRequest request) {
+    private Reply<? extends RpcResponse<?>> register(RegisterRequest request) {
         if (!request.skipNodeUpdate()) {
             writes.add("node");
             node = new NodeBuilder()
@@ -131,7 +131,7 @@ final class FakeCatalog implements Router {
         return of(Nothing.INSTANCE);
     }
 
-    private Reply<? extends Answer<?>> deregister(DeregisterRequest request) {
+    private Reply<? extends RpcResponse<?>> deregister(DeregisterRequest request) {
         if (!request.serviceId().isEmpty()) {
             writes.add("-service " + request.serviceId());
             services.remove(request.serviceId());
@@ -143,7 +143,7 @@ final class FakeCatalog implements Router {
         return of(Nothing.INSTANCE);
     }
 
-    private static <R> Reply<Answer<R>> of(R value) {
-        return Reply.of(new Answer<>(value, Encodings.NONE));
+    private static <R> Reply<RpcResponse<R>> of(R value) {
+        return Reply.of(new RpcResponse<>(value, Encodings.NONE));
     }
 }

@@ -30,11 +30,11 @@ import dev.praetor.server.ServerTimings;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.members.ServerTags;
 import dev.praetor.server.replication.PrimarySettings;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.WatchSettings;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.MessageType;
@@ -175,10 +175,10 @@ class TelemetryTest {
     private record Answering(Object answer) implements Router {
         @Override
         @SuppressWarnings("unchecked") // the test asks for what it answers
-        public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             return answer instanceof RuntimeException failure
                     ? Reply.failed(failure)
-                    : Reply.of(new Answer<>((R) answer, null));
+                    : Reply.of(new RpcResponse<>((R) answer, null));
         }
     }
 

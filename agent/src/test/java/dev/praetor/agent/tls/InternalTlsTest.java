@@ -9,7 +9,7 @@ import dev.praetor.agent.config.TlsVersion;
 import dev.praetor.base.log.LogFormat;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.tls.Authority;
+import dev.praetor.base.tls.CertificateAuthority;
 import dev.praetor.base.tls.CertificateContent;
 import dev.praetor.base.tls.FreshAuthority;
 import dev.praetor.base.tls.Identity;
@@ -195,7 +195,7 @@ class InternalTlsTest {
         CertificateContent old = FreshAuthority.content("old", before, Duration.ofDays(-1))
                 .hosts("server.dc1.consul")
                 .build();
-        KeyPair keys = Authority.newKeys();
+        KeyPair keys = CertificateAuthority.newKeys();
         Identity expired = new Identity(List.of(authority.sign(old, keys.getPublic())), keys.getPrivate());
         String words = "cert_file own.pem expired on ";
         serving = tls("incoming", server, authority);

@@ -103,7 +103,7 @@ class ConfiguredWatchTest {
 
     @Test
     void queriesWithAllServiceTags() throws WatchException {
-        WatchQuestion question = parse(
+        WatchQuery question = parse(
                         "{\"type\":\"service\",\"service\":\"web\",\"tag\":[\"a\",\"b\"],\"passingonly\":true,\"args\":\"x\"}")
                 .plan()
                 .question();
@@ -111,8 +111,8 @@ class ConfiguredWatchTest {
         assertThat(question.path()).isEqualTo("/v1/health/service/web");
         assertThat(question.parameters())
                 .containsExactly(
-                        new WatchQuestion.Parameter("tag", "a"),
-                        new WatchQuestion.Parameter("tag", "b"),
-                        new WatchQuestion.Parameter("passing", "1"));
+                        new WatchQuery.Parameter("tag", "a"),
+                        new WatchQuery.Parameter("tag", "b"),
+                        new WatchQuery.Parameter("passing", "1"));
     }
 }

@@ -44,7 +44,7 @@ class WatchLoopTest {
 
     @Test
     void continuesWhenTheHandlerThrows() {
-        WatchAnswer answer = new WatchAnswer(200, "7", "", "{}".getBytes(StandardCharsets.UTF_8));
+        WatchResponse answer = new WatchResponse(200, "7", "", "{}".getBytes(StandardCharsets.UTF_8));
         assertThatThrownBy(() -> run((plan, last) -> answer)).isInstanceOf(InterruptedException.class);
         assertThat(failures).containsExactly("java.lang.IllegalStateException: handler broke 5");
     }

@@ -18,8 +18,8 @@ class WatchProgressTest {
         return new WatchProgress(WatchPlan.parse(parameters).question());
     }
 
-    private static WatchAnswer answer(int status, String index, String body) {
-        return new WatchAnswer(status, index, "", body.getBytes(StandardCharsets.UTF_8));
+    private static WatchResponse answer(int status, String index, String body) {
+        return new WatchResponse(status, index, "", body.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String told(Step step) {

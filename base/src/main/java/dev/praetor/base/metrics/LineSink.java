@@ -25,7 +25,7 @@ public final class LineSink implements MetricSink {
     /** The pause after a failure, during which values are dropped. */
     private static final long PAUSE_MILLIS = 1_000;
 
-    private final LineForm form;
+    private final LineFormat form;
     private final List<String> tags;
     private final Transport transport;
     private final String address;
@@ -34,7 +34,7 @@ public final class LineSink implements MetricSink {
     private volatile boolean closed;
     private boolean failing;
 
-    private LineSink(LineForm form, List<String> tags, Transport transport, String address) {
+    private LineSink(LineFormat form, List<String> tags, Transport transport, String address) {
         this.form = form;
         this.tags = List.copyOf(tags);
         this.transport = transport;
@@ -44,12 +44,12 @@ public final class LineSink implements MetricSink {
 
     /** A sink for statsd, over UDP. */
     public static LineSink statsd(String host, int port) {
-        return new LineSink(LineForm.STATSD, List.of(), new UdpTransport(host, port), host + ":" + port);
+        return new LineSink(LineFormat.STATSD, List.of(), new UdpTransport(host, port), host + ":" + port);
     }
 
     /** A sink for statsite, over TCP. */
     public static LineSink statsite(String host, int port) {
-        return new LineSink(LineForm.STATSD, List.of(), new TcpTransport(host, port), host + ":" + port);
+        return new LineSink(LineFormat.STATSD, List.of(), new TcpTransport(host, port), host + ":" + port);
     }
 
     /**
@@ -58,12 +58,12 @@ public final class LineSink implements MetricSink {
      * @param tags added to every value
      */
     public static LineSink dogstatsd(String host, int port, List<String> tags) {
-        return new LineSink(LineForm.DOGSTATSD, tags, new UdpTransport(host, port), host + ":" + port);
+        return new LineSink(LineFormat.DOGSTATSD, tags, new UdpTransport(host, port), host + ":" + port);
     }
 
     @Override
     public boolean wantsHost() {
-        return form != LineForm.DOGSTATSD;
+        return form != LineFormat.DOGSTATSD;
     }
 
     @Override

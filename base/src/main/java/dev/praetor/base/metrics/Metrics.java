@@ -176,7 +176,7 @@ public final class Metrics implements AutoCloseable {
         return startMillis - (hasComplete ? INTERVAL_MILLIS : 0);
     }
 
-    private void show(IntervalForm form) {
+    private void show(IntervalFormat form) {
         asked = true;
         boolean complete = hasComplete;
         if (!complete) {

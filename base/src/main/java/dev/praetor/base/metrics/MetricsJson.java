@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Writes an interval as {@code agent/metrics} does, each list sorted by name and labels. Used by one thread. */
-final class MetricsJson implements IntervalForm {
+final class MetricsJson implements IntervalFormat {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss '+0000 UTC'").withZone(ZoneOffset.UTC);

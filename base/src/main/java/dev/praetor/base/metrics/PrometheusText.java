@@ -28,7 +28,7 @@ final class PrometheusText {
     PrometheusText(MetricNames names) {
         this.names = names;
         for (DeclaredFamilies.Declared declared : DeclaredFamilies.all()) {
-            String name = CleanName.prometheus(names.prefix() + "." + declared.name());
+            String name = MetricNameSanitizer.prometheus(names.prefix() + "." + declared.name());
             Family family = new Family(declared.type(), declared.help(), new TreeMap<>());
             families.put(name, family);
             family.series()
@@ -36,7 +36,7 @@ final class PrometheusText {
                             "",
                             declared.type().equals("summary") ? summary(name, "", new double[0], 0, 0) : name + " 0\n");
         }
-        ProcessFigures.collect(this::plain);
+        ProcessMetricsCollector.collect(this::plain);
     }
 
     /** Adds a process metric, without the prefix. */
@@ -55,7 +55,7 @@ final class PrometheusText {
         }
         line(full, id, "gauge", value);
         String declared = names.counter(id.name());
-        if (!full.equals(declared) && families.containsKey(CleanName.prometheus(declared))) {
+        if (!full.equals(declared) && families.containsKey(MetricNameSanitizer.prometheus(declared))) {
             line(declared, id, "gauge", value);
         }
     }
@@ -68,7 +68,7 @@ final class PrometheusText {
     }
 
     private void line(String full, Id id, String type, double value) {
-        String name = CleanName.prometheus(full);
+        String name = MetricNameSanitizer.prometheus(full);
         String labels = labels(id.labels());
         String shown = labels.isEmpty() ? "" : "{" + labels + "}";
         put(name, type, labels, name + shown + " " + GoFloat.general(value) + "\n");
@@ -78,7 +78,7 @@ final class PrometheusText {
         String full = names.full(id);
         RecentValues recent = sample.recent();
         if (sample.totalCount() > 0 && names.keeps(full)) {
-            String name = CleanName.prometheus(full);
+            String name = MetricNameSanitizer.prometheus(full);
             String labels = labels(id.labels());
             double[] values = recent == null ? new double[0] : recent.since(nowNanos, WINDOW_NANOS);
             put(name, "summary", labels, summary(name, labels, values, sample.totalSum(), sample.totalCount()));
@@ -132,7 +132,7 @@ final class PrometheusText {
         StringBuilder out = new StringBuilder();
         for (Label label : sorted) {
             out.append(out.isEmpty() ? "" : ",")
-                    .append(CleanName.prometheus(label.name()))
+                    .append(MetricNameSanitizer.prometheus(label.name()))
                     .append("=\"");
             out.append(label.value().replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n"));
             out.append('"');

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * Writes an interval as Consul prints it on SIGUSR1: a line for each metric, {@code [time][kind] 'name': values}, with the values of labels as parts of the
  * name. {@code LastUpdated} is the end of the interval, since the times of single values are not kept. Used by one thread.
  */
-final class SignalText implements IntervalForm {
+final class SignalText implements IntervalFormat {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss '+0000 UTC'").withZone(ZoneOffset.UTC);
@@ -51,8 +51,8 @@ final class SignalText implements IntervalForm {
 
     private String line(char kind, String name, List<Label> labels, String values) {
         StringBuilder out = new StringBuilder(160);
-        out.append('[').append(start).append("][").append(kind).append("] '").append(CleanName.visible(name));
-        labels.forEach(label -> out.append('.').append(CleanName.statsd(label.value())));
+        out.append('[').append(start).append("][").append(kind).append("] '").append(MetricNameSanitizer.visible(name));
+        labels.forEach(label -> out.append('.').append(MetricNameSanitizer.statsd(label.value())));
         return out.append("': ").append(values).append('\n').toString();
     }
 

@@ -16,11 +16,11 @@ public final class ProxySettings {
 
     private final @Nullable ProxyAddress http;
     private final @Nullable ProxyAddress https;
-    private final Exemptions exemptions;
+    private final NoProxyList exemptions;
     private final boolean inCgiScript;
 
     private ProxySettings(
-            @Nullable ProxyAddress http, @Nullable ProxyAddress https, Exemptions exemptions, boolean inCgiScript) {
+            @Nullable ProxyAddress http, @Nullable ProxyAddress https, NoProxyList exemptions, boolean inCgiScript) {
         this.http = http;
         this.https = https;
         this.exemptions = exemptions;
@@ -32,7 +32,7 @@ public final class ProxySettings {
         return new ProxySettings(
                 ProxyAddress.parse(variable(environment, "HTTP_PROXY")),
                 ProxyAddress.parse(variable(environment, "HTTPS_PROXY")),
-                Exemptions.parse(variable(environment, "NO_PROXY")),
+                NoProxyList.parse(variable(environment, "NO_PROXY")),
                 !environment.getOrDefault("REQUEST_METHOD", "").isEmpty());
     }
 

@@ -17,9 +17,9 @@ public final class ClientTrust extends X509ExtendedTrustManager {
 
     private static final String NO_SERVERS = "only certificates of clients are judged here";
 
-    private final TrustedAuthorities authorities;
+    private final ChainVerifier authorities;
 
-    private ClientTrust(TrustedAuthorities authorities) {
+    private ClientTrust(ChainVerifier authorities) {
         this.authorities = authorities;
     }
 
@@ -29,7 +29,7 @@ public final class ClientTrust extends X509ExtendedTrustManager {
      * @param trusted the trusted CAs; empty to trust none
      */
     public static ClientTrust of(List<X509Certificate> trusted) throws TlsException {
-        return new ClientTrust(new TrustedAuthorities(trusted, CertificateUsage.CLIENT, TrustedAuthorities.REFUSED));
+        return new ClientTrust(new ChainVerifier(trusted, CertificateUsage.CLIENT, ChainVerifier.REFUSED));
     }
 
     /**

@@ -11,14 +11,14 @@ import javax.security.auth.x500.X500Principal;
 /** A throwaway CA for tests, valid from an hour ago until a day from now. Immutable. */
 public final class FreshAuthority {
 
-    private final Authority authority;
+    private final CertificateAuthority authority;
     private final X509Certificate certificate;
 
     /** Creates a CA with a new key, distinct from other CAs of the same name. */
     public FreshAuthority(String name) {
-        KeyPair keys = Authority.newKeys();
+        KeyPair keys = CertificateAuthority.newKeys();
         CertificateContent content = content(name).authority().build();
-        authority = Authority.of(content.subject(), keys);
+        authority = CertificateAuthority.of(content.subject(), keys);
         certificate = sign(content, keys.getPublic());
     }
 
@@ -40,14 +40,14 @@ public final class FreshAuthority {
 
     /** Issues a certificate for a new key. */
     public Identity issue(String name, String... hosts) {
-        KeyPair keys = Authority.newKeys();
+        KeyPair keys = CertificateAuthority.newKeys();
         return new Identity(List.of(sign(content(name).hosts(hosts).build(), keys.getPublic())), keys.getPrivate());
     }
 
     /** Signs a certificate for a public key. */
     public X509Certificate sign(CertificateContent content, PublicKey subject) {
         try {
-            return authority.sign(content, Authority.newSerial(), subject);
+            return authority.sign(content, CertificateAuthority.newSerial(), subject);
         } catch (TlsException e) {
             throw new IllegalArgumentException("no form in a certificate: " + content, e);
         }

@@ -22,10 +22,10 @@ public final class ServerTrust extends X509ExtendedTrustManager {
 
     private static final String NO_CLIENTS = "only certificates of servers are judged here";
 
-    private final TrustedAuthorities authorities;
+    private final ChainVerifier authorities;
     private final boolean named;
 
-    private ServerTrust(TrustedAuthorities authorities, boolean named) {
+    private ServerTrust(ChainVerifier authorities, boolean named) {
         this.authorities = authorities;
         this.named = named;
     }
@@ -36,13 +36,12 @@ public final class ServerTrust extends X509ExtendedTrustManager {
      * @param trusted the trusted CAs; {@code null} for the JDK's, empty to trust none
      */
     public static ServerTrust of(@Nullable List<X509Certificate> trusted) throws TlsException {
-        return new ServerTrust(
-                new TrustedAuthorities(trusted, CertificateUsage.SERVER, TrustedAuthorities.REFUSED), true);
+        return new ServerTrust(new ChainVerifier(trusted, CertificateUsage.SERVER, ChainVerifier.REFUSED), true);
     }
 
     /** Verifies the chain but not the host name: {@code verify_outgoing} without {@code verify_server_hostname}. */
     public static ServerTrust ofAnyName(List<X509Certificate> trusted) throws TlsException {
-        return new ServerTrust(new TrustedAuthorities(trusted, CertificateUsage.SERVER, "x509: "), false);
+        return new ServerTrust(new ChainVerifier(trusted, CertificateUsage.SERVER, "x509: "), false);
     }
 
     @Override

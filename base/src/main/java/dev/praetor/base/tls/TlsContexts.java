@@ -38,7 +38,7 @@ public final class TlsContexts {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
-                    identity == null ? null : new KeyManager[] {new OwnKey(identity)},
+                    identity == null ? null : new KeyManager[] {new SingleIdentityKeyManager(identity)},
                     trust == null ? null : new TrustManager[] {trust},
                     null);
             return context;

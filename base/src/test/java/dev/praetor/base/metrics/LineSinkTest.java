@@ -126,9 +126,9 @@ final class LineSinkTest {
     @Test
     void userInputCannotEndALine() {
         List<Label> labels = List.of(new Label("tag", "a\nconsul.fake:9|g\r\u2028"), new Label("service", "web,x|y"));
-        assertThat(LineForm.STATSD.line("consul.q\nx|g", labels, 1, "c", List.of()))
+        assertThat(LineFormat.STATSD.line("consul.q\nx|g", labels, 1, "c", List.of()))
                 .isEqualTo("consul.q_x_g.a_consul.fake_9_g__.web,x_y:1.000000|c\n");
-        assertThat(LineForm.DOGSTATSD.line("consul.q", labels, 1, "c", List.of("own\ntag")))
+        assertThat(LineFormat.DOGSTATSD.line("consul.q", labels, 1, "c", List.of("own\ntag")))
                 .isEqualTo("consul.q:1|c|#own_tag,tag:a_consul.fake:9_g__,service:web_x_y\n");
     }
 }

@@ -132,26 +132,26 @@ final class IdentityTest {
     void loadsCasFromAFileOrDirectory(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("ca.pem");
         Files.write(file, TestPem.pem(authority.certificate()));
-        assertThat(Authorities.load(file.toString(), "/nowhere")).containsExactly(authority.certificate());
-        assertThat(Authorities.load("", directory.toString())).containsExactly(authority.certificate());
-        assertThat(Authorities.load("", "")).isEmpty();
+        assertThat(CaCertificates.load(file.toString(), "/nowhere")).containsExactly(authority.certificate());
+        assertThat(CaCertificates.load("", directory.toString())).containsExactly(authority.certificate());
+        assertThat(CaCertificates.load("", "")).isEmpty();
     }
 
     @Test
     void reportsInvalidCaFiles(@TempDir Path directory) throws IOException {
         Path empty = Files.createDirectory(directory.resolve("empty"));
         Path garbage = Files.writeString(directory.resolve("garbage"), "hello\nsecret\n");
-        assertThatThrownBy(() -> Authorities.load("/nope", ""))
+        assertThatThrownBy(() -> CaCertificates.load("/nope", ""))
                 .hasMessage("Error loading from /nope: open /nope: no such file or directory");
-        assertThatThrownBy(() -> Authorities.load("", "/nope")).hasMessage("lstat /nope: no such file or directory");
-        assertThatThrownBy(() -> Authorities.load("", empty.toString()))
+        assertThatThrownBy(() -> CaCertificates.load("", "/nope")).hasMessage("lstat /nope: no such file or directory");
+        assertThatThrownBy(() -> CaCertificates.load("", empty.toString()))
                 .hasMessage("Error loading from CAPath: no CAs found");
-        assertThatThrownBy(() -> Authorities.load(garbage.toString(), ""))
+        assertThatThrownBy(() -> CaCertificates.load(garbage.toString(), ""))
                 .hasMessage("failed to parse PEM: no certificate in " + garbage);
         // A key whose line ends became "\\n", as environment variables have them.
         Path key = Files.writeString(
                 directory.resolve("key"), "-----BEGIN PRIVATE KEY-----\\nSECRET\\n-----END PRIVATE KEY-----");
-        assertThatThrownBy(() -> Authorities.load(key.toString(), ""))
+        assertThatThrownBy(() -> CaCertificates.load(key.toString(), ""))
                 .hasMessage("failed to parse PEM: no certificate in " + key);
     }
 
@@ -168,7 +168,10 @@ final class IdentityTest {
                 text((first + second).replace("\n", "\r\n")),
                 text((first + second).replace('\n', '\r')))) {
             Files.write(file, saved);
-            assertThat(Authorities.load(file.toString(), "")).hasSize(2).first().isEqualTo(authority.certificate());
+            assertThat(CaCertificates.load(file.toString(), ""))
+                    .hasSize(2)
+                    .first()
+                    .isEqualTo(authority.certificate());
         }
     }
 

@@ -88,7 +88,7 @@ class ServerTlsTest {
     @Test
     void reportsWhyACertificateIsUntrusted() throws TlsException {
         ServerTls listener = listener(VERSIONS, true);
-        KeyPair keys = Authority.newKeys();
+        KeyPair keys = CertificateAuthority.newKeys();
         CertificateContent old = FreshAuthority.content("old", Duration.ofDays(-9), Duration.ofDays(-1))
                 .build();
         Identity expired = new Identity(List.of(authority.sign(old, keys.getPublic())), keys.getPrivate());

@@ -31,7 +31,7 @@ class ServerTrustTest {
     private static final Instant NOW = Instant.now();
 
     /** A CA and its certificate. */
-    private record Party(Authority authority, X509Certificate certificate) {}
+    private record Party(CertificateAuthority authority, X509Certificate certificate) {}
 
     private static CertificateContentBuilder content(String name) {
         return content(name, Duration.ofHours(-1), Duration.ofDays(1));
@@ -42,10 +42,10 @@ class ServerTrustTest {
     }
 
     private static Party root(CertificateContentBuilder content) throws TlsException {
-        KeyPair keys = Authority.newKeys();
+        KeyPair keys = CertificateAuthority.newKeys();
         CertificateContent built = content.build();
-        Authority authority = Authority.of(built.subject(), keys);
-        return new Party(authority, authority.sign(built, Authority.newSerial(), keys.getPublic()));
+        CertificateAuthority authority = CertificateAuthority.of(built.subject(), keys);
+        return new Party(authority, authority.sign(built, CertificateAuthority.newSerial(), keys.getPublic()));
     }
 
     private static Party root(String name) throws TlsException {
@@ -53,9 +53,10 @@ class ServerTrustTest {
     }
 
     private static Party below(Party issuer, CertificateContentBuilder content) throws TlsException {
-        KeyPair keys = Authority.newKeys();
-        X509Certificate certificate = issuer.authority().sign(content.build(), Authority.newSerial(), keys.getPublic());
-        return new Party(Authority.of(certificate, keys.getPrivate()), certificate);
+        KeyPair keys = CertificateAuthority.newKeys();
+        X509Certificate certificate =
+                issuer.authority().sign(content.build(), CertificateAuthority.newSerial(), keys.getPublic());
+        return new Party(CertificateAuthority.of(certificate, keys.getPrivate()), certificate);
     }
 
     private static Party server(Party issuer, String... hosts) throws TlsException {
@@ -67,7 +68,7 @@ class ServerTrustTest {
         for (int i = 0; i < chain.length; i++) {
             shown[i] = chain[i].certificate();
         }
-        return ChainRefusal.of(shown, new X509Certificate[] {trusted}, USAGE, NOW);
+        return ChainValidator.of(shown, new X509Certificate[] {trusted}, USAGE, NOW);
     }
 
     @Test
@@ -126,14 +127,15 @@ class ServerTrustTest {
 
     @Test
     void boundsThePathSearch() throws TlsException {
-        KeyPair keys = Authority.newKeys();
-        Authority same = Authority.of(new X500Principal("CN=same"), keys);
+        KeyPair keys = CertificateAuthority.newKeys();
+        CertificateAuthority same = CertificateAuthority.of(new X500Principal("CN=same"), keys);
         X509Certificate[] chain = new X509Certificate[10];
         for (int i = 0; i < chain.length; i++) {
-            chain[i] = same.sign(content("same").authority().build(), Authority.newSerial(), keys.getPublic());
+            chain[i] =
+                    same.sign(content("same").authority().build(), CertificateAuthority.newSerial(), keys.getPublic());
         }
         X509Certificate[] nobody = {};
-        assertThat(ChainRefusal.of(chain, nobody, USAGE, NOW))
+        assertThat(ChainValidator.of(chain, nobody, USAGE, NOW))
                 .isEqualTo("signature check attempts limit reached while verifying certificate chain");
     }
 

@@ -1,7 +1,7 @@
 package dev.praetor.bench.library;
 
 import com.sun.management.ThreadMXBean;
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.client.Balancer;
 import dev.praetor.client.Balancing;
 import dev.praetor.client.PraetorClient;
@@ -33,21 +33,21 @@ final class ClientCosts {
 
     private ClientCosts() {}
 
-    static Figure jarSize() throws IOException {
+    static Measurement jarSize() throws IOException {
         try {
             Path jar = Path.of(PraetorClient.class
                     .getProtectionDomain()
                     .getCodeSource()
                     .getLocation()
                     .toURI());
-            return new Figure("client: jar size", "KB", Files.size(jar) / 1e3, 250);
+            return new Measurement("client: jar size", "KB", Files.size(jar) / 1e3, 250);
         } catch (URISyntaxException impossible) {
             throw new IllegalStateException(impossible);
         }
     }
 
-    static List<Figure> picks() throws InterruptedException {
-        List<Figure> figures = new ArrayList<>();
+    static List<Measurement> picks() throws InterruptedException {
+        List<Measurement> figures = new ArrayList<>();
         try (PraetorServer server = PraetorServer.create()) {
             for (int instance = 0; instance < INSTANCES; instance++) {
                 server.register("orders", 8080 + instance, Duration.ofHours(1));
@@ -60,8 +60,8 @@ final class ClientCosts {
                 pick(balancer, PICKS, allocated);
                 double seconds = (System.nanoTime() - began) / 1e9;
                 String name = "client: " + strategy + ", " + THREADS + " threads, ";
-                figures.add(new Figure(name + "picks per second", "M", PICKS / seconds / 1e6));
-                figures.add(new Figure(name + "allocated per pick", "B", allocated.get() / (double) PICKS));
+                figures.add(new Measurement(name + "picks per second", "M", PICKS / seconds / 1e6));
+                figures.add(new Measurement(name + "allocated per pick", "B", allocated.get() / (double) PICKS));
             }
         }
         return figures;
@@ -85,7 +85,7 @@ final class ClientCosts {
     }
 
     /** Measures watches that each follow a different key. */
-    static List<Figure> watches() throws InterruptedException {
+    static List<Measurement> watches() throws InterruptedException {
         try (PraetorServer server =
                 PraetorServer.create().withConfiguration("limits { http_max_conns_per_client = 2000 }")) {
             PraetorClient client = server.client();
@@ -122,9 +122,9 @@ final class ClientCosts {
             double heard = (System.nanoTime() - began) / 1e6;
             watches.forEach(Watch::close);
             return List.of(
-                    new Figure("client: threads for " + WATCHES + " watches", "", started),
-                    new Figure("client and test server: heap per watch", "KB", grown / WATCHES / 1e3),
-                    new Figure("client: time to notify " + WATCHES + " watches", "ms", heard));
+                    new Measurement("client: threads for " + WATCHES + " watches", "", started),
+                    new Measurement("client and test server: heap per watch", "KB", grown / WATCHES / 1e3),
+                    new Measurement("client: time to notify " + WATCHES + " watches", "ms", heard));
         }
     }
 

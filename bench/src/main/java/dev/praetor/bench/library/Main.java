@@ -1,6 +1,6 @@
 package dev.praetor.bench.library;
 
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,12 +12,12 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        List<Figure> figures = new ArrayList<>();
+        List<Measurement> figures = new ArrayList<>();
         figures.add(ClientCosts.jarSize());
         figures.addAll(ClientCosts.picks());
         figures.addAll(ServerCosts.measure());
         figures.addAll(ClientCosts.watches());
-        for (Figure figure : figures) {
+        for (Measurement figure : figures) {
             String budget =
                     Double.isNaN(figure.budget()) ? "" : String.format(Locale.ROOT, "  <= %,.0f", figure.budget());
             System.out.printf(

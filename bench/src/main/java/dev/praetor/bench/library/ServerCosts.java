@@ -1,6 +1,6 @@
 package dev.praetor.bench.library;
 
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.testing.PraetorServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,11 +20,11 @@ final class ServerCosts {
 
     private ServerCosts() {}
 
-    static List<Figure> measure() throws IOException, InterruptedException {
+    static List<Measurement> measure() throws IOException, InterruptedException {
         return List.of(
-                new Figure("test server: first start in a new JVM", "ms", firstStart(), 1000),
-                new Figure("test server: start and close in a warm JVM", "ms", startAndClose(), 100),
-                new Figure("test server: reset", "ms", reset(), 2));
+                new Measurement("test server: first start in a new JVM", "ms", firstStart(), 1000),
+                new Measurement("test server: start and close in a warm JVM", "ms", startAndClose(), 100),
+                new Measurement("test server: reset", "ms", reset(), 2));
     }
 
     private static double median(long[] nanos) {

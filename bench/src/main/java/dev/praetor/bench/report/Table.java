@@ -13,15 +13,15 @@ import java.util.Map;
 public final class Table {
 
     private final List<String> programs;
-    private final Map<String, Map<String, Figure>> rows = new LinkedHashMap<>();
+    private final Map<String, Map<String, Measurement>> rows = new LinkedHashMap<>();
     private final List<Comparison> comparisons = new ArrayList<>();
 
     public Table(List<String> programs) {
         this.programs = List.copyOf(programs);
     }
 
-    public void add(String program, List<Figure> figures) {
-        for (Figure figure : figures) {
+    public void add(String program, List<Measurement> figures) {
+        for (Measurement figure : figures) {
             rows.computeIfAbsent(figure.name(), name -> new LinkedHashMap<>()).put(program, figure);
         }
     }
@@ -60,18 +60,18 @@ public final class Table {
         }
     }
 
-    private List<String> line(String name, Map<String, Figure> figures) {
+    private List<String> line(String name, Map<String, Measurement> figures) {
         List<String> line = new ArrayList<>();
-        Figure any = figures.values().iterator().next();
+        Measurement any = figures.values().iterator().next();
         line.add(name);
         line.add(any.unit());
         for (String program : programs) {
-            Figure figure = figures.get(program);
+            Measurement figure = figures.get(program);
             line.add(figure == null ? "-" : cell(figure));
         }
         if (programs.size() == 2) {
-            Figure first = figures.get(programs.get(0));
-            Figure second = figures.get(programs.get(1));
+            Measurement first = figures.get(programs.get(0));
+            Measurement second = figures.get(programs.get(1));
             // A request that only one subject rejected is not comparable work.
             double ratio = first == null || second == null || first.refusal() != second.refusal()
                     ? Double.NaN
@@ -84,8 +84,8 @@ public final class Table {
 
     private List<String> line(Comparison comparison) {
         List<String> line = new ArrayList<>(List.of(comparison.name(), "x"));
-        List<Figure> figures = programs.stream()
-                .map(program -> new Figure(
+        List<Measurement> figures = programs.stream()
+                .map(program -> new Measurement(
                         comparison.name(),
                         "x",
                         value(comparison.figure(), program) / value(comparison.base(), program),
@@ -101,11 +101,11 @@ public final class Table {
 
     /** Returns NaN if the subject has no such result or rejected the request. */
     private double value(String name, String program) {
-        Figure figure = rows.getOrDefault(name, Map.of()).get(program);
+        Measurement figure = rows.getOrDefault(name, Map.of()).get(program);
         return figure == null || figure.refusal() != 0 ? Double.NaN : figure.value();
     }
 
-    private static String verdict(Figure figure, double ratio) {
+    private static String verdict(Measurement figure, double ratio) {
         double budget = figure.budget();
         if (Double.isNaN(budget)) {
             return "";
@@ -118,7 +118,7 @@ public final class Table {
         return bound + (met ? " met" : figure.atLeast() ? " BELOW" : " OVER");
     }
 
-    private static String cell(Figure figure) {
+    private static String cell(Measurement figure) {
         String value = Double.isNaN(figure.value()) ? "-" : number(figure.value());
         return figure.refusal() == 0 ? value : "rejected (" + figure.refusal() + ") " + value;
     }

@@ -2,7 +2,7 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ record AclTokens(String name, int tokens) implements Scenario {
     private static final int POLICIES = 20;
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         try (SimpleClient client = new SimpleClient(target.address())) {
             AclData.makePolicies(client, POLICIES);
             for (int key = 0; key < POLICIES; key++) {
@@ -27,11 +27,11 @@ record AclTokens(String name, int tokens) implements Scenario {
             }
             Costly.warmUp(target);
             ProcessUse memory = ProcessUse.of(target);
-            List<Figure> figures = new ArrayList<>();
+            List<Measurement> figures = new ArrayList<>();
             measure(figures, target, "created", () -> Bulk.send(target, tokens, AclTokens::creation));
-            figures.add(new Figure(name + ": memory per token, created", "B", memory.grownBytes() / tokens));
+            figures.add(new Measurement(name + ": memory per token, created", "B", memory.grownBytes() / tokens));
             measure(figures, target, "used once", () -> Bulk.send(target, tokens, AclTokens::use));
-            figures.add(new Figure(name + ": memory per token, used", "B", memory.grownBytes() / tokens));
+            figures.add(new Measurement(name + ": memory per token, used", "B", memory.grownBytes() / tokens));
             measure(figures, target, "listed", () -> client.download(Requests.get("/v1/acl/tokens")));
             return figures;
         }
@@ -41,12 +41,12 @@ record AclTokens(String name, int tokens) implements Scenario {
         void run() throws IOException;
     }
 
-    private void measure(List<Figure> figures, Target target, String what, Step step) throws IOException {
+    private void measure(List<Measurement> figures, Target target, String what, Step step) throws IOException {
         ProcessUse use = ProcessUse.of(target);
         long began = System.nanoTime();
         step.run();
-        figures.add(new Figure(name + ": " + what, "s", (System.nanoTime() - began) / 1e9));
-        figures.add(new Figure(name + ": " + what + ", CPU per token", "us", use.cpuMicros() / tokens));
+        figures.add(new Measurement(name + ": " + what, "s", (System.nanoTime() - began) / 1e9));
+        figures.add(new Measurement(name + ": " + what + ", CPU per token", "us", use.cpuMicros() / tokens));
     }
 
     private static byte[] creation(int token) {

@@ -3,8 +3,8 @@ package dev.praetor.bench.scenario;
 import dev.praetor.bench.load.CheckedServices;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
-import dev.praetor.bench.report.Figure;
-import dev.praetor.bench.subject.ProcessFigures;
+import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.subject.ProcessMetrics;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +26,7 @@ record Checks(String name, int services, Duration time) implements Scenario {
     private static final double CPU_BUDGET = 0.7;
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         try (SimpleClient client = new SimpleClient(target.address());
                 CheckedServices checked = new CheckedServices()) {
             for (int service = 0; service < services; service++) {
@@ -34,8 +34,8 @@ record Checks(String name, int services, Duration time) implements Scenario {
             }
             // Wait for four rounds of checks. At first every check changes the catalog and the JIT compiler is busiest.
             awaitChecks(checked, 4L * services);
-            List<Figure> figures = new ArrayList<>(cost(target, checked));
-            figures.add(new Figure(
+            List<Measurement> figures = new ArrayList<>(cost(target, checked));
+            figures.add(new Measurement(
                     name + ": time to drop a hung instance from ?passing", "s", secondsUntilGone(client, checked)));
             return figures;
         }
@@ -59,8 +59,8 @@ record Checks(String name, int services, Duration time) implements Scenario {
         }
     }
 
-    private List<Figure> cost(Target target, CheckedServices checked) throws IOException {
-        Optional<ProcessFigures> process = target.process();
+    private List<Measurement> cost(Target target, CheckedServices checked) throws IOException {
+        Optional<ProcessMetrics> process = target.process();
         long cpuBefore = process.isPresent() ? process.get().cpuMicros() : 0;
         long checksBefore = checked.looks();
         long began = System.nanoTime();
@@ -68,8 +68,8 @@ record Checks(String name, int services, Duration time) implements Scenario {
         double seconds = (System.nanoTime() - began) / 1e9;
         double cpu = process.isPresent() ? process.get().cpuMicros() - cpuBefore : Double.NaN;
         return List.of(
-                new Figure(name + ": CPU", "ms/s", cpu / 1e3 / seconds),
-                new Figure(name + ": CPU per check", "us", cpu / (checked.looks() - checksBefore), CPU_BUDGET));
+                new Measurement(name + ": CPU", "ms/s", cpu / 1e3 / seconds),
+                new Measurement(name + ": CPU per check", "us", cpu / (checked.looks() - checksBefore), CPU_BUDGET));
     }
 
     private double secondsUntilGone(SimpleClient client, CheckedServices checked) throws IOException {

@@ -2,9 +2,9 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.CheckedServices;
 import dev.praetor.bench.load.SimpleClient;
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.subject.AgentProcess;
 import dev.praetor.bench.subject.ClientAgent;
-import dev.praetor.bench.subject.Program;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +18,8 @@ public final class ClientMemory {
     private ClientMemory() {}
 
     /** Starts a server and a client agent from the executable and measures the client agent. */
-    public static List<Figure> measure(String executable) throws IOException, InterruptedException {
-        try (Program server = Program.start(executable, false);
+    public static List<Measurement> measure(String executable) throws IOException, InterruptedException {
+        try (AgentProcess server = AgentProcess.start(executable, false);
                 ClientAgent agent = ClientAgent.start(executable, server.address());
                 CheckedServices checked = new CheckedServices()) {
             try (SimpleClient client = new SimpleClient(agent.address())) {
@@ -30,7 +30,7 @@ public final class ClientMemory {
             TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
             double megabytes = agent.process().residentBytes() / 1e6;
             return List.of(
-                    new Figure("client-memory: resident, " + SERVICES + " checked services", "MB", megabytes, 1));
+                    new Measurement("client-memory: resident, " + SERVICES + " checked services", "MB", megabytes, 1));
         }
     }
 }

@@ -3,8 +3,8 @@ package dev.praetor.bench.scenario;
 import dev.praetor.bench.load.Latencies;
 import dev.praetor.bench.load.LoadClient;
 import dev.praetor.bench.load.SimpleClient;
-import dev.praetor.bench.report.Figure;
-import dev.praetor.bench.subject.ProcessFigures;
+import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.subject.ProcessMetrics;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * A closed-loop load: each client sends its next request when it receives a response. Warms up before measuring to give
  * the JIT compiler time.
  *
- * @param budget the {@link Figure#budget()} for CPU time per request, summed over all servers
+ * @param budget the {@link Measurement#budget()} for CPU time per request, summed over all servers
  * @param rateBudget the budget for throughput
  * @param place the server that receives the load; test data is always written to the leader
  */
@@ -41,7 +41,7 @@ public record ClosedLoop(
     }
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         List<byte[]> requests;
         try (SimpleClient client = new SimpleClient(target.address())) {
             requests = preparation.requests(client);
@@ -65,7 +65,7 @@ public record ClosedLoop(
                     () -> false);
             latencies.clear();
             failures[0] = 0;
-            Optional<ProcessFigures> process = target.process();
+            Optional<ProcessMetrics> process = target.process();
             long cpuBefore = process.isPresent() ? process.get().cpuMicros() : 0;
             long began = System.nanoTime();
             load.run(
@@ -74,13 +74,13 @@ public record ClosedLoop(
                     () -> false);
             double seconds = (System.nanoTime() - began) / 1e9;
             double cpu = process.isPresent() ? process.get().cpuMicros() - cpuBefore : Double.NaN;
-            List<Figure> figures = new ArrayList<>();
-            figures.add(new Figure(name + ": CPU per request", "us", cpu / latencies.count(), budget));
-            figures.add(Figure.atLeast(name + ": rate", "1/s", latencies.count() / seconds, rateBudget));
-            figures.add(new Figure(name + ": p50", "us", latencies.percentileNanos(0.5) / 1e3));
-            figures.add(new Figure(name + ": p99", "us", latencies.percentileNanos(0.99) / 1e3));
+            List<Measurement> figures = new ArrayList<>();
+            figures.add(new Measurement(name + ": CPU per request", "us", cpu / latencies.count(), budget));
+            figures.add(Measurement.atLeast(name + ": rate", "1/s", latencies.count() / seconds, rateBudget));
+            figures.add(new Measurement(name + ": p50", "us", latencies.percentileNanos(0.5) / 1e3));
+            figures.add(new Measurement(name + ": p99", "us", latencies.percentileNanos(0.99) / 1e3));
             if (failures[0] > 0) {
-                figures.add(new Figure(name + ": FAILED requests", "", failures[0]));
+                figures.add(new Measurement(name + ": FAILED requests", "", failures[0]));
             }
             return figures;
         }

@@ -2,7 +2,7 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.Latencies;
 import dev.praetor.bench.load.LoadClient;
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,11 +21,11 @@ record ColdWrites(String name, int clients, List<byte[]> requests) implements Sc
     private static final int[] ENDS = {1, 2, 5, 10, 20, 30, 60};
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         Latencies latencies = new Latencies();
         int[] sent = new int[1];
         int[] failures = new int[1];
-        List<Figure> figures = new ArrayList<>();
+        List<Measurement> figures = new ArrayList<>();
         try (LoadClient load = new LoadClient(latencies)) {
             load.open(target.address(), clients, 100);
             long began = System.nanoTime();
@@ -44,12 +44,13 @@ record ColdWrites(String name, int clients, List<byte[]> requests) implements Sc
                         },
                         () -> false);
                 String span = name + ": CPU per request, second " + (start + 1) + (end > start + 1 ? " to " + end : "");
-                figures.add(new Figure(span, "us", use.cpuMicros() / latencies.count(), start == 0 ? Double.NaN : 1));
+                figures.add(
+                        new Measurement(span, "us", use.cpuMicros() / latencies.count(), start == 0 ? Double.NaN : 1));
                 start = end;
             }
         }
         if (failures[0] > 0) {
-            figures.add(new Figure(name + ": FAILED requests", "", failures[0]));
+            figures.add(new Measurement(name + ": FAILED requests", "", failures[0]));
         }
         return figures;
     }

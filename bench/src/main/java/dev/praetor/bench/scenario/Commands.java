@@ -1,7 +1,7 @@
 package dev.praetor.bench.scenario;
 
-import dev.praetor.bench.report.Figure;
-import dev.praetor.bench.subject.Program;
+import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.subject.AgentProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -22,23 +22,23 @@ public final class Commands {
      *
      * @return the results of each executable, in argument order
      */
-    public static List<List<Figure>> measure(List<String> executables) throws IOException, InterruptedException {
-        List<Program> agents = new ArrayList<>();
+    public static List<List<Measurement>> measure(List<String> executables) throws IOException, InterruptedException {
+        List<AgentProcess> agents = new ArrayList<>();
         try {
             for (String executable : executables) {
-                agents.add(Program.start(executable, false));
+                agents.add(AgentProcess.start(executable, false));
             }
             return inTurn(executables, agents);
         } finally {
-            for (Program agent : agents) {
+            for (AgentProcess agent : agents) {
                 agent.close();
             }
         }
     }
 
-    private static List<List<Figure>> inTurn(List<String> executables, List<Program> agents)
+    private static List<List<Measurement>> inTurn(List<String> executables, List<AgentProcess> agents)
             throws IOException, InterruptedException {
-        List<List<Figure>> figures = new ArrayList<>();
+        List<List<Measurement>> figures = new ArrayList<>();
         executables.forEach(_ -> figures.add(new ArrayList<>()));
         for (String command : COMMANDS) {
             double[][] times = new double[executables.size()][RUNS];
@@ -50,7 +50,7 @@ public final class Commands {
             }
             String name = "commands: " + command.replace(" bench/command", "");
             for (int each = 0; each < executables.size(); each++) {
-                figures.get(each).add(new Figure(name, "ms", Start.median(times[each]), 1));
+                figures.get(each).add(new Measurement(name, "ms", Start.median(times[each]), 1));
             }
         }
         return figures;

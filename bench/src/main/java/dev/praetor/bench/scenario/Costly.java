@@ -1,6 +1,6 @@
 package dev.praetor.bench.scenario;
 
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,13 +42,13 @@ record Costly(String name, int usual, String unit, Load load, Subject subject) i
      * allocated. Time comes from the second round, after JIT compilation.
      */
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         warmUp(target);
         int large = 10 * usual;
         CostTable table = new CostTable(name, usual, large, unit);
-        List<Figure> memory = table.memory(
+        List<Measurement> memory = table.memory(
                 subject.measure(target, usual, load.warmUp()), subject.measure(target, large, load.warmUp()));
-        List<Figure> figures = new ArrayList<>(
+        List<Measurement> figures = new ArrayList<>(
                 table.times(subject.measure(target, usual, load.time()), subject.measure(target, large, load.time())));
         figures.addAll(memory);
         return figures;

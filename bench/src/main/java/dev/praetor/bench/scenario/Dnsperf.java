@@ -1,7 +1,7 @@
 package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.SimpleClient;
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Target;
 import java.io.File;
 import java.io.IOException;
@@ -15,12 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs the queries of {@link DnsAnswers} with the third-party load generator {@code dnsperf}. Skipped if it is not
+ * Runs the queries of {@link DnsLookups} with the third-party load generator {@code dnsperf}. Skipped if it is not
  * installed.
  *
  * @param instances the number of service instances
  * @param underWay the number of queries in flight
- * @param budget the {@link Figure#budget()} for CPU time per response
+ * @param budget the {@link Measurement#budget()} for CPU time per response
  */
 public record Dnsperf(String name, int instances, int underWay, Load size, double budget) implements Scenario {
 
@@ -29,7 +29,7 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
     private static final Pattern RATE = Pattern.compile("Queries per second: +([0-9.]+)");
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         if (!isInstalled()) {
             System.err.println(name + " skipped: " + PROGRAM + " is not installed");
             return List.of();
@@ -44,9 +44,9 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
             ProcessUse use = ProcessUse.of(target);
             String printed = measure(target, queries, size.time());
             double completed = number(COMPLETED, printed);
-            List<Figure> figures = new ArrayList<>();
-            figures.add(new Figure(name + ": CPU per response", "us", use.cpuMicros() / completed, budget));
-            figures.add(new Figure(name + ": rate", "1/s", number(RATE, printed)));
+            List<Measurement> figures = new ArrayList<>();
+            figures.add(new Measurement(name + ": CPU per response", "us", use.cpuMicros() / completed, budget));
+            figures.add(new Measurement(name + ": rate", "1/s", number(RATE, printed)));
             return figures;
         } finally {
             Files.delete(queries);

@@ -1,7 +1,7 @@
 package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.HttpsLoad;
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Https;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
@@ -13,13 +13,13 @@ import java.util.List;
  *
  * @param kept whether clients reuse connections; otherwise each request opens a new one without session resumption,
  *     like a new {@code curl} process
- * @param budget the {@link Figure#budget()} for CPU time per request
+ * @param budget the {@link Measurement#budget()} for CPU time per request
  */
 public record HttpsRequests(String name, Https.Access access, boolean kept, int clients, Load size, double budget)
         implements Scenario {
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         try (HttpsLoad load = new HttpsLoad(target.https().orElseThrow(), kept, clients)) {
             load.await(size.warmUp());
             ProcessUse use = ProcessUse.of(target);
@@ -29,8 +29,8 @@ public record HttpsRequests(String name, Https.Access access, boolean kept, int 
             long answers = load.answers() - before;
             double seconds = (System.nanoTime() - began) / 1e9;
             return List.of(
-                    new Figure(name + ": CPU per request", "us", use.cpuMicros() / answers, budget),
-                    new Figure(name + ": rate", "1/s", answers / seconds));
+                    new Measurement(name + ": CPU per request", "us", use.cpuMicros() / answers, budget),
+                    new Measurement(name + ": rate", "1/s", answers / seconds));
         }
     }
 }

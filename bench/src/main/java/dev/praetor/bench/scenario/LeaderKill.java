@@ -2,7 +2,7 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Servers;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
@@ -32,7 +32,7 @@ record LeaderKill(String name, int kills) implements Scenario {
     private static final double WORST_BUDGET = 1.5 / 3.4;
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         if (!(target instanceof Servers servers) || servers.followers().isEmpty()) {
             System.err.println(name + " skipped: it requires -servers=N with more than one server");
             return List.of();
@@ -49,8 +49,8 @@ record LeaderKill(String name, int kills) implements Scenario {
         }
         Arrays.sort(millis);
         return List.of(
-                new Figure(name + ": next write, median", "ms", millis[kills / 2], MEDIAN_BUDGET),
-                new Figure(name + ": next write, worst", "ms", millis[kills - 1], WORST_BUDGET));
+                new Measurement(name + ": next write, median", "ms", millis[kills / 2], MEDIAN_BUDGET),
+                new Measurement(name + ": next write, worst", "ms", millis[kills - 1], WORST_BUDGET));
     }
 
     private double millisToNextWrite(Servers servers) throws IOException, InterruptedException {

@@ -2,8 +2,8 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
-import dev.praetor.bench.report.Figure;
-import dev.praetor.bench.subject.ProcessFigures;
+import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.subject.ProcessMetrics;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.Base64;
@@ -23,8 +23,8 @@ record ManyKeys(String name, int keys) implements Scenario {
     private static final int VALUE_BYTES = 75;
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
-        Optional<ProcessFigures> process = target.process();
+    public List<Measurement> run(Target target) throws IOException {
+        Optional<ProcessMetrics> process = target.process();
         long before = process.isPresent() ? process.get().residentBytes() : 0;
         long began = System.nanoTime();
         Bulk.send(target, keys / PER_TRANSACTION, ManyKeys::transaction);
@@ -42,11 +42,11 @@ record ManyKeys(String name, int keys) implements Scenario {
                 throw new IOException(name + ": the last key is missing after the restore");
             }
             return List.of(
-                    new Figure(name + ": written", "s", written),
-                    new Figure(name + ": memory per key, all servers", "B", bytes / keys),
-                    new Figure(name + ": snapshot saved", "s", saved),
-                    new Figure(name + ": snapshot size", "MB", snapshot.length / 1e6),
-                    new Figure(name + ": snapshot restored", "s", restored));
+                    new Measurement(name + ": written", "s", written),
+                    new Measurement(name + ": memory per key, all servers", "B", bytes / keys),
+                    new Measurement(name + ": snapshot saved", "s", saved),
+                    new Measurement(name + ": snapshot size", "MB", snapshot.length / 1e6),
+                    new Measurement(name + ": snapshot restored", "s", restored));
         }
     }
 

@@ -2,7 +2,7 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.List;
@@ -22,7 +22,7 @@ record OtherDatacenter(Scenario scenario) implements Scenario {
     }
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         if (target.joinedDatacenter().isEmpty()) {
             return List.of();
         }

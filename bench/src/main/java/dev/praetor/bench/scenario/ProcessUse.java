@@ -1,6 +1,6 @@
 package dev.praetor.bench.scenario;
 
-import dev.praetor.bench.subject.ProcessFigures;
+import dev.praetor.bench.subject.ProcessMetrics;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.Optional;
@@ -9,7 +9,7 @@ import java.util.Optional;
 record ProcessUse(Target target, long microsBefore, long bytesBefore) {
 
     static ProcessUse of(Target target) throws IOException {
-        Optional<ProcessFigures> process = target.process();
+        Optional<ProcessMetrics> process = target.process();
         return process.isPresent()
                 ? new ProcessUse(
                         target, process.get().cpuMicros(), process.get().residentBytes())
@@ -18,13 +18,13 @@ record ProcessUse(Target target, long microsBefore, long bytesBefore) {
 
     /** Returns the CPU time since the baseline in microseconds, or NaN if unknown. */
     double cpuMicros() throws IOException {
-        Optional<ProcessFigures> process = target.process();
+        Optional<ProcessMetrics> process = target.process();
         return process.isPresent() ? process.get().cpuMicros() - microsBefore : Double.NaN;
     }
 
     /** Returns the growth of resident memory since the baseline, which may be negative, or NaN if unknown. */
     double grownBytes() throws IOException {
-        Optional<ProcessFigures> process = target.process();
+        Optional<ProcessMetrics> process = target.process();
         return process.isPresent() ? process.get().residentBytes() - bytesBefore : Double.NaN;
     }
 }

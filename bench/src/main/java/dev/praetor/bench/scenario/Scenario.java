@@ -1,6 +1,6 @@
 package dev.praetor.bench.scenario;
 
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Https;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
@@ -30,5 +30,5 @@ public interface Scenario {
      *
      * @throws dev.praetor.bench.load.RefusedException if the agent rejects a required request
      */
-    List<Figure> run(Target target) throws IOException;
+    List<Measurement> run(Target target) throws IOException;
 }

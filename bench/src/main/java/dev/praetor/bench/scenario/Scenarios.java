@@ -29,12 +29,12 @@ public final class Scenarios {
     public static List<Scenario> all(Load load, boolean durable) {
         return List.of(
                 new ClosedLoop("kv-get", CLIENTS, load, 0.3, client -> kvGet(client, "")),
-                new Guarded(new ClosedLoop(
+                new WithAcls(new ClosedLoop(
                         "acl-kv-get", CLIENTS, load, 0.3, client -> AclData.byOneToken(client, kvGet(client, "")))),
                 new ClosedLoop("kv-put", CLIENTS, load, durable ? 0.5 : 0.3, client -> kvPut()),
                 new ClosedLoop("kv-list-1000", CLIENTS, load, 0.2, client -> kvList(client)),
                 new ClosedLoop("health-service-10", CLIENTS, load, 0.1, client -> health(client)),
-                new Guarded(new ClosedLoop(
+                new WithAcls(new ClosedLoop(
                         "acl-health-service-10",
                         CLIENTS,
                         load,
@@ -49,9 +49,9 @@ public final class Scenarios {
                         load,
                         0.5),
                 new HttpsRequests("https-kept", Https.Access.EVERYBODY, true, CLIENTS, load, 0.25),
-                new DnsAnswers("dns-srv-3", CLIENTS, load, 0.25, Scenarios::dnsService),
-                new DnsAnswers("dns-a-3", CLIENTS, load, 0.25, Scenarios::dnsAddresses),
-                new DnsAnswers("dns-query-a-3", CLIENTS, load, 0.25, Scenarios::dnsPreparedQuery),
+                new DnsLookups("dns-srv-3", CLIENTS, load, 0.25, Scenarios::dnsService),
+                new DnsLookups("dns-a-3", CLIENTS, load, 0.25, Scenarios::dnsAddresses),
+                new DnsLookups("dns-query-a-3", CLIENTS, load, 0.25, Scenarios::dnsPreparedQuery),
                 new Dnsperf("dnsperf-srv-3", 3, CLIENTS, load, 0.25),
                 new Watchers("key-watchers", load.watchers(), load.warmUpRounds(), 5, 0.25, 0.2, new KeySubject()),
                 new Watchers("flap-100-instances", 500, load.warmUpRounds(), 10, 0.05, Double.NaN, new FlapSubject()),
@@ -59,12 +59,12 @@ public final class Scenarios {
                 new Streams("streams-2000", 2000, 10 * load.warmUpRounds(), 500, 0.1),
                 aclWatchers("acl-watchers-1", 1, load),
                 aclWatchers("acl-watchers-50", 50, load),
-                new Guarded(new AclTokens("acl-tokens", 100_000)),
+                new WithAcls(new AclTokens("acl-tokens", 100_000)),
                 crossDatacenter("dc-kv-get", load, client -> remoteKvGet(client, "")),
                 crossDatacenter("dc-kv-get-consistent", load, client -> remoteKvGet(client, "&consistent")),
                 crossDatacenter("dc-health-service-10", load, client -> remoteHealth(client, "")),
                 crossDatacenter("dc-health-service-10-consistent", load, client -> remoteHealth(client, "&consistent")),
-                new Guarded(new Copying("dc-copying", 100_000, 10_000)),
+                new WithAcls(new Replication("dc-copying", 100_000, 10_000)),
                 new Checks("checks-200", 200, Duration.ofSeconds(30)),
                 new Costly("costly/key-path", 600, "characters", load, CostlyReads::keyPath),
                 new Costly("costly/filter", 5_000, "characters", load, CostlyReads::filter),
@@ -76,9 +76,9 @@ public final class Scenarios {
                 new Costly("costly/transaction-trees", 100, "keys", load, CostlyInputs::transactionTrees),
                 new Costly("costly/intention-names", 10, "names", load, CostlyInputs::intentionNames),
                 new Costly("costly/cache-keys", 200, "characters", load, CostlyInputs::cacheKeys),
-                new Guarded(new Costly("costly/unknown-tokens", 200, "characters", load, CostlyInputs::unknownTokens)),
-                new Guarded(new Costly("costly/policy-versions", 300, "rules", load, CostlyInputs::policyVersions)),
-                new Guarded(
+                new WithAcls(new Costly("costly/unknown-tokens", 200, "characters", load, CostlyInputs::unknownTokens)),
+                new WithAcls(new Costly("costly/policy-versions", 300, "rules", load, CostlyInputs::policyVersions)),
+                new WithAcls(
                         new Costly("costly/explain-segment", 200, "characters", load, CostlyInputs::explainSegment)),
                 new Costly("costly/unseen-names", 1_000, "requests", load, new UnseenNames()));
     }
@@ -113,7 +113,7 @@ public final class Scenarios {
     }
 
     private static Scenario aclWatchers(String name, int tokens, Load load) {
-        return new Guarded(new Watchers(
+        return new WithAcls(new Watchers(
                 name, load.watchers(), load.warmUpRounds(), 10, Double.NaN, Double.NaN, new ServiceWithTokens(tokens)));
     }
 

@@ -1,7 +1,7 @@
 package dev.praetor.bench.scenario;
 
-import dev.praetor.bench.report.Figure;
-import dev.praetor.bench.subject.Program;
+import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.subject.AgentProcess;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -15,13 +15,14 @@ public final class Start {
 
     private Start() {}
 
-    public static List<Figure> measure(String executable, boolean durable) throws IOException, InterruptedException {
-        Program.start(executable, durable).close(); // Not measured; warms the page cache.
+    public static List<Measurement> measure(String executable, boolean durable)
+            throws IOException, InterruptedException {
+        AgentProcess.start(executable, durable).close(); // Not measured; warms the page cache.
         double[] port = new double[RUNS];
         double[] leader = new double[RUNS];
         double[] memory = new double[RUNS];
         for (int run = 0; run < RUNS; run++) {
-            try (Program program = Program.start(executable, durable)) {
+            try (AgentProcess program = AgentProcess.start(executable, durable)) {
                 port[run] = program.times().portNanos() / 1e6;
                 leader[run] = program.times().leaderNanos() / 1e6;
                 TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
@@ -29,9 +30,9 @@ public final class Start {
             }
         }
         return List.of(
-                new Figure("start: HTTP port open", "ms", median(port)),
-                new Figure("start: leader", "ms", median(leader)),
-                new Figure("start: resident memory, idle", "MB", median(memory)));
+                new Measurement("start: HTTP port open", "ms", median(port)),
+                new Measurement("start: leader", "ms", median(leader)),
+                new Measurement("start: resident memory, idle", "MB", median(memory)));
     }
 
     /** Returns the median. Sorts the array in place. */

@@ -2,7 +2,7 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,10 +20,10 @@ record SteadyLoad(String name, ClosedLoop load) implements Scenario {
     private static final Pattern TERM = Pattern.compile("\"term\": ?\"(\\d+)\"");
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         long before = term(target);
-        List<Figure> figures = new ArrayList<>(load.run(target));
-        figures.add(new Figure(name + ": spurious elections", "", term(target) - before));
+        List<Measurement> figures = new ArrayList<>(load.run(target));
+        figures.add(new Measurement(name + ": spurious elections", "", term(target) - before));
         return figures;
     }
 

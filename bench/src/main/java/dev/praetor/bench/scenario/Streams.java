@@ -2,7 +2,7 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.SimpleClient;
 import dev.praetor.bench.load.StreamClient;
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
  * @param streams the number of streams, 100 per connection
  * @param warmUpRounds the number of unmeasured changes
  * @param rounds the number of measured changes; each waits until all streams have delivered the previous one
- * @param cpuBudget the {@link Figure#budget()} for CPU time per change
+ * @param cpuBudget the {@link Measurement#budget()} for CPU time per change
  */
 record Streams(String name, int streams, int warmUpRounds, int rounds, double cpuBudget) implements Scenario {
 
@@ -30,7 +30,7 @@ record Streams(String name, int streams, int warmUpRounds, int rounds, double cp
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         InetSocketAddress server = target.serverAddress().orElse(null);
         if (server == null) {
             return List.of();
@@ -58,10 +58,10 @@ record Streams(String name, int streams, int warmUpRounds, int rounds, double cp
             double cpu = use.cpuMicros();
             java.util.Arrays.sort(slowest);
             return List.of(
-                    new Figure(name + ": memory per stream", "B", bytes / streams),
-                    new Figure(name + ": CPU per change", "us", cpu / rounds, cpuBudget),
-                    new Figure(name + ": CPU per delivered event", "us", cpu / ((double) streams * rounds)),
-                    new Figure(name + ": write to last event, median", "ms", slowest[rounds / 2] / 1e6));
+                    new Measurement(name + ": memory per stream", "B", bytes / streams),
+                    new Measurement(name + ": CPU per change", "us", cpu / rounds, cpuBudget),
+                    new Measurement(name + ": CPU per delivered event", "us", cpu / ((double) streams * rounds)),
+                    new Measurement(name + ": write to last event, median", "ms", slowest[rounds / 2] / 1e6));
         } finally {
             for (StreamClient client : clients) {
                 client.close();

@@ -5,8 +5,8 @@ import dev.praetor.bench.load.LoadClient;
 import dev.praetor.bench.load.RefusedException;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
-import dev.praetor.bench.report.Figure;
-import dev.praetor.bench.subject.ProcessFigures;
+import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.subject.ProcessMetrics;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param watchers the number of connections, each with one blocking query
  * @param warmUpRounds the number of unmeasured writes
  * @param rounds the number of measured writes; each waits until all watchers have woken from the previous one
- * @param cpuBudget the {@link Figure#budget()} for CPU time per delivery
+ * @param cpuBudget the {@link Measurement#budget()} for CPU time per delivery
  * @param memoryBudget the budget for memory per parked watcher
  */
 public record Watchers(
@@ -50,12 +50,12 @@ public record Watchers(
     }
 
     @Override
-    public List<Figure> run(Target target) throws IOException {
+    public List<Measurement> run(Target target) throws IOException {
         Latencies unused = new Latencies();
         try (SimpleClient writer = new SimpleClient(target.address());
                 LoadClient load = new LoadClient(unused)) {
             subject.prepare(writer);
-            Optional<ProcessFigures> process = target.process();
+            Optional<ProcessMetrics> process = target.process();
             Round round = new Round(watchers);
             long before = process.isPresent() ? process.get().residentBytes() : 0;
             park(load, target, writer, round);
@@ -72,10 +72,10 @@ public record Watchers(
             double cpu = process.isPresent() ? process.get().cpuMicros() - cpuBefore : Double.NaN;
             java.util.Arrays.sort(slowest);
             return List.of(
-                    new Figure(name + ": memory per watcher", "B", bytes / watchers, memoryBudget),
-                    new Figure(name + ": CPU per delivery", "us", cpu / ((double) watchers * rounds), cpuBudget),
-                    new Figure(name + ": write to last watcher woken, median", "ms", slowest[rounds / 2] / 1e6),
-                    new Figure(name + ": write to last watcher woken, worst", "ms", slowest[rounds - 1] / 1e6));
+                    new Measurement(name + ": memory per watcher", "B", bytes / watchers, memoryBudget),
+                    new Measurement(name + ": CPU per delivery", "us", cpu / ((double) watchers * rounds), cpuBudget),
+                    new Measurement(name + ": write to last watcher woken, median", "ms", slowest[rounds / 2] / 1e6),
+                    new Measurement(name + ": write to last watcher woken, worst", "ms", slowest[rounds - 1] / 1e6));
         }
     }
 

@@ -39,7 +39,7 @@ public final class ClientAgent implements Closeable {
     public static ClientAgent start(String executable, InetSocketAddress server)
             throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("praetor-bench");
-        List<Integer> ports = Program.freePorts(3);
+        List<Integer> ports = AgentProcess.freePorts(3);
         Path configuration = directory.resolve("agent.json");
         Files.writeString(configuration, """
             {"node_name": "bench-client", "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1", "log_level": "warn",
@@ -54,7 +54,7 @@ public final class ClientAgent implements Closeable {
         ClientAgent agent = new ClientAgent(
                 process, directory, new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(0)));
         try {
-            Program.awaitLeader(process, agent.address, System.nanoTime(), false);
+            AgentProcess.awaitLeader(process, agent.address, System.nanoTime(), false);
             return agent;
         } catch (IOException failure) {
             String log = Files.readString(directory.resolve("log"));
@@ -79,13 +79,13 @@ public final class ClientAgent implements Closeable {
         return address;
     }
 
-    public ProcessFigures process() {
-        return new ProcessFigures(List.of(process.pid()));
+    public ProcessMetrics process() {
+        return new ProcessMetrics(List.of(process.pid()));
     }
 
     @Override
     public void close() throws IOException {
-        Program.end(process);
-        Program.remove(directory);
+        AgentProcess.end(process);
+        AgentProcess.remove(directory);
     }
 }

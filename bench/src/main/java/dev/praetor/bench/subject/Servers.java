@@ -186,9 +186,9 @@ public final class Servers implements Target {
     }
 
     @Override
-    public Optional<ProcessFigures> process() {
+    public Optional<ProcessMetrics> process() {
         return Optional.of(
-                new ProcessFigures(processes.stream().map(Process::pid).toList()));
+                new ProcessMetrics(processes.stream().map(Process::pid).toList()));
     }
 
     /**
@@ -213,8 +213,8 @@ public final class Servers implements Target {
     @Override
     public void close() throws IOException {
         for (Process process : processes) {
-            Program.end(process);
+            AgentProcess.end(process);
         }
-        Program.remove(directory);
+        AgentProcess.remove(directory);
     }
 }

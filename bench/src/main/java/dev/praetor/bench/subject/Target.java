@@ -40,7 +40,7 @@ public interface Target extends Closeable {
     }
 
     /** Returns the agent's processes, if the benchmark started them. */
-    Optional<ProcessFigures> process();
+    Optional<ProcessMetrics> process();
 
     @Override
     void close() throws IOException;
@@ -57,7 +57,7 @@ public interface Target extends Closeable {
         }
 
         @Override
-        public Optional<ProcessFigures> process() {
+        public Optional<ProcessMetrics> process() {
             return Optional.empty();
         }
 

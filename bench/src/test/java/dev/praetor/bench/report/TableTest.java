@@ -13,8 +13,8 @@ class TableTest {
     @Test
     void printsRatiosAndWhetherTheBudgetIsMet() {
         Table table = new Table(List.of("praetor", "consul"));
-        table.add("praetor", List.of(new Figure("get", "us", 10, 0.3), new Figure("put", "us", 50, 0.3)));
-        table.add("consul", List.of(new Figure("get", "us", 40, 0.3), new Figure("put", "us", 80, 0.3)));
+        table.add("praetor", List.of(new Measurement("get", "us", 10, 0.3), new Measurement("put", "us", 50, 0.3)));
+        table.add("consul", List.of(new Measurement("get", "us", 40, 0.3), new Measurement("put", "us", 80, 0.3)));
 
         assertThat(print(table)).isEqualTo("""
             metric  unit  praetor  consul  ratio        budget
@@ -26,8 +26,10 @@ class TableTest {
     @Test
     void supportsLowerBoundBudgets() {
         Table table = new Table(List.of("praetor", "consul"));
-        table.add("praetor", List.of(Figure.atLeast("get", "1/s", 90, 2), Figure.atLeast("put", "1/s", 50, 2)));
-        table.add("consul", List.of(Figure.atLeast("get", "1/s", 40, 2), Figure.atLeast("put", "1/s", 40, 2)));
+        table.add(
+                "praetor", List.of(Measurement.atLeast("get", "1/s", 90, 2), Measurement.atLeast("put", "1/s", 50, 2)));
+        table.add(
+                "consul", List.of(Measurement.atLeast("get", "1/s", 40, 2), Measurement.atLeast("put", "1/s", 40, 2)));
 
         assertThat(print(table)).isEqualTo("""
             metric  unit  praetor  consul  ratio         budget
@@ -39,7 +41,7 @@ class TableTest {
     @Test
     void omitsRatiosForOneSubject() {
         Table table = new Table(List.of("praetor"));
-        table.add("praetor", List.of(new Figure("get", "us", Double.NaN)));
+        table.add("praetor", List.of(new Measurement("get", "us", Double.NaN)));
 
         assertThat(print(table)).isEqualTo("metric  unit  praetor\nget     us          -\n");
     }
@@ -47,8 +49,8 @@ class TableTest {
     @Test
     void omitsRatioForRejectedRequest() {
         Table table = new Table(List.of("praetor", "consul"));
-        table.add("praetor", List.of(new Figure("get", "us", 10).refused(414)));
-        table.add("consul", List.of(new Figure("get", "us", 40)));
+        table.add("praetor", List.of(new Measurement("get", "us", 10).refused(414)));
+        table.add("consul", List.of(new Measurement("get", "us", 40)));
 
         assertThat(print(table)).isEqualTo("""
             metric  unit              praetor  consul  ratio  budget
@@ -59,8 +61,9 @@ class TableTest {
     @Test
     void comparesResultsOfTheSameSubject() {
         Table table = new Table(List.of("praetor", "consul"));
-        table.add("praetor", List.of(new Figure("get", "us", 10), new Figure("acl-get", "us", 15)));
-        table.add("consul", List.of(new Figure("get", "us", 40), new Figure("acl-get", "us", 40).refused(403)));
+        table.add("praetor", List.of(new Measurement("get", "us", 10), new Measurement("acl-get", "us", 15)));
+        table.add(
+                "consul", List.of(new Measurement("get", "us", 40), new Measurement("acl-get", "us", 40).refused(403)));
         table.compare(new Comparison("acl-get, times get", "acl-get", "get", 1.2));
         table.compare(new Comparison("acl-put, times put", "acl-put", "put", 1.2));
 

@@ -2,7 +2,7 @@ package dev.praetor.bench.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.bench.report.Figure;
+import dev.praetor.bench.report.Measurement;
 import org.junit.jupiter.api.Test;
 
 class CostTableTest {
@@ -16,12 +16,12 @@ class CostTableTest {
 
         assertThat(TABLE.times(small, large))
                 .containsExactly(
-                        new Figure("list: time, 5 keys", "us", 2),
-                        new Figure("list: time, 50 keys", "us", 30),
-                        new Figure("list: time, growth", "x", 15),
-                        new Figure("list: CPU, 5 keys", "us", 1),
-                        new Figure("list: CPU, 50 keys", "us", 4),
-                        new Figure("list: CPU, growth", "x", 4));
+                        new Measurement("list: time, 5 keys", "us", 2),
+                        new Measurement("list: time, 50 keys", "us", 30),
+                        new Measurement("list: time, growth", "x", 15),
+                        new Measurement("list: CPU, 5 keys", "us", 1),
+                        new Measurement("list: CPU, 50 keys", "us", 4),
+                        new Measurement("list: CPU, growth", "x", 4));
     }
 
     @Test
@@ -31,11 +31,11 @@ class CostTableTest {
 
         assertThat(TABLE.times(answer, refusal))
                 .contains(
-                        new Figure("list: time, 50 keys", "us", 1).refused(413),
-                        new Figure("list: time, growth", "x", Double.NaN));
+                        new Measurement("list: time, 50 keys", "us", 1).refused(413),
+                        new Measurement("list: time, growth", "x", Double.NaN));
         assertThat(TABLE.memory(answer, refusal))
                 .containsExactly(
-                        new Figure("list: memory, 5 keys", "MB", 3),
-                        new Figure("list: memory, 50 keys", "MB", 0).refused(413));
+                        new Measurement("list: memory, 5 keys", "MB", 3),
+                        new Measurement("list: memory, 50 keys", "MB", 0).refused(413));
     }
 }

@@ -29,21 +29,21 @@ public final class ConsulClient {
         this.headers = headers;
     }
 
-    public HttpAnswer get(Target target) throws ClientException {
+    public AgentResponse get(Target target) throws ClientException {
         return send("GET", target, new byte[0], null);
     }
 
     /** Streams a successful response to {@code sink}, flushing after each chunk. The returned body is then empty. */
-    public HttpAnswer get(Target target, OutputStream sink) throws ClientException {
+    public AgentResponse get(Target target, OutputStream sink) throws ClientException {
         return send("GET", target, new byte[0], sink);
     }
 
-    public HttpAnswer put(Target target, byte[] body) throws ClientException {
+    public AgentResponse put(Target target, byte[] body) throws ClientException {
         return send("PUT", target, body, null);
     }
 
     /** Streams the request body without buffering all of it. */
-    public HttpAnswer put(Target target, InputStream body) throws ClientException {
+    public AgentResponse put(Target target, InputStream body) throws ClientException {
         String path = address.pathPrefix() + target;
         try {
             return upload(path, body);
@@ -54,7 +54,7 @@ public final class ConsulClient {
         }
     }
 
-    private HttpAnswer upload(String path, InputStream body) throws ClientException, IOException {
+    private AgentResponse upload(String path, InputStream body) throws ClientException, IOException {
         byte[] head = (head("PUT", path) + "Transfer-Encoding: chunked\r\n\r\n").getBytes(StandardCharsets.UTF_8);
         byte[] chunk = new byte[UPLOAD_CHUNK];
         int count = body.read(chunk);
@@ -75,23 +75,23 @@ public final class ConsulClient {
                 writeFailure = e;
             }
             try {
-                return AnswerReader.read(connection.in(), null);
+                return ResponseParser.read(connection.in(), null);
             } catch (IOException e) {
                 throw writeFailure == null ? e : writeFailure;
             }
         }
     }
 
-    public HttpAnswer delete(Target target) throws ClientException {
+    public AgentResponse delete(Target target) throws ClientException {
         return send("DELETE", target, new byte[0], null);
     }
 
     /** Sends a request with any method, such as {@code POST}, or {@code DELETE} with a body. */
-    public HttpAnswer send(String method, Target target, byte[] body) throws ClientException {
+    public AgentResponse send(String method, Target target, byte[] body) throws ClientException {
         return send(method, target, body, null);
     }
 
-    private HttpAnswer send(String method, Target target, byte[] body, @Nullable OutputStream sink)
+    private AgentResponse send(String method, Target target, byte[] body, @Nullable OutputStream sink)
             throws ClientException {
         String path = address.pathPrefix() + target;
         try {
@@ -107,12 +107,12 @@ public final class ConsulClient {
      * Follows redirects within the agent, which it sends for keys with empty or dot segments ({@code a//b} becomes
      * {@code a/b}).
      */
-    private HttpAnswer follow(String method, String path, byte[] body, @Nullable OutputStream sink)
+    private AgentResponse follow(String method, String path, byte[] body, @Nullable OutputStream sink)
             throws ClientException, IOException {
         String currentMethod = method;
         String currentPath = path;
         for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-            HttpAnswer response = exchange(currentMethod, currentPath, body, sink);
+            AgentResponse response = exchange(currentMethod, currentPath, body, sink);
             String location = response.headers().getOrDefault("location", "");
             if (!location.startsWith("/") || location.startsWith("//")) {
                 return response;
@@ -149,7 +149,7 @@ public final class ConsulClient {
         return head;
     }
 
-    private HttpAnswer exchange(String method, String path, byte[] body, @Nullable OutputStream sink)
+    private AgentResponse exchange(String method, String path, byte[] body, @Nullable OutputStream sink)
             throws ClientException, IOException {
         StringBuilder head = head(method, path);
         if (!method.equals("GET")) {
@@ -173,7 +173,7 @@ public final class ConsulClient {
                 writeFailure = e;
             }
             try {
-                return AnswerReader.read(connection.in(), sink);
+                return ResponseParser.read(connection.in(), sink);
             } catch (IOException e) {
                 throw writeFailure instanceof SSLException refused ? refused : e;
             }

@@ -3,7 +3,7 @@ package dev.praetor.cli.client;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.go.GoParseException;
-import dev.praetor.base.tls.Authorities;
+import dev.praetor.base.tls.CaCertificates;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.TlsException;
 import java.io.IOException;
@@ -70,7 +70,7 @@ record TlsSettings(
 
     private static List<X509Certificate> readCaFile(String file, String context) throws ClientException {
         try {
-            List<X509Certificate> found = Authorities.in(file);
+            List<X509Certificate> found = CaCertificates.in(file);
             if (found.isEmpty()) {
                 throw new ClientException(context + "Couldn't parse PEM in: " + file);
             }

@@ -4,8 +4,8 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
@@ -24,7 +24,7 @@ public final class EventCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = Preparation.parse(arguments, own.and(client.flags()), terminal);
+        List<String> rest = CommandSetup.parse(arguments, own.and(client.flags()), terminal);
         if (rest == null) {
             return 1;
         }
@@ -41,7 +41,7 @@ public final class EventCommand implements Command {
             terminal.error().println("Too many command line arguments.\n");
             return SHOW_HELP;
         }
-        ConsulClient agent = Preparation.connect(client, terminal);
+        ConsulClient agent = CommandSetup.connect(client, terminal);
         if (agent == null) {
             return 1;
         }

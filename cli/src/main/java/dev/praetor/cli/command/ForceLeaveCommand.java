@@ -4,8 +4,8 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
@@ -25,7 +25,7 @@ public final class ForceLeaveCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> names =
-                Preparation.parse(arguments, own.and(client.flags()).and(scope.tenants()), terminal);
+                CommandSetup.parse(arguments, own.and(client.flags()).and(scope.tenants()), terminal);
         if (names == null) {
             return 1;
         }
@@ -33,7 +33,7 @@ public final class ForceLeaveCommand implements Command {
             terminal.error().println("A single node name must be specified to force leave.\n");
             return SHOW_HELP;
         }
-        ConsulClient agent = Preparation.connect(client, terminal);
+        ConsulClient agent = CommandSetup.connect(client, terminal);
         if (agent == null) {
             return 1;
         }

@@ -4,8 +4,8 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
@@ -23,10 +23,10 @@ public final class InfoCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (Preparation.parse(arguments, client.flags(), terminal) == null) {
+        if (CommandSetup.parse(arguments, client.flags(), terminal) == null) {
             return 1;
         }
-        ConsulClient agent = Preparation.connect(client, terminal);
+        ConsulClient agent = CommandSetup.connect(client, terminal);
         if (agent == null) {
             return 1;
         }

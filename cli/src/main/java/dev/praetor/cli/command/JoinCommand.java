@@ -4,8 +4,8 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
@@ -24,7 +24,7 @@ public final class JoinCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> addresses =
-                Preparation.parse(arguments, own.and(client.flags()).and(scope.tenants()), terminal);
+                CommandSetup.parse(arguments, own.and(client.flags()).and(scope.tenants()), terminal);
         if (addresses == null) {
             return 1;
         }
@@ -32,7 +32,7 @@ public final class JoinCommand implements Command {
             terminal.error().println("At least one address to join must be specified.\n");
             return SHOW_HELP;
         }
-        ConsulClient agent = Preparation.connect(client, terminal);
+        ConsulClient agent = CommandSetup.connect(client, terminal);
         if (agent == null) {
             return 1;
         }

@@ -2,7 +2,7 @@ package dev.praetor.cli.command;
 
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
-import dev.praetor.cli.client.Preparation;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
 import java.security.SecureRandom;
@@ -16,7 +16,7 @@ public final class KeygenCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (Preparation.parse(arguments, new FlagSet(), terminal) == null) {
+        if (CommandSetup.parse(arguments, new FlagSet(), terminal) == null) {
             return 1;
         }
         byte[] key = new byte[KEY_BYTES];

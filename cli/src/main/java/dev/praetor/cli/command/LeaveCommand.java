@@ -4,8 +4,8 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
@@ -19,7 +19,7 @@ public final class LeaveCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = Preparation.parse(arguments, client.flags(), terminal);
+        List<String> rest = CommandSetup.parse(arguments, client.flags(), terminal);
         if (rest == null) {
             return 1;
         }
@@ -28,7 +28,7 @@ public final class LeaveCommand implements Command {
             terminal.out().println(help());
             return 1;
         }
-        ConsulClient agent = Preparation.connect(client, terminal);
+        ConsulClient agent = CommandSetup.connect(client, terminal);
         if (agent == null) {
             return 1;
         }

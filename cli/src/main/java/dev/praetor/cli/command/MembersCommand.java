@@ -3,11 +3,11 @@ package dev.praetor.cli.command;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
@@ -44,7 +44,7 @@ public final class MembersCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (Preparation.parse(arguments, own.and(client.flags()).and(scope.tenants()), terminal) == null) {
+        if (CommandSetup.parse(arguments, own.and(client.flags()).and(scope.tenants()), terminal) == null) {
             return 1;
         }
         GoRegexp wanted;
@@ -54,7 +54,7 @@ public final class MembersCommand implements Command {
             terminal.error().println("Failed to compile status regexp: " + e.getMessage());
             return 1;
         }
-        ConsulClient agent = Preparation.connect(client, terminal);
+        ConsulClient agent = CommandSetup.connect(client, terminal);
         if (agent == null) {
             return 1;
         }
@@ -66,7 +66,7 @@ public final class MembersCommand implements Command {
             target.with("filter", filter.get());
         }
         List<MemberRow> members = new ArrayList<>();
-        HttpAnswer response;
+        AgentResponse response;
         try {
             response = agent.get(target);
             for (Map<String, @Nullable Object> member : Fields.objects(response.json())) {
@@ -100,7 +100,7 @@ public final class MembersCommand implements Command {
      * Whether ACLs explain an empty response. The agent sets the header only for requests with a token. However, an
      * agent is always a member of its own LAN pool, so only ACLs can empty an unfiltered list.
      */
-    private boolean isHiddenByAcls(HttpAnswer response) {
+    private boolean isHiddenByAcls(AgentResponse response) {
         return response.headers().containsKey("x-consul-results-filtered-by-acls")
                 || (!wan.get() && filter.get().isEmpty());
     }

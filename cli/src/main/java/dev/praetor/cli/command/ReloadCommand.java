@@ -2,11 +2,11 @@ package dev.praetor.cli.command;
 
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
@@ -19,15 +19,15 @@ public final class ReloadCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (Preparation.parse(arguments, client.flags(), terminal) == null) {
+        if (CommandSetup.parse(arguments, client.flags(), terminal) == null) {
             return 1;
         }
-        ConsulClient agent = Preparation.connect(client, terminal);
+        ConsulClient agent = CommandSetup.connect(client, terminal);
         if (agent == null) {
             return 1;
         }
         try {
-            HttpAnswer response =
+            AgentResponse response =
                     agent.put(new Target("/v1/agent/reload"), new byte[0]).requireSuccess();
             String warning = response.headers().get("x-praetor-warning");
             if (warning != null) {

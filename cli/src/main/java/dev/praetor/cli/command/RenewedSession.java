@@ -1,9 +1,9 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.base.json.JsonText;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.format.Fields;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +62,7 @@ public final class RenewedSession implements AutoCloseable {
         if (!behavior.isEmpty()) {
             body.append(",\"Behavior\":\"").append(behavior).append('"');
         }
-        HttpAnswer response = agent.put(
+        AgentResponse response = agent.put(
                 place.apply(new Target("/v1/session/create")),
                 body.append('}').toString().getBytes(StandardCharsets.UTF_8));
         return new RenewedSession(agent, place, Fields.text(Fields.object(response.json()), "ID"));
@@ -80,7 +80,7 @@ public final class RenewedSession implements AutoCloseable {
             while (System.nanoTime() - lastRenewal <= TTL.toNanos()) {
                 Thread.sleep(pause);
                 try {
-                    HttpAnswer response = send("renew");
+                    AgentResponse response = send("renew");
                     if (response.status() == 404) {
                         return;
                     }
@@ -96,7 +96,7 @@ public final class RenewedSession implements AutoCloseable {
         }
     }
 
-    private HttpAnswer send(String action) throws ClientException {
+    private AgentResponse send(String action) throws ClientException {
         return agent.put(place.apply(new Target("/v1/session/" + action + "/" + id)), new byte[0]);
     }
 

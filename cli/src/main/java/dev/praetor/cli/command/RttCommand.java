@@ -5,8 +5,8 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
@@ -32,7 +32,7 @@ public final class RttCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> nodes = Preparation.parse(arguments, own.and(client.flags()), terminal);
+        List<String> nodes = CommandSetup.parse(arguments, own.and(client.flags()), terminal);
         if (nodes == null) {
             return 1;
         }
@@ -40,7 +40,7 @@ public final class RttCommand implements Command {
             terminal.error().println("One or two node names must be specified\n");
             return SHOW_HELP;
         }
-        ConsulClient agent = Preparation.connect(client, terminal);
+        ConsulClient agent = CommandSetup.connect(client, terminal);
         if (agent == null) {
             return 1;
         }

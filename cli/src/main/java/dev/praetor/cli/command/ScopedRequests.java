@@ -3,8 +3,8 @@ package dev.praetor.cli.command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
@@ -37,12 +37,12 @@ public final class ScopedRequests {
 
     /** Returns the positional arguments, or null after printing a flag error. */
     public @Nullable List<String> parse(List<String> arguments, Terminal terminal) {
-        return Preparation.parse(arguments, all(), terminal);
+        return CommandSetup.parse(arguments, all(), terminal);
     }
 
     /** Returns a client, or null after printing the error. */
     public @Nullable ConsulClient connect(Terminal terminal) {
-        return Preparation.connect(client, terminal);
+        return CommandSetup.connect(client, terminal);
     }
 
     /**
@@ -51,7 +51,7 @@ public final class ScopedRequests {
      * @param failure the prefix of the error message
      */
     public @Nullable ConsulClient connect(String failure, Terminal terminal) {
-        return Preparation.connect(client, failure, terminal);
+        return CommandSetup.connect(client, failure, terminal);
     }
 
     /**
@@ -68,9 +68,9 @@ public final class ScopedRequests {
      * as in Consul, print flag errors twice. Returns null after printing an error.
      */
     public @Nullable ConsulClient connect(List<String> arguments, Terminal terminal) {
-        return Preparation.parseInsistently(arguments, all(), terminal) == null
+        return CommandSetup.parseInsistently(arguments, all(), terminal) == null
                 ? null
-                : Preparation.connect(client, "Error initializing client: ", terminal);
+                : CommandSetup.connect(client, "Error initializing client: ", terminal);
     }
 
     private FlagSet all() {

@@ -7,7 +7,7 @@ import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.start.HostName;
 import dev.praetor.agent.start.StartException;
-import dev.praetor.agent.start.StartTrial;
+import dev.praetor.agent.start.StartupDryRun;
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.flag.FlagException;
@@ -53,7 +53,7 @@ public final class ValidateCommand implements Command {
         RuntimeConfig config;
         try {
             config = ConfigLoader.load(sources, HostAddresses.ofThisMachine());
-            StartTrial.check(config);
+            StartupDryRun.check(config);
         } catch (StartException e) {
             terminal.error().println("Config validation failed: " + e.text());
             return 1;

@@ -5,7 +5,7 @@ import dev.praetor.base.Version;
 import dev.praetor.base.json.JsonText;
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
-import dev.praetor.cli.client.Preparation;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
@@ -19,7 +19,7 @@ public final class VersionCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (Preparation.parse(arguments, own, terminal) == null) {
+        if (CommandSetup.parse(arguments, own, terminal) == null) {
             return 1;
         }
         return switch (format.get()) {

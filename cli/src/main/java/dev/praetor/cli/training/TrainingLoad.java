@@ -1,7 +1,7 @@
 package dev.praetor.cli.training;
 
-import dev.praetor.cli.client.AnswerReader;
-import dev.praetor.cli.client.HttpAnswer;
+import dev.praetor.cli.client.AgentResponse;
+import dev.praetor.cli.client.ResponseParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -76,20 +76,20 @@ final class TrainingLoad {
      *
      * @param next builds a request from the previous response, which is empty for the first request
      */
-    private void start(Function<HttpAnswer, String> next) {
+    private void start(Function<AgentResponse, String> next) {
         clients.add(Thread.ofVirtual().start(() -> runClient(next)));
     }
 
-    private void runClient(Function<HttpAnswer, String> next) {
+    private void runClient(Function<AgentResponse, String> next) {
         try (Socket socket = new Socket()) {
             socket.connect(agent);
             socket.setTcpNoDelay(true);
             InputStream in = socket.getInputStream();
             OutputStream out = socket.getOutputStream();
-            HttpAnswer last = new HttpAnswer(0, Map.of(), new byte[0]);
+            AgentResponse last = new AgentResponse(0, Map.of(), new byte[0]);
             while (System.nanoTime() < deadline) {
                 out.write(next.apply(last).getBytes(StandardCharsets.US_ASCII));
-                last = AnswerReader.read(in, null);
+                last = ResponseParser.read(in, null);
             }
         } catch (IOException gone) {
             // If the agent closes a connection, training continues with one client fewer.
@@ -105,7 +105,7 @@ final class TrainingLoad {
         return put("kv/training/load/" + number % KEYS, value);
     }
 
-    private static String next(HttpAnswer last) {
+    private static String next(AgentResponse last) {
         return get("health/service/training?passing&wait=1s&index="
                 + last.headers().getOrDefault("x-consul-index", "0"));
     }

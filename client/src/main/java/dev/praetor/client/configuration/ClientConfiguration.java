@@ -4,10 +4,10 @@ import dev.praetor.client.Configuration;
 import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Watch;
 import dev.praetor.client.core.Cluster;
-import dev.praetor.client.http.Answer;
+import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Request;
-import dev.praetor.client.json.Form;
-import dev.praetor.client.json.Forms;
+import dev.praetor.client.json.JsonAdapter;
+import dev.praetor.client.json.JsonAdapters;
 import dev.praetor.client.json.JsonException;
 import dev.praetor.client.keys.Entry;
 import dev.praetor.client.keys.KeyPath;
@@ -30,7 +30,7 @@ public final class ClientConfiguration implements Configuration {
     @Override
     @SuppressWarnings("unchecked") // Records are final, so the value's class is exactly T.
     public <T extends Record> Watch<T> bind(String path, T defaults) {
-        Form<T> form = Forms.of((Class<T>) defaults.getClass());
+        JsonAdapter<T> form = JsonAdapters.of((Class<T>) defaults.getClass());
         String place = prefix + path;
         Request all = Request.get(KeyPath.of(prefix)).with("recurse", "");
         LiveWatch<T> watch = cluster.watch(all, answer -> read(answer, place, form, defaults));
@@ -38,7 +38,7 @@ public final class ClientConfiguration implements Configuration {
         return watch;
     }
 
-    private static <T> T read(Answer answer, String place, Form<T> form, T defaults) {
+    private static <T> T read(AgentResponse answer, String place, JsonAdapter<T> form, T defaults) {
         try {
             Object tree = Settings.below(place, Entry.all(answer));
             return tree == null ? defaults : form.read(tree, "", defaults);

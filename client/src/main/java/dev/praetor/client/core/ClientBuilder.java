@@ -5,17 +5,17 @@ import dev.praetor.client.http.Address;
 import dev.praetor.client.http.Addresses;
 import dev.praetor.client.http.Agents;
 import dev.praetor.client.http.Calls;
-import dev.praetor.client.http.Contact;
 import dev.praetor.client.http.Exchanges;
+import dev.praetor.client.http.Reachability;
 import dev.praetor.client.http.Token;
 import dev.praetor.client.http.Transports;
 import dev.praetor.client.time.ClientThread;
-import dev.praetor.client.time.Daemons;
+import dev.praetor.client.time.DaemonThreadFactory;
 import dev.praetor.client.time.RealThread;
 import dev.praetor.client.time.Workers;
 import dev.praetor.client.tls.PemFiles;
 import dev.praetor.client.watch.LastKnown;
-import dev.praetor.client.watch.Loops;
+import dev.praetor.client.watch.WatchLoops;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -128,11 +128,11 @@ public final class ClientBuilder implements PraetorClient.Builder {
     public PraetorClient build(ClientThread thread, Runnable endOfThread) {
         ExecutorService workers = Workers.start();
         Exchanges exchanges = new Exchanges(thread, new Transports(tlsOrNone(), workers), new Token(token, workers));
-        Agents agents = new Agents(thread, exchanges, new Addresses(addresses), new Contact(thread), limit);
+        Agents agents = new Agents(thread, exchanges, new Addresses(addresses), new Reachability(thread), limit);
         LastKnown known = new LastKnown(lastKnown, thread, workers, InstantSource.system());
-        Loops loops = new Loops(agents, known, new Random());
+        WatchLoops loops = new WatchLoops(agents, known, new Random());
         Executor listenerExecutor = listeners == null ? oneThread() : listeners;
-        Belongings belongings = new Belongings();
+        OpenResources belongings = new OpenResources();
         Cluster cluster = new Cluster(agents, new Calls(agents), loops, listenerExecutor, workers, belongings, "");
         return new ConnectedClient(cluster, () -> {
             belongings.giveBack(RELEASE_TIMEOUT);
@@ -154,7 +154,12 @@ public final class ClientBuilder implements PraetorClient.Builder {
     /** Returns a single-thread executor whose thread exits when idle. */
     private static Executor oneThread() {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
-                1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new Daemons("praetor-client-listeners"));
+                1,
+                1,
+                1,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                new DaemonThreadFactory("praetor-client-listeners"));
         thread.allowCoreThreadTimeOut(true);
         return thread;
     }

@@ -1,13 +1,13 @@
 package dev.praetor.client.core;
 
+import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Agents;
-import dev.praetor.client.http.Answer;
 import dev.praetor.client.http.Calls;
-import dev.praetor.client.http.Repeat;
 import dev.praetor.client.http.Request;
+import dev.praetor.client.http.RetryPolicy;
 import dev.praetor.client.watch.LiveWatch;
-import dev.praetor.client.watch.Loops;
-import dev.praetor.client.watch.Question;
+import dev.praetor.client.watch.WatchLoops;
+import dev.praetor.client.watch.WatchQuery;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
@@ -23,10 +23,10 @@ import java.util.function.Function;
 public record Cluster(
         Agents agents,
         Calls calls,
-        Loops loops,
+        WatchLoops loops,
         Executor listeners,
         ExecutorService workers,
-        Belongings belongings,
+        OpenResources belongings,
         String datacenter) {
 
     /** Returns a copy that targets another datacenter. */
@@ -35,23 +35,23 @@ public record Cluster(
     }
 
     /** Sends a request and returns the response. Throws if the agent rejects the request. */
-    public Answer call(Request request, Repeat repeat) {
+    public AgentResponse call(Request request, RetryPolicy repeat) {
         return calls.callFine(there(request), repeat);
     }
 
     /** Sends a request and returns the response, even if it is a rejection. */
-    public Answer ask(Request request, Repeat repeat) {
+    public AgentResponse ask(Request request, RetryPolicy repeat) {
         return calls.call(there(request), repeat);
     }
 
     /** Watches the result of a read. */
-    public <T> LiveWatch<T> watch(Request read, Function<Answer, T> value) {
+    public <T> LiveWatch<T> watch(Request read, Function<AgentResponse, T> value) {
         return watch(read, listeners, value);
     }
 
     /** Watches the result of a read, calling listeners on the given executor. */
-    public <T> LiveWatch<T> watch(Request read, Executor calledOn, Function<Answer, T> value) {
-        return new LiveWatch<>(loops, Question.about(there(read)), calledOn, value);
+    public <T> LiveWatch<T> watch(Request read, Executor calledOn, Function<AgentResponse, T> value) {
+        return new LiveWatch<>(loops, WatchQuery.about(there(read)), calledOn, value);
     }
 
     /** Runs a task after one call timeout, once a watch that was just started has fallen back to last-known data. */

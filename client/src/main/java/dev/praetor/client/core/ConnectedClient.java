@@ -48,7 +48,7 @@ record ConnectedClient(Cluster cluster, Runnable end) implements PraetorClient {
 
     @Override
     public <T> CompletableFuture<T> async(Supplier<? extends T> calls) {
-        return Background.run(calls, cluster.workers());
+        return AsyncCall.run(calls, cluster.workers());
     }
 
     @Override
@@ -58,7 +58,7 @@ record ConnectedClient(Cluster cluster, Runnable end) implements PraetorClient {
 
     @Override
     public Status status() {
-        return Health.of(cluster);
+        return StatusProbe.of(cluster);
     }
 
     @Override

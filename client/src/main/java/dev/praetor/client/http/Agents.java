@@ -10,4 +10,5 @@ import java.time.Duration;
  * @param contact backs {@code status().silence()}
  * @param limit the timeout of one call
  */
-public record Agents(ClientThread thread, Exchanges exchanges, Addresses addresses, Contact contact, Duration limit) {}
+public record Agents(
+        ClientThread thread, Exchanges exchanges, Addresses addresses, Reachability contact, Duration limit) {}

@@ -26,7 +26,7 @@ public final class Calls {
     private final ClientThread thread;
     private final Exchanges exchanges;
     private final Addresses addresses;
-    private final Contact contact;
+    private final Reachability contact;
     private final Duration limit;
 
     /** Uses the call timeout of {@code agents}. */
@@ -48,12 +48,12 @@ public final class Calls {
      *
      * @throws PraetorException if there is no response or the thread is interrupted
      */
-    public Answer call(Request request, Repeat repeat) {
+    public AgentResponse call(Request request, RetryPolicy repeat) {
         return await(begin(request, repeat));
     }
 
     /** Like {@link #call}, but throws unless the request succeeded or read something that does not exist. */
-    public Answer callFine(Request request, Repeat repeat) {
+    public AgentResponse callFine(Request request, RetryPolicy repeat) {
         return call(request, repeat).orRefused(request);
     }
 
@@ -77,7 +77,7 @@ public final class Calls {
     }
 
     /** Sends a request asynchronously. Cancelling the future aborts it. */
-    public CompletableFuture<Answer> begin(Request request, Repeat repeat) {
+    public CompletableFuture<AgentResponse> begin(Request request, RetryPolicy repeat) {
         Call call = new Call(request, repeat);
         exchanges.endAtClose(call.result);
         thread.execute(call::next);
@@ -87,16 +87,16 @@ public final class Calls {
     /** Confined to the client thread. */
     private final class Call {
 
-        final CompletableFuture<Answer> result = new CompletableFuture<>();
+        final CompletableFuture<AgentResponse> result = new CompletableFuture<>();
         private final Request request;
-        private final Repeat repeat;
+        private final RetryPolicy repeat;
         private final long began = thread.nanoTime();
         private final int first = addresses.latest();
         private final Map<Address, String> failures = new LinkedHashMap<>();
         private int attempts;
         private boolean repeated;
 
-        Call(Request request, Repeat repeat) {
+        Call(Request request, RetryPolicy repeat) {
             this.request = request;
             this.repeat = repeat;
         }
@@ -108,7 +108,7 @@ public final class Calls {
             int number = first + attempts;
             int leftInRound = addresses.size() - attempts % addresses.size();
             attempts++;
-            CompletableFuture<Answer> sent =
+            CompletableFuture<AgentResponse> sent =
                     exchanges.send(addresses.get(number), request, left().dividedBy(leftInRound));
             Futures.whenDone(result, (answer, failure) -> sent.cancel(true));
             Futures.whenDone(sent, (answer, failure) -> {
@@ -135,10 +135,10 @@ public final class Calls {
             }
             contact.lost();
             failures.put(addresses.get(number), Failures.words(failure));
-            boolean uncertain = repeat != Repeat.ALWAYS
+            boolean uncertain = repeat != RetryPolicy.ALWAYS
                     && !Failures.neverSent(failure)
                     && !(failure instanceof ServerFailure answered && answered.didNothing());
-            if (uncertain && (repeat == Repeat.NEVER || repeated)) {
+            if (uncertain && (repeat == RetryPolicy.NEVER || repeated)) {
                 result.completeExceptionally(gaveUp(true));
                 return;
             }

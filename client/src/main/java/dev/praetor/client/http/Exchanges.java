@@ -33,8 +33,8 @@ public final class Exchanges implements AutoCloseable {
     }
 
     /** Sends a request. Cancelling the future closes the connection. */
-    public CompletableFuture<Answer> send(Address address, Request request, Duration limit) {
-        CompletableFuture<Answer> result = new CompletableFuture<>();
+    public CompletableFuture<AgentResponse> send(Address address, Request request, Duration limit) {
+        CompletableFuture<AgentResponse> result = new CompletableFuture<>();
         endAtClose(result);
         ClientThread.Timer timer = thread.after(
                 limit,
@@ -56,8 +56,12 @@ public final class Exchanges implements AutoCloseable {
     }
 
     private void begin(
-            Address address, Request request, String secret, boolean mayRenew, CompletableFuture<Answer> result) {
-        CompletableFuture<Answer> sent;
+            Address address,
+            Request request,
+            String secret,
+            boolean mayRenew,
+            CompletableFuture<AgentResponse> result) {
+        CompletableFuture<AgentResponse> sent;
         try {
             sent = transport.send(address, request, secret);
         } catch (RuntimeException refused) {
@@ -79,7 +83,11 @@ public final class Exchanges implements AutoCloseable {
     }
 
     private void renew(
-            Address address, Request request, String refused, Answer refusal, CompletableFuture<Answer> result) {
+            Address address,
+            Request request,
+            String refused,
+            AgentResponse refusal,
+            CompletableFuture<AgentResponse> result) {
         Futures.whenDone(
                 token.renew(refused),
                 (changed, failure) -> thread.execute(() -> {

@@ -10,7 +10,7 @@ public final class ServerFailure extends IOException {
     private final int status;
 
     /** Keeps the status and message of the response. */
-    public ServerFailure(Answer answer) {
+    public ServerFailure(AgentResponse answer) {
         super(
                 answer.status() == 429
                         ? "too many requests or connections; raise limits.http_max_conns_per_client of the agent, or"

@@ -34,7 +34,7 @@ final class SocketTransport implements Transport {
     }
 
     @Override
-    public CompletableFuture<Answer> send(Address address, Request request, String token) {
+    public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
         byte[] head = head(address, request, token);
         Exchange exchange = new Exchange();
         threads.execute(() -> exchange.run(address, tls, head, request.body()));
@@ -51,7 +51,7 @@ final class SocketTransport implements Transport {
     private record Streams(InputStream in, OutputStream out) {}
 
     /** Cancelling this future closes the connection. */
-    private static final class Exchange extends CompletableFuture<Answer> {
+    private static final class Exchange extends CompletableFuture<AgentResponse> {
 
         private volatile @Nullable SocketChannel connection;
 
@@ -62,7 +62,7 @@ final class SocketTransport implements Transport {
                 out.write(head);
                 out.write(body);
                 out.flush();
-                complete(AnswerReader.read(new BufferedInputStream(streams.in())));
+                complete(AgentResponseReader.read(new BufferedInputStream(streams.in())));
             } catch (IOException | RuntimeException failure) {
                 completeExceptionally(failure);
             } finally {

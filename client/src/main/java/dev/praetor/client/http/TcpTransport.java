@@ -1,6 +1,6 @@
 package dev.praetor.client.http;
 
-import dev.praetor.client.time.Daemons;
+import dev.praetor.client.time.DaemonThreadFactory;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -29,7 +29,7 @@ final class TcpTransport implements Transport {
      */
     TcpTransport(@Nullable SSLContext tls) {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
-                1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new Daemons("praetor-client-http"));
+                1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DaemonThreadFactory("praetor-client-http"));
         thread.allowCoreThreadTimeOut(true);
         // With HTTP/2 enabled, the first request on each connection would offer an upgrade.
         HttpClient.Builder builder =
@@ -38,7 +38,7 @@ final class TcpTransport implements Transport {
     }
 
     @Override
-    public CompletableFuture<Answer> send(Address address, Request request, String token) {
+    public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
         HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(address.url() + request.target()))
                 .method(
                         request.method(),
@@ -47,13 +47,13 @@ final class TcpTransport implements Transport {
             builder.header("X-Consul-Token", token);
         }
         CompletableFuture<HttpResponse<byte[]>> sent = http.sendAsync(builder.build(), BodyHandlers.ofByteArray());
-        return new Dependent<>(sent, sent.thenApply(TcpTransport::answer));
+        return new DependentFuture<>(sent, sent.thenApply(TcpTransport::answer));
     }
 
-    private static Answer answer(HttpResponse<byte[]> response) {
+    private static AgentResponse answer(HttpResponse<byte[]> response) {
         Map<String, String> headers = new HashMap<>();
         response.headers().map().forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.get(0)));
-        return new Answer(response.statusCode(), headers, response.body());
+        return new AgentResponse(response.statusCode(), headers, response.body());
     }
 
     /** The JDK's client is closeable only on Java 21 and later. On older versions it stops when garbage collected. */

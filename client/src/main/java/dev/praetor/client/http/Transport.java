@@ -10,7 +10,7 @@ public interface Transport extends AutoCloseable {
      *
      * @param token the ACL token, or empty for none
      */
-    CompletableFuture<Answer> send(Address address, Request request, String token);
+    CompletableFuture<AgentResponse> send(Address address, Request request, String token);
 
     @Override
     void close();

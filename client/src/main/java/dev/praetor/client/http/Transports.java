@@ -23,7 +23,7 @@ public final class Transports implements Transport {
     }
 
     @Override
-    public CompletableFuture<Answer> send(Address address, Request request, String token) {
+    public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
         // The JDK's own error would quote the token.
         if (token.chars().anyMatch(each -> each < ' ' || each == 0x7f || each > 0xff)) {
             throw new IllegalArgumentException("the token contains a line break or another invalid character");

@@ -6,9 +6,9 @@ import dev.praetor.client.RefusedException;
 import dev.praetor.client.Versioned;
 import dev.praetor.client.Watch;
 import dev.praetor.client.core.Cluster;
-import dev.praetor.client.http.Answer;
-import dev.praetor.client.http.Repeat;
+import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Request;
+import dev.praetor.client.http.RetryPolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
@@ -32,10 +32,10 @@ public record ClientKeys(Cluster cluster) implements Keys {
 
     @Override
     public <T> Optional<Versioned<T>> read(Key<T> key) {
-        return first(cluster.call(Request.get(KeyPath.of(key.name())), Repeat.ALWAYS), key);
+        return first(cluster.call(Request.get(KeyPath.of(key.name())), RetryPolicy.ALWAYS), key);
     }
 
-    private static <T> Optional<Versioned<T>> first(Answer answer, Key<T> key) {
+    private static <T> Optional<Versioned<T>> first(AgentResponse answer, Key<T> key) {
         return Entry.all(answer).stream().findFirst().map(entry -> entry.as(key));
     }
 
@@ -50,14 +50,14 @@ public record ClientKeys(Cluster cluster) implements Keys {
     }
 
     private void write(Request request) {
-        if (!tryWrite(request, Repeat.ONCE)) {
+        if (!tryWrite(request, RetryPolicy.ONCE)) {
             throw new RefusedException(request + " was rejected: the agent responded with false.");
         }
     }
 
     /** An agent responds with {@code true} or {@code false}; any other body comes from something else. */
-    private boolean tryWrite(Request request, Repeat repeat) {
-        Answer answer = cluster.call(request, repeat);
+    private boolean tryWrite(Request request, RetryPolicy repeat) {
+        AgentResponse answer = cluster.call(request, repeat);
         if (answer.json() instanceof Boolean written) {
             return written;
         }
@@ -77,7 +77,7 @@ public record ClientKeys(Cluster cluster) implements Keys {
     /** Writes if the key's modify index equals {@code index}. An index of 0 requires that the key does not exist. */
     private <T> boolean putIf(Key<T> key, T value, long index) {
         Request put = Request.put(KeyPath.of(key.name()), key.encode(value)).with("cas", Long.toUnsignedString(index));
-        return tryWrite(put, Repeat.NEVER);
+        return tryWrite(put, RetryPolicy.NEVER);
     }
 
     @Override
@@ -93,14 +93,14 @@ public record ClientKeys(Cluster cluster) implements Keys {
 
     @Override
     public SortedMap<String, String> list(String prefix) {
-        return texts(cluster.call(all(prefix), Repeat.ALWAYS));
+        return texts(cluster.call(all(prefix), RetryPolicy.ALWAYS));
     }
 
     private static Request all(String prefix) {
         return Request.get(KeyPath.ofPrefix(prefix)).with("recurse", "");
     }
 
-    private static SortedMap<String, String> texts(Answer answer) {
+    private static SortedMap<String, String> texts(AgentResponse answer) {
         SortedMap<String, String> texts = new TreeMap<>();
         Entry.all(answer).forEach(entry -> texts.put(entry.key(), new String(entry.value(), StandardCharsets.UTF_8)));
         return Collections.unmodifiableSortedMap(texts);

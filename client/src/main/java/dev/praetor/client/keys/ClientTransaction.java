@@ -6,9 +6,9 @@ import dev.praetor.client.RefusedException;
 import dev.praetor.client.Transaction;
 import dev.praetor.client.Versioned;
 import dev.praetor.client.core.Cluster;
-import dev.praetor.client.http.Answer;
-import dev.praetor.client.http.Repeat;
+import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Request;
+import dev.praetor.client.http.RetryPolicy;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ public final class ClientTransaction implements Transaction {
 
     @Override
     public void commit() {
-        Answer answer = send();
+        AgentResponse answer = send();
         if (answer.status() == 409) {
             throw new RefusedException(
                     "Nothing was written: " + describeErrors(answer) + ". Read the changed keys again and retry.");
@@ -79,21 +79,21 @@ public final class ClientTransaction implements Transaction {
     }
 
     /** Returns a response with status 200, or 409 if the transaction was rolled back. */
-    private Answer send() {
+    private AgentResponse send() {
         if (operations.isEmpty()) {
-            return new Answer(200, Map.of(), new byte[0]);
+            return new AgentResponse(200, Map.of(), new byte[0]);
         }
         if (operations.size() > MAX_OPERATIONS) {
             throw new IllegalArgumentException("The transaction has " + operations.size() + " operations; the limit is "
                     + MAX_OPERATIONS + ". Nothing was sent.");
         }
-        return send(cluster, operations, Repeat.NEVER);
+        return send(cluster, operations, RetryPolicy.NEVER);
     }
 
     /** Sends up to 128 operations. Returns a response with status 200, or 409 if the transaction was rolled back. */
-    public static Answer send(Cluster cluster, List<Operation> operations, Repeat repeat) {
+    public static AgentResponse send(Cluster cluster, List<Operation> operations, RetryPolicy repeat) {
         Request request = Request.put("/v1/txn", operations.toString());
-        Answer answer = cluster.ask(request, repeat);
+        AgentResponse answer = cluster.ask(request, repeat);
         Map<?, ?> fields = answer.json() instanceof Map<?, ?> map ? map : Map.of();
         if (answer.status() == 409 && fields.get("Errors") instanceof List) {
             return answer;
@@ -107,7 +107,7 @@ public final class ClientTransaction implements Transaction {
         return answer;
     }
 
-    private String describeErrors(Answer answer) {
+    private String describeErrors(AgentResponse answer) {
         Object errors = answer.json() instanceof Map<?, ?> fields ? fields.get("Errors") : null;
         return errors instanceof List<?> all
                 ? all.stream().map(this::describeError).collect(Collectors.joining("; "))

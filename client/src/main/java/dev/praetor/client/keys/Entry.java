@@ -3,7 +3,7 @@ package dev.praetor.client.keys;
 import dev.praetor.client.Key;
 import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Versioned;
-import dev.praetor.client.http.Answer;
+import dev.praetor.client.http.AgentResponse;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record Entry(String key, byte[] value, String session, long index) {
 
     /** Returns the entries in a response, or an empty list for a 404. */
-    public static List<Entry> all(Answer answer) {
+    public static List<Entry> all(AgentResponse answer) {
         List<Entry> entries = new ArrayList<>();
         if (answer.status() != 404) {
             answer.list().forEach(each -> entries.add(of(each)));

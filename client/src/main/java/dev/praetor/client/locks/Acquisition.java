@@ -3,9 +3,9 @@ package dev.praetor.client.locks;
 import dev.praetor.client.EndedException;
 import dev.praetor.client.HeldLock;
 import dev.praetor.client.core.Cluster;
-import dev.praetor.client.http.Answer;
-import dev.praetor.client.http.Repeat;
+import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Request;
+import dev.praetor.client.http.RetryPolicy;
 import dev.praetor.client.keys.ClientTransaction;
 import dev.praetor.client.keys.Entry;
 import dev.praetor.client.keys.KeyPath;
@@ -59,7 +59,8 @@ final class Acquisition implements AutoCloseable {
         Session own = session == null || !session.isAlive() ? Session.create(cluster) : session;
         session = own;
         // Safe to retry: a second attempt acquires the same lock with a higher fencing token.
-        Answer answer = ClientTransaction.send(cluster, List.of(Operation.lock(key, own.id())), Repeat.ALWAYS);
+        AgentResponse answer =
+                ClientTransaction.send(cluster, List.of(Operation.lock(key, own.id())), RetryPolicy.ALWAYS);
         if (answer.status() == 409) {
             return Optional.empty();
         }
@@ -70,7 +71,7 @@ final class Acquisition implements AutoCloseable {
     }
 
     /** Returns the index of the write that acquired the lock. LockIndex is unsuitable because a plain put resets it. */
-    private static long fence(Answer answer) {
+    private static long fence(AgentResponse answer) {
         if (answer.json() instanceof Map<?, ?> fields
                 && fields.get("Results") instanceof List<?> results
                 && !results.isEmpty()
@@ -101,7 +102,7 @@ final class Acquisition implements AutoCloseable {
         }
     }
 
-    private static String holder(Answer answer) {
+    private static String holder(AgentResponse answer) {
         return Entry.all(answer).stream().map(Entry::session).findFirst().orElse("");
     }
 

@@ -2,10 +2,10 @@ package dev.praetor.client.locks;
 
 import dev.praetor.client.HeldLock;
 import dev.praetor.client.core.Cluster;
-import dev.praetor.client.http.Answer;
+import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Futures;
-import dev.praetor.client.http.Repeat;
 import dev.praetor.client.http.Request;
+import dev.praetor.client.http.RetryPolicy;
 import dev.praetor.client.keys.KeyPath;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -70,7 +70,7 @@ final class ClientLock implements HeldLock {
         }
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         Request release = cluster.there(Request.put(KeyPath.of(key), "").with("release", session.id()));
-        CompletableFuture<Answer> released = cluster.calls().begin(release, Repeat.ALWAYS);
+        CompletableFuture<AgentResponse> released = cluster.calls().begin(release, RetryPolicy.ALWAYS);
         Futures.whenDone(
                 released, (answer, failure) -> Futures.whenDone(session.end(), (ended, lost) -> done.complete(true)));
         return done;

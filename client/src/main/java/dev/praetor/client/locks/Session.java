@@ -1,10 +1,10 @@
 package dev.praetor.client.locks;
 
 import dev.praetor.client.core.Cluster;
-import dev.praetor.client.http.Answer;
+import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Futures;
-import dev.praetor.client.http.Repeat;
 import dev.praetor.client.http.Request;
+import dev.praetor.client.http.RetryPolicy;
 import dev.praetor.client.time.ClientThread;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,7 @@ final class Session {
     static Session create(Cluster cluster) {
         long now = cluster.agents().thread().nanoTime();
         // Safe to retry: a session whose response was lost expires on its own.
-        Answer answer = cluster.call(Request.put("/v1/session/create", SETTINGS), Repeat.ALWAYS);
+        AgentResponse answer = cluster.call(Request.put("/v1/session/create", SETTINGS), RetryPolicy.ALWAYS);
         if (!(answer.json() instanceof Map<?, ?> fields && fields.get("ID") instanceof String id)) {
             throw answer.unreadable();
         }
@@ -82,7 +82,7 @@ final class Session {
         }
         long now = thread.nanoTime();
         Request renewal = cluster.there(Request.put("/v1/session/renew/" + id, ""));
-        Futures.whenDone(cluster.calls().begin(renewal, Repeat.ALWAYS), (answer, failure) -> {
+        Futures.whenDone(cluster.calls().begin(renewal, RetryPolicy.ALWAYS), (answer, failure) -> {
             if (answer != null && answer.status() == 200 && answer.json() instanceof List) {
                 renewedAt = now;
             } else if (answer != null && answer.status() == 404) {
@@ -105,8 +105,8 @@ final class Session {
     }
 
     /** Stops renewing the session and starts destroying it. A lock that was released first is available immediately. */
-    CompletableFuture<Answer> end() {
+    CompletableFuture<AgentResponse> end() {
         dead.complete(true);
-        return cluster.calls().begin(cluster.there(Request.put("/v1/session/destroy/" + id, "")), Repeat.ALWAYS);
+        return cluster.calls().begin(cluster.there(Request.put("/v1/session/destroy/" + id, "")), RetryPolicy.ALWAYS);
     }
 }

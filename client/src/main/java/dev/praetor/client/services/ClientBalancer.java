@@ -21,7 +21,10 @@ import java.util.function.Supplier;
  * @param none creates the exception for when there is no instance at all
  */
 record ClientBalancer(
-        Watch<List<Instance>> watch, Loads loads, List<Instance> lastResort, Supplier<NoInstanceException> none)
+        Watch<List<Instance>> watch,
+        InstanceSelector loads,
+        List<Instance> lastResort,
+        Supplier<NoInstanceException> none)
         implements Balancer {
 
     private Load choose() {

@@ -35,7 +35,7 @@ final class ClientRegistration implements Registration {
     private final CompletableFuture<Boolean> first = new CompletableFuture<>();
 
     private int number;
-    private AtAgent home;
+    private AgentRegistration home;
     private boolean closed;
 
     ClientRegistration(Cluster cluster, Definition definition) {
@@ -43,7 +43,7 @@ final class ClientRegistration implements Registration {
         this.thread = cluster.agents().thread();
         this.definition = definition;
         this.number = cluster.agents().addresses().latest();
-        this.home = new AtAgent(cluster, addresses().get(number), definition, false);
+        this.home = new AgentRegistration(cluster, addresses().get(number), definition, false);
         cluster.belongings().add(end);
         Futures.whenDone(home.first(), (done, refused) -> {
             if (refused == null) {
@@ -88,7 +88,7 @@ final class ClientRegistration implements Registration {
         if (!closed && home.silence().compareTo(FAILOVER_AFTER) >= 0) {
             home.leaveLater();
             number++;
-            home = new AtAgent(cluster, addresses().get(number), definition, true);
+            home = new AgentRegistration(cluster, addresses().get(number), definition, true);
             home.register();
         }
         scheduleFailoverCheck();

@@ -10,8 +10,8 @@ import dev.praetor.client.Service;
 import dev.praetor.client.Services;
 import dev.praetor.client.Watch;
 import dev.praetor.client.core.Cluster;
-import dev.praetor.client.http.Repeat;
 import dev.praetor.client.http.Request;
+import dev.praetor.client.http.RetryPolicy;
 import dev.praetor.client.watch.LiveWatch;
 import java.util.List;
 import java.util.Map;
@@ -32,20 +32,23 @@ public record ClientServices(Cluster cluster) implements Services {
 
     @Override
     public List<Instance> instances(String name) {
-        return Found.instances(cluster.call(healthy(name), Repeat.ALWAYS));
+        return InstanceParser.instances(cluster.call(healthy(name), RetryPolicy.ALWAYS));
     }
 
     @Override
     public Watch<List<Instance>> watch(String name) {
-        return cluster.watch(healthy(name), Found::instances);
+        return cluster.watch(healthy(name), InstanceParser::instances);
     }
 
     @Override
     public Balancer balancer(String name, Balancing strategy) {
-        LiveWatch<List<Instance>> watch = cluster.watch(healthy(name), Found::instances);
+        LiveWatch<List<Instance>> watch = cluster.watch(healthy(name), InstanceParser::instances);
         cluster.afterOneCall(() -> watch.standIn(List.of()));
         return new ClientBalancer(
-                watch, new Loads(strategy, cluster.agents().thread()::nanoTime), List.of(), () -> none(name));
+                watch,
+                new InstanceSelector(strategy, cluster.agents().thread()::nanoTime),
+                List.of(),
+                () -> none(name));
     }
 
     private NoInstanceException none(String name) {
@@ -56,7 +59,7 @@ public record ClientServices(Cluster cluster) implements Services {
     private String hint() {
         if (!cluster.agents().contact().isLost()) {
             try {
-                Object all = cluster.call(Request.get("/v1/catalog/services"), Repeat.ALWAYS)
+                Object all = cluster.call(Request.get("/v1/catalog/services"), RetryPolicy.ALWAYS)
                         .json();
                 return "Registered services: " + (all instanceof Map<?, ?> services ? services.keySet() : List.of())
                         + " (healthy or not). Register it, or use orElse.";

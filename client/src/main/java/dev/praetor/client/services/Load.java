@@ -5,7 +5,7 @@ import dev.praetor.client.Pick;
 import java.net.URI;
 
 /** An instance and its call statistics, which survive changes to its tags or weight. */
-record Load(Instance instance, Count count) {
+record Load(Instance instance, InstanceStats count) {
 
     /** Counts a call as in flight until the returned pick is closed. */
     Pick pick() {

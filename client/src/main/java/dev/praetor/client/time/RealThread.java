@@ -16,7 +16,7 @@ public final class RealThread implements ClientThread, AutoCloseable {
     /** The thread starts with the first task. */
     public RealThread() {
         thread = new ScheduledThreadPoolExecutor(
-                1, new Daemons("praetor-client"), new ThreadPoolExecutor.DiscardPolicy());
+                1, new DaemonThreadFactory("praetor-client"), new ThreadPoolExecutor.DiscardPolicy());
         thread.setRemoveOnCancelPolicy(true);
     }
 

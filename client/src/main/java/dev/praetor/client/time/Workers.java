@@ -14,7 +14,7 @@ public final class Workers {
             return (ExecutorService)
                     Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
         } catch (ReflectiveOperationException olderJava) {
-            return Executors.newCachedThreadPool(new Daemons("praetor-client-worker"));
+            return Executors.newCachedThreadPool(new DaemonThreadFactory("praetor-client-worker"));
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.praetor.client.watch;
 
-import dev.praetor.client.http.Answer;
+import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.json.JsonException;
 import dev.praetor.client.json.JsonText;
 import dev.praetor.client.time.ClientThread;
@@ -101,25 +101,25 @@ public final class LastKnown {
 
     /** Marks a query as watched and returns its cached response, or null if there is none. */
     @Nullable
-    Answer begin(Question question) {
+    AgentResponse begin(WatchQuery question) {
         followed.add(question.target());
         Entry entry = entries.get(question.target());
         if (entry == null) {
             return null;
         }
         return entry.answer.isEmpty()
-                ? new Answer(404, Map.of(), new byte[0])
-                : new Answer(200, Map.of(), entry.answer.getBytes(StandardCharsets.UTF_8));
+                ? new AgentResponse(404, Map.of(), new byte[0])
+                : new AgentResponse(200, Map.of(), entry.answer.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Marks a query as no longer watched. */
-    void end(Question question) {
+    void end(WatchQuery question) {
         followed.remove(question.target());
         entries.computeIfPresent(question.target(), (target, entry) -> new Entry(entry.answer, clock.instant()));
     }
 
     /** Caches a response. */
-    void keep(Question question, Answer answer) {
+    void keep(WatchQuery question, AgentResponse answer) {
         if (directory == null) {
             return;
         }

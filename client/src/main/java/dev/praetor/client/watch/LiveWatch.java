@@ -4,7 +4,7 @@ import dev.praetor.client.EndedException;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Watch;
-import dev.praetor.client.http.Answer;
+import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Calls;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,17 +18,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch that decodes its values from the responses of a {@link Loop}. State is guarded by {@code this}; readers are
+ * A watch that decodes its values from the responses of a {@link WatchLoop}. State is guarded by {@code this}; readers are
  * called without holding the lock.
  */
-public final class LiveWatch<T> implements Watch<T>, Follower {
+public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
 
     private static final System.Logger LOG = System.getLogger("dev.praetor.client");
 
-    private final Function<Answer, T> read;
+    private final Function<AgentResponse, T> read;
     private final Executor listeners;
-    private final Loops.Following following;
-    private final List<Reader<T>> readers = new ArrayList<>();
+    private final WatchLoops.Following following;
+    private final List<WatchReader<T>> readers = new ArrayList<>();
     private final List<Consumer<? super PraetorException>> problemListeners = new ArrayList<>();
 
     private @Nullable Numbered<T> latest;
@@ -43,14 +43,14 @@ public final class LiveWatch<T> implements Watch<T>, Follower {
      * @param read decodes a response; if it throws a {@link PraetorException}, the previous value is kept
      * @param listeners runs the listeners
      */
-    public LiveWatch(Loops loops, Question question, Executor listeners, Function<Answer, T> read) {
+    public LiveWatch(WatchLoops loops, WatchQuery question, Executor listeners, Function<AgentResponse, T> read) {
         this.read = read;
         this.listeners = listeners;
         this.following = loops.follow(question, this);
     }
 
     @Override
-    public void answered(Answer answer) {
+    public void answered(AgentResponse answer) {
         T next;
         try {
             next = read.apply(answer);
@@ -76,7 +76,7 @@ public final class LiveWatch<T> implements Watch<T>, Follower {
 
     private void take(T next) {
         Numbered<T> newest;
-        List<Reader<T>> now;
+        List<WatchReader<T>> now;
         synchronized (this) {
             problem = null;
             if (ended || latest != null && latest.value().equals(next)) {
@@ -129,7 +129,7 @@ public final class LiveWatch<T> implements Watch<T>, Follower {
     }
 
     private void finish(@Nullable PraetorException reason) {
-        List<Reader<T>> now;
+        List<WatchReader<T>> now;
         synchronized (this) {
             if (ended) {
                 return;
@@ -182,7 +182,7 @@ public final class LiveWatch<T> implements Watch<T>, Follower {
 
     @Override
     public Watch<T> onChange(Consumer<? super T> listener) {
-        add(new Reader<>(listeners, Long.MAX_VALUE) {
+        add(new WatchReader<>(listeners, Long.MAX_VALUE) {
             @Override
             void take(T next) {
                 listener.accept(next);
@@ -191,7 +191,7 @@ public final class LiveWatch<T> implements Watch<T>, Follower {
         return this;
     }
 
-    private void add(Reader<T> reader) {
+    private void add(WatchReader<T> reader) {
         Numbered<T> known;
         synchronized (this) {
             readers.add(reader);
@@ -205,7 +205,7 @@ public final class LiveWatch<T> implements Watch<T>, Follower {
         }
     }
 
-    private synchronized void remove(Reader<T> reader) {
+    private synchronized void remove(WatchReader<T> reader) {
         readers.remove(reader);
     }
 
@@ -238,7 +238,7 @@ public final class LiveWatch<T> implements Watch<T>, Follower {
 
     @Override
     public Iterator<T> iterator() {
-        return new Values<>(this);
+        return new WatchIterator<>(this);
     }
 
     @Override

@@ -7,15 +7,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts a {@link Flow.Subscriber}, delivering no more values than it requested. */
-final class SubscriberReader<T> extends Reader<T> implements Flow.Subscription {
+final class SubscriberReader<T> extends WatchReader<T> implements Flow.Subscription {
 
     private final Flow.Subscriber<? super T> subscriber;
-    private final Consumer<Reader<T>> leave;
+    private final Consumer<WatchReader<T>> leave;
 
     /**
      * @param leave called when the subscriber cancels
      */
-    SubscriberReader(Executor executor, Flow.Subscriber<? super T> subscriber, Consumer<Reader<T>> leave) {
+    SubscriberReader(Executor executor, Flow.Subscriber<? super T> subscriber, Consumer<WatchReader<T>> leave) {
         super(executor, 0);
         this.subscriber = subscriber;
         this.leave = leave;

@@ -2,7 +2,7 @@ package dev.praetor.client.http;
 
 import dev.praetor.client.PraetorClient;
 import dev.praetor.client.core.ClientBuilder;
-import dev.praetor.client.time.PushedThread;
+import dev.praetor.client.time.ManualClientThread;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 public final class ClientFixture implements AutoCloseable {
 
     public final ScriptedServer server = new ScriptedServer();
-    public final PushedThread thread = new PushedThread();
+    public final ManualClientThread thread = new ManualClientThread();
     public final PraetorClient client =
             new ClientBuilder().addresses(server.url()).token("secret").build(thread, () -> {});
 

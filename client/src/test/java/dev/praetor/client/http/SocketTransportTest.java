@@ -54,8 +54,8 @@ final class SocketTransportTest {
         return length < 0 ? "the end" : new String(buffer.array(), 0, length, StandardCharsets.UTF_8);
     }
 
-    private CompletableFuture<Answer> answered(String raw) throws IOException {
-        CompletableFuture<Answer> answer = transport.send(address, Request.put("/v1/kv/a", "body"), "secret");
+    private CompletableFuture<AgentResponse> answered(String raw) throws IOException {
+        CompletableFuture<AgentResponse> answer = transport.send(address, Request.put("/v1/kv/a", "body"), "secret");
         try (SocketChannel connection = server.accept()) {
             String request = read(connection);
             while (!request.endsWith("body")) {
@@ -84,7 +84,7 @@ final class SocketTransportTest {
                 "HTTP/1.0 200\r\nx-consul-index: 7\r\n\r\nhello"
             })
     void readsBodiesOfAllKinds(String raw) throws IOException {
-        Answer answer = answered(raw).join();
+        AgentResponse answer = answered(raw).join();
         assertThat(answer.text()).isEqualTo("hello");
         assertThat(answer.header("x-consul-index")).isEqualTo("7");
     }
@@ -105,7 +105,7 @@ final class SocketTransportTest {
 
     @Test
     void cancellingClosesTheConnection() throws IOException {
-        CompletableFuture<Answer> answer = transport.send(address, Request.get("/v1/kv/a"), "");
+        CompletableFuture<AgentResponse> answer = transport.send(address, Request.get("/v1/kv/a"), "");
         try (SocketChannel connection = server.accept()) {
             assertThat(read(connection)).startsWith("GET /v1/kv/a");
             answer.cancel(true);
@@ -115,7 +115,7 @@ final class SocketTransportTest {
 
     @Test
     void missingSocketIsAFailureBeforeSending() throws IOException {
-        CompletableFuture<Answer> answer =
+        CompletableFuture<AgentResponse> answer =
                 transport.send(Address.parse("unix://" + directory.resolve("none")), Request.get("/"), "");
         assertThat(answer).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(NotSentException.class);
     }

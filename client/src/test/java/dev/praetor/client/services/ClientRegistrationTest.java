@@ -12,7 +12,7 @@ import dev.praetor.client.core.ClientBuilder;
 import dev.praetor.client.http.ClientFixture;
 import dev.praetor.client.http.ScriptedServer;
 import dev.praetor.client.http.ScriptedServer.Asked;
-import dev.praetor.client.time.PushedThread;
+import dev.praetor.client.time.ManualClientThread;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -112,7 +112,7 @@ final class ClientRegistrationTest {
 
     @Test
     void failsOverAfterThirtySecondsAndDeregistersFromOldAgent() throws InterruptedException {
-        PushedThread thread = fixture.thread;
+        ManualClientThread thread = fixture.thread;
         try (ScriptedServer other = new ScriptedServer()) {
             PraetorClient client = new ClientBuilder()
                     .addresses(fixture.server.url(), other.url())

@@ -2,8 +2,8 @@ package dev.praetor.client.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.client.http.Answer;
-import dev.praetor.client.time.PushedThread;
+import dev.praetor.client.http.AgentResponse;
+import dev.praetor.client.time.ManualClientThread;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the expiry of last-known data, using a manual clock. */
 final class LastKnownTest {
 
-    private static final Question COLOUR = new Question("/v1/kv/colour", Question.Mark.INDEX);
-    private static final Question SHAPE = new Question("/v1/kv/shape", Question.Mark.INDEX);
+    private static final WatchQuery COLOUR = new WatchQuery("/v1/kv/colour", WatchQuery.Mark.INDEX);
+    private static final WatchQuery SHAPE = new WatchQuery("/v1/kv/shape", WatchQuery.Mark.INDEX);
 
     @TempDir
     private Path directory;
 
-    private final PushedThread thread = new PushedThread();
+    private final ManualClientThread thread = new ManualClientThread();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private LastKnown known;
 
@@ -37,12 +37,12 @@ final class LastKnownTest {
         thread.close();
     }
 
-    private void answer(Question question, String text) {
-        known.keep(question, new Answer(200, Map.of(), text.getBytes(StandardCharsets.UTF_8)));
+    private void answer(WatchQuery question, String text) {
+        known.keep(question, new AgentResponse(200, Map.of(), text.getBytes(StandardCharsets.UTF_8)));
         thread.push(Duration.ofSeconds(1));
     }
 
-    private static String text(Answer answer) {
+    private static String text(AgentResponse answer) {
         return answer == null ? "nothing" : answer.text();
     }
 

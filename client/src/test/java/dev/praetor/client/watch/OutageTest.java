@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.http.Address;
 import dev.praetor.client.http.Addresses;
+import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Agents;
-import dev.praetor.client.http.Answer;
-import dev.praetor.client.http.Contact;
 import dev.praetor.client.http.Exchanges;
+import dev.praetor.client.http.Reachability;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.http.Token;
 import dev.praetor.client.http.Transport;
-import dev.praetor.client.time.PushedThread;
+import dev.praetor.client.time.ManualClientThread;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the request rate of a watch loop over hours of simulated time. */
 final class OutageTest {
 
-    private final PushedThread thread = new PushedThread();
+    private final ManualClientThread thread = new ManualClientThread();
     private final List<Long> requestTimes = new ArrayList<>();
     private final List<String> responses = new ArrayList<>();
     private boolean unreachable;
@@ -38,21 +38,21 @@ final class OutageTest {
     /** Records each request and responds immediately with the latest value. */
     private final Transport agent = new Transport() {
         @Override
-        public CompletableFuture<Answer> send(Address address, Request request, String token) {
+        public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
             requestTimes.add(thread.nanoTime());
             if (unreachable) {
                 return CompletableFuture.failedFuture(new ConnectException());
             }
             Map<String, String> headers = Map.of("x-consul-index", Long.toString(written));
             byte[] body = Long.toString(written).getBytes(StandardCharsets.UTF_8);
-            return CompletableFuture.completedFuture(new Answer(200, headers, body));
+            return CompletableFuture.completedFuture(new AgentResponse(200, headers, body));
         }
 
         @Override
         public void close() {}
     };
 
-    private Loop loop;
+    private WatchLoop loop;
 
     @BeforeEach
     void begin() {
@@ -60,13 +60,13 @@ final class OutageTest {
                 thread,
                 new Exchanges(thread, agent, new Token(() -> "", Runnable::run)),
                 new Addresses(List.of(Address.parse("127.0.0.1:1"))),
-                new Contact(thread),
+                new Reachability(thread),
                 Duration.ofSeconds(5));
-        Pace pace = new Pace(Duration.ofSeconds(20), new Random(Long.getLong("praetor.seed", 1)));
-        loop = new Loop(agents, new Question("/v1/kv/a", Question.Mark.INDEX), pace, (question, answer) -> {});
-        thread.execute(() -> loop.add(new Follower() {
+        Backoff pace = new Backoff(Duration.ofSeconds(20), new Random(Long.getLong("praetor.seed", 1)));
+        loop = new WatchLoop(agents, new WatchQuery("/v1/kv/a", WatchQuery.Mark.INDEX), pace, (question, answer) -> {});
+        thread.execute(() -> loop.add(new WatchLoopListener() {
             @Override
-            public void answered(Answer answer) {
+            public void answered(AgentResponse answer) {
                 responses.add(answer.text());
             }
 

@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChunkAssembler {
 
-    private Partial partial = Partial.NONE;
+    private PartialCommand partial = PartialCommand.NONE;
 
     /** Returns the incomplete command, to be saved in a snapshot. */
-    Partial partial() {
+    PartialCommand partial() {
         return partial;
     }
 
     /** Restores the incomplete command from a snapshot. */
-    void restore(Partial kept) {
+    void restore(PartialCommand kept) {
         partial = kept;
     }
 
     /** Called with the term of each entry. Discards chunks from older terms, which can never be completed. */
     void enter(long term) {
         if (partial.term() != term) {
-            partial = Partial.NONE;
+            partial = PartialCommand.NONE;
         }
     }
 
@@ -52,14 +52,14 @@ final class ChunkAssembler {
         byte[] bytes = new byte[in.remaining()];
         in.get(bytes);
         if (number == 0) {
-            partial = new Partial(term, command, count, List.of());
+            partial = new PartialCommand(term, command, count, List.of());
         }
         boolean continues = partial.term() == term
                 && partial.command() == command
                 && partial.count() == count
                 && partial.pieces().size() == number;
         if (!continues) {
-            partial = Partial.NONE;
+            partial = PartialCommand.NONE;
             return null;
         }
         partial = partial.with(bytes);
@@ -67,7 +67,7 @@ final class ChunkAssembler {
             return null;
         }
         byte[] whole = partial.whole();
-        partial = Partial.NONE;
+        partial = PartialCommand.NONE;
         return whole;
     }
 }

@@ -30,7 +30,7 @@ final class EngineOptions {
     }
 
     static TransportOptions of(
-            JRaftSettings settings, RaftTransport transport, Storages storages, ApplyMachine machine) {
+            JRaftSettings settings, RaftTransport transport, Storages storages, RaftStateMachine machine) {
         TransportOptions options =
                 new TransportOptions(transport, settings.self().id());
         options.setRaftOptions(raft());

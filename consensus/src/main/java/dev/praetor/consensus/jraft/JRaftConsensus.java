@@ -69,11 +69,11 @@ public final class JRaftConsensus implements Consensus {
     private final Timers timers;
     private final ExecutorService events;
     private final LeadershipFeed feed;
-    private final ApplyMachine machine;
+    private final RaftStateMachine machine;
     private final RocksLog log;
     private final ClusterIdentity cluster;
     private final LeaderContact contact;
-    private final Transfer transfer;
+    private final LeadershipTransfer transfer;
     private final CatchUp catchUp;
     private final ConfirmedReads reads;
     private final RaftTransport.Registration registration;
@@ -110,7 +110,7 @@ public final class JRaftConsensus implements Consensus {
         events = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("raft-events").factory());
         feed = new LeadershipFeed(events);
-        machine = new ApplyMachine(
+        machine = new RaftStateMachine(
                 id,
                 state,
                 listener,
@@ -134,11 +134,11 @@ public final class JRaftConsensus implements Consensus {
         node = new NodeImpl(GROUP, self);
         membership = new Membership(node, settings.self(), addresses);
         electionTimeout = settings.electionTimeout();
-        transfer = new Transfer(node, feed, timers, () -> electionTimeout);
+        transfer = new LeadershipTransfer(node, feed, timers, () -> electionTimeout);
         catchUp = new CatchUp(node, timers, settings.electionTimeout());
         LeadershipCheck check = new LeadershipCheck(node, self, transport, () -> electionTimeout);
         reads = new ConfirmedReads(feed, meta, membership, check, observer);
-        Succession succession = new Succession(
+        FastFailover succession = new FastFailover(
                 node,
                 self,
                 meta,
@@ -333,7 +333,7 @@ public final class JRaftConsensus implements Consensus {
     /** Synchronized so that the chunks of two commands are never interleaved. */
     private synchronized void proposeInChunks(byte[] entry, long expectedTerm, ProposalClosure closure) {
         List<byte[]> pieces = Chunks.split(++largeCommands, entry);
-        PieceClosure piece = new PieceClosure(closure);
+        ChunkClosure piece = new ChunkClosure(closure);
         pieces.subList(0, pieces.size() - 1).forEach(each -> propose(each, expectedTerm, piece));
         propose(pieces.getLast(), expectedTerm, closure);
     }

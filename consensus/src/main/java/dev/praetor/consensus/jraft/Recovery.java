@@ -62,7 +62,7 @@ final class Recovery {
 
     private void replace(List<Member> members) {
         try {
-            AsideSnapshot aside = new AsideSnapshot(settings.snapshots());
+            SnapshotBackup aside = new SnapshotBackup(settings.snapshots());
             aside.takeBack();
             LogId covered = readSnapshot();
             LogId last = readLog(covered);

@@ -42,7 +42,7 @@ final class SnapshotFiles {
     }
 
     /** The contents of a snapshot. */
-    record Content(StateSnapshot state, Partial partial) {}
+    record Content(StateSnapshot state, PartialCommand partial) {}
 
     void save(Content content, Path directory) throws IOException {
         Path file = directory.resolve(NAME);
@@ -79,12 +79,12 @@ final class SnapshotFiles {
             if (version != VERSION && version != WITHOUT_PARTIAL) {
                 throw new IOException("the snapshot " + file + " has unsupported version " + version);
             }
-            Partial partial = version == WITHOUT_PARTIAL ? Partial.NONE : readPartial(in);
+            PartialCommand partial = version == WITHOUT_PARTIAL ? PartialCommand.NONE : readPartial(in);
             return new Content(stateFile.read(in), partial);
         }
     }
 
-    private static void writePartial(Partial partial, DataOutputStream out) throws IOException {
+    private static void writePartial(PartialCommand partial, DataOutputStream out) throws IOException {
         out.writeLong(partial.term());
         out.writeLong(partial.command());
         out.writeInt(partial.count());
@@ -96,7 +96,7 @@ final class SnapshotFiles {
     }
 
     /** The checksum has been verified, so the lengths can be trusted. */
-    private static Partial readPartial(DataInputStream in) throws IOException {
+    private static PartialCommand readPartial(DataInputStream in) throws IOException {
         long term = in.readLong();
         long command = in.readLong();
         int count = in.readInt();
@@ -104,13 +104,13 @@ final class SnapshotFiles {
         for (int left = in.readInt(); left > 0; left--) {
             pieces.add(in.readNBytes(in.readInt()));
         }
-        return new Partial(term, command, count, pieces);
+        return new PartialCommand(term, command, count, pieces);
     }
 
     private static void verify(Path file, long length) throws IOException {
         CRC32C checksum = new CRC32C();
         try (FileInputStream raw = new FileInputStream(file.toFile());
-                CheckedInputStream checked = new CheckedInputStream(new Limited(raw, length), checksum)) {
+                CheckedInputStream checked = new CheckedInputStream(new LimitedInputStream(raw, length), checksum)) {
             byte[] chunk = new byte[CHUNK];
             while (checked.read(chunk) >= 0) {
                 // Reading updates the checksum.
@@ -123,6 +123,6 @@ final class SnapshotFiles {
 
     private static DataInputStream open(Path file, long length) throws IOException {
         return new DataInputStream(
-                new BufferedInputStream(new Limited(new FileInputStream(file.toFile()), length), CHUNK));
+                new BufferedInputStream(new LimitedInputStream(new FileInputStream(file.toFile()), length), CHUNK));
     }
 }

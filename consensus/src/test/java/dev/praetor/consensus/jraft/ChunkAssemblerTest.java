@@ -39,7 +39,7 @@ class ChunkAssemblerTest {
                 assertThat(add(1, piece)).isNull();
             }
             assertThat(add(1, pieces.getLast())).isEqualTo(entry);
-            assertThat(assembler.partial()).isEqualTo(Partial.NONE);
+            assertThat(assembler.partial()).isEqualTo(PartialCommand.NONE);
         }
     }
 
@@ -48,7 +48,7 @@ class ChunkAssemblerTest {
         List<byte[]> pieces = Chunks.split(7, large(2 << 20));
         add(1, pieces.get(0));
         assembler.enter(2);
-        assertThat(assembler.partial()).isEqualTo(Partial.NONE);
+        assertThat(assembler.partial()).isEqualTo(PartialCommand.NONE);
         for (byte[] piece : pieces.subList(1, pieces.size())) {
             assertThat(add(2, piece)).isNull();
         }

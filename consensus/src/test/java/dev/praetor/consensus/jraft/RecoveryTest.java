@@ -186,8 +186,8 @@ class RecoveryTest {
         Commands.await(alone.takeSnapshot());
         long index = alone.stats().lastSnapshotIndex();
         alone.close();
-        AsideSnapshot aside =
-                new AsideSnapshot(directory.resolve("a").resolve("consensus").resolve("snapshots"));
+        SnapshotBackup aside =
+                new SnapshotBackup(directory.resolve("a").resolve("consensus").resolve("snapshots"));
         aside.put(index);
         recover("a", "[{\"id\":\"a\",\"address\":\"a:8300\"}]");
         JRaftConsensus again = start("a");

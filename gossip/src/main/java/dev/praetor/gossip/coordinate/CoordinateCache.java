@@ -50,7 +50,7 @@ public final class CoordinateCache {
 
     /** Returns the payload for a ping ack. */
     public byte[] acknowledgement() {
-        return CoordinateForm.encode(own);
+        return CoordinateEncoding.encode(own);
     }
 
     /**
@@ -64,7 +64,7 @@ public final class CoordinateCache {
         }
         Coord there;
         try {
-            there = CoordinateForm.decode(acknowledgement);
+            there = CoordinateEncoding.decode(acknowledgement);
         } catch (MsgpackException damaged) {
             log.error("serf: Failed to decode coordinate from ping: {}", damaged.getMessage());
             return -1;

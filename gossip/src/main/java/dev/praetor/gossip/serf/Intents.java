@@ -16,15 +16,15 @@ import java.time.Duration;
  *
  * <p>A join intent moves a member from {@code leaving} to {@code alive}. A leave intent moves it from {@code alive} to
  * {@code leaving}, or from {@code failed} to {@code left}. All other transitions come from memberlist
- * ({@link NodeNews}).
+ * ({@link NodeEventHandler}).
  */
 final class Intents {
 
-    private final Core core;
+    private final SerfContext core;
     private final RecentIntents recent;
-    private final Forgetting forgetting;
+    private final Reaper forgetting;
 
-    Intents(Core core, RecentIntents recent, Forgetting forgetting) {
+    Intents(SerfContext core, RecentIntents recent, Reaper forgetting) {
         this.core = core;
         this.recent = recent;
         this.forgetting = forgetting;

@@ -20,11 +20,11 @@ import java.util.stream.Collectors;
  */
 final class Joins {
 
-    private final Core core;
+    private final SerfContext core;
     private final Intents intents;
     private final StateExchange exchange;
 
-    Joins(Core core, Intents intents, StateExchange exchange) {
+    Joins(SerfContext core, Intents intents, StateExchange exchange) {
         this.core = core;
         this.intents = intents;
         this.exchange = exchange;

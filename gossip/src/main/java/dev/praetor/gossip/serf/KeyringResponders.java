@@ -25,7 +25,7 @@ final class KeyringResponders {
     private static final String NO_KEYRING = "No keyring to modify (encryption not enabled)";
     private static final String EMPTY_KEYRING = "Keyring is empty (encryption not enabled)";
 
-    private final Core core;
+    private final SerfContext core;
     private final Queries queries;
     private final @Nullable Keyring keyring;
     private final @Nullable KeyringFile file;
@@ -35,7 +35,7 @@ final class KeyringResponders {
      * @param disk runs disk I/O, one task at a time
      */
     KeyringResponders(
-            Core core, Queries queries, @Nullable Keyring keyring, @Nullable KeyringFile file, Executor disk) {
+            SerfContext core, Queries queries, @Nullable Keyring keyring, @Nullable KeyringFile file, Executor disk) {
         this.core = core;
         this.queries = queries;
         this.keyring = keyring;

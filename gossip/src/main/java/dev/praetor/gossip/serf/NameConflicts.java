@@ -21,7 +21,7 @@ final class NameConflicts {
 
     private static final String QUERY = "_serf_conflict";
 
-    private final Core core;
+    private final SerfContext core;
     private final Queries queries;
     private final Runnable quit;
     private boolean voting;
@@ -29,7 +29,7 @@ final class NameConflicts {
     /**
      * @param quit shuts down this member's pool
      */
-    NameConflicts(Core core, Queries queries, Runnable quit) {
+    NameConflicts(SerfContext core, Queries queries, Runnable quit) {
         this.core = core;
         this.queries = queries;
         this.quit = quit;
@@ -74,7 +74,7 @@ final class NameConflicts {
     }
 
     private void vote() {
-        String error = queries.ask(new Question(QUERY, Bytes.of(core.self()), 0), new VoteCounter());
+        String error = queries.ask(new SerfQuery(QUERY, Bytes.of(core.self()), 0), new VoteCounter());
         if (error != null) {
             core.log.error("serf: Failed to start name resolution query: {}", error);
             return;
@@ -83,12 +83,12 @@ final class NameConflicts {
     }
 
     /** Counts the votes for this member. */
-    private final class VoteCounter implements Question.Answers {
+    private final class VoteCounter implements SerfQuery.Answers {
         private int responses;
         private int matching;
 
         @Override
-        public void accept(Question.Answer answer) {
+        public void accept(SerfQuery.Answer answer) {
             byte[] payload = answer.payload().array();
             if (MessageType.of(payload) != MessageType.CONFLICT_RESPONSE) {
                 core.log.error("serf: Invalid conflict query response type from {}", answer.from());

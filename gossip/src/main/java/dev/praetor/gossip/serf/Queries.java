@@ -29,7 +29,7 @@ final class Queries {
     private static final int RESPONSE_LIMIT = 1024;
     private static final int TIMEOUT_MULTIPLIER = 16;
 
-    private final Core core;
+    private final SerfContext core;
     private final LamportClock clock;
     private final Relays relays;
     private final RejoinLog rejoinLog;
@@ -41,7 +41,7 @@ final class Queries {
     /**
      * @param earliest queries before this Lamport time are ignored
      */
-    Queries(Core core, LamportClock clock, Relays relays, RejoinLog rejoinLog, @Unsigned long earliest) {
+    Queries(SerfContext core, LamportClock clock, Relays relays, RejoinLog rejoinLog, @Unsigned long earliest) {
         this.core = core;
         this.clock = clock;
         this.relays = relays;
@@ -75,7 +75,7 @@ final class Queries {
      * @return the reason it was not sent, or {@code null} on success
      */
     @Nullable
-    String ask(Question question, Question.Answers answers) {
+    String ask(SerfQuery question, SerfQuery.Answers answers) {
         InetSocketAddress self = core.membership().self().address();
         Duration asked = question.timeout();
         Duration timeout = asked == null ? usualTimeout() : asked;

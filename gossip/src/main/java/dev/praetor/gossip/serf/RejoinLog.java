@@ -21,7 +21,7 @@ final class RejoinLog {
     private static final long MIN_COMPACTION_SIZE = 128 << 10;
     private static final long BYTES_PER_NODE = 128;
 
-    private final Remembered remembered;
+    private final RejoinState remembered;
     private final LamportClock clock;
     private final boolean rejoin;
     private final @Nullable RejoinWriter writer;
@@ -41,7 +41,7 @@ final class RejoinLog {
      * @param writer {@code null} if nothing is persisted
      */
     RejoinLog(
-            Remembered remembered,
+            RejoinState remembered,
             long size,
             LamportClock clock,
             boolean rejoin,
@@ -57,7 +57,7 @@ final class RejoinLog {
 
     /** Returns a log that persists nothing. */
     static RejoinLog none(LamportClock clock, Timers timers) {
-        return new RejoinLog(new Remembered(), 0, clock, false, null, timers);
+        return new RejoinLog(new RejoinState(), 0, clock, false, null, timers);
     }
 
     void start() {

@@ -27,9 +27,9 @@ final class Relays {
     /** The first memberlist protocol version whose members can relay. */
     private static final int MIN_VERSION = 5;
 
-    private final Core core;
+    private final SerfContext core;
 
-    Relays(Core core) {
+    Relays(SerfContext core) {
         this.core = core;
     }
 

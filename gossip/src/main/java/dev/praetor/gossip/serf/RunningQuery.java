@@ -13,12 +13,12 @@ final class RunningQuery {
 
     final @Unsigned long time;
     final @Unsigned long id;
-    private final Question.Answers answers;
+    private final SerfQuery.Answers answers;
     private final Set<String> answered = new HashSet<>();
     private Timers.@Nullable Timeout deadline;
     private boolean done;
 
-    RunningQuery(@Unsigned long time, @Unsigned long id, Question.Answers answers) {
+    RunningQuery(@Unsigned long time, @Unsigned long id, SerfQuery.Answers answers) {
         this.time = time;
         this.id = id;
         this.answers = answers;
@@ -34,7 +34,7 @@ final class RunningQuery {
             return false;
         }
         Bytes payload = answer.payload();
-        answers.accept(new Question.Answer(answer.from(), payload == null ? Bytes.EMPTY : payload));
+        answers.accept(new SerfQuery.Answer(answer.from(), payload == null ? Bytes.EMPTY : payload));
         return answers.isComplete();
     }
 

@@ -3,7 +3,7 @@ package dev.praetor.gossip.serf;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
-import dev.praetor.gossip.KeyringAnswer;
+import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.PoolException;
 import dev.praetor.gossip.PoolListener;
@@ -32,13 +32,13 @@ import org.slf4j.LoggerFactory;
  */
 final class Serf {
 
-    private final Core core;
+    private final SerfContext core;
     private final Intents intents;
     private final UserEvents events;
     private final Queries queries;
     private final Joins joins;
-    private final Leaving leaving;
-    private final Forgetting forgetting;
+    private final SerfLeave leaving;
+    private final Reaper forgetting;
     private final RecentIntents recent;
     private final RejoinLog rejoinLog;
     private final CoordinateCache coordinates;
@@ -69,8 +69,8 @@ final class Serf {
         LamportClock queryClock = new LamportClock();
         Path path = settings.snapshot();
         RejoinFile file = path == null ? null : new RejoinFile(path);
-        Remembered remembered =
-                Remembered.replay(file == null || path == null ? "" : read(file, path), settings.rejoinAfterLeave());
+        RejoinState remembered =
+                RejoinState.replay(file == null || path == null ? "" : read(file, path), settings.rejoinAfterLeave());
         known = new LinkedHashMap<>(remembered.alive());
         clock.witness(remembered.clock());
         eventClock.witness(remembered.eventClock());
@@ -83,17 +83,17 @@ final class Serf {
                 file == null ? null : new RejoinWriter(file, runtime.disk(), metrics, log),
                 thread);
         Announcer announcer = new Announcer(rejoinLog, listener, log);
-        core = new Core(settings, thread, runtime.random(), metrics, log, clock, announcer);
+        core = new SerfContext(settings, thread, runtime.random(), metrics, log, clock, announcer);
         coordinates = new CoordinateCache(settings.name(), runtime.random(), log);
         recent = new RecentIntents();
-        forgetting = new Forgetting(core, coordinates);
+        forgetting = new Reaper(core, coordinates);
         intents = new Intents(core, recent, forgetting);
         events = new UserEvents(core, eventClock, remembered.eventClock() + 1);
         Relays relays = new Relays(core);
         queries = new Queries(core, queryClock, relays, rejoinLog, remembered.queryClock() + 1);
         StateExchange exchange = new StateExchange(core, intents, events, queries);
         joins = new Joins(core, intents, exchange);
-        leaving = new Leaving(core, intents, rejoinLog);
+        leaving = new SerfLeave(core, intents, rejoinLog);
         NameConflicts conflicts = new NameConflicts(core, queries, quit);
         conflicts.register();
         Path keys = settings.keyringFile();
@@ -101,7 +101,15 @@ final class Serf {
         new KeyringResponders(core, queries, keyring, keyringFile, runtime.disk()).register();
         encrypted = keyring != null;
         delegate = new SerfDelegate(
-                core, intents, events, queries, relays, exchange, new NodeNews(core, recent), conflicts, coordinates);
+                core,
+                intents,
+                events,
+                queries,
+                relays,
+                exchange,
+                new NodeEventHandler(core, recent),
+                conflicts,
+                coordinates);
     }
 
     private static String read(RejoinFile file, Path path) throws IOException {
@@ -202,8 +210,8 @@ final class Serf {
         return error == null ? core.membership().updateMeta() : Reply.failed(new PoolException(error));
     }
 
-    Reply<KeyringAnswer> keyring(KeyringOperation operation, String key, int relayFactor) {
-        return KeyringPoll.run(core, queries, operation, key, relayFactor);
+    Reply<KeyringResult> keyring(KeyringOperation operation, String key, int relayFactor) {
+        return KeyringQuery.run(core, queries, operation, key, relayFactor);
     }
 
     /** Shuts down and flushes the snapshot. */

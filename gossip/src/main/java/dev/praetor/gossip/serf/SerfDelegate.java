@@ -30,25 +30,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class SerfDelegate implements Delegate {
 
-    private final Core core;
+    private final SerfContext core;
     private final Intents intents;
     private final UserEvents events;
     private final Queries queries;
     private final Relays relays;
     private final StateExchange exchange;
-    private final NodeNews news;
+    private final NodeEventHandler news;
     private final NameConflicts conflicts;
     private final CoordinateCache coordinates;
     private byte[] meta;
 
     SerfDelegate(
-            Core core,
+            SerfContext core,
             Intents intents,
             UserEvents events,
             Queries queries,
             Relays relays,
             StateExchange exchange,
-            NodeNews news,
+            NodeEventHandler news,
             NameConflicts conflicts,
             CoordinateCache coordinates) {
         this.core = core;

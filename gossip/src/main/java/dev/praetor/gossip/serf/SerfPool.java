@@ -2,13 +2,13 @@ package dev.praetor.gossip.serf;
 
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.gossip.KeyringAnswer;
+import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.codec.Keyring;
-import dev.praetor.gossip.swim.Carrier;
 import dev.praetor.gossip.swim.Delegate;
+import dev.praetor.gossip.swim.ManagedMembership;
 import dev.praetor.gossip.swim.PoolThread;
 import dev.praetor.model.catalog.Coord;
 import java.io.IOException;
@@ -29,7 +29,7 @@ public final class SerfPool implements Pool {
     private final Serf serf;
     private final PoolRuntime runtime;
     private final PoolThread thread;
-    private final Carrier carrier;
+    private final ManagedMembership carrier;
     private final Member initialSelf;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -48,7 +48,7 @@ public final class SerfPool implements Pool {
             @Nullable Keyring keyring,
             PoolRuntime runtime,
             PoolListener listener,
-            Function<Delegate, Carrier> carriers,
+            Function<Delegate, ManagedMembership> carriers,
             Member self)
             throws IOException {
         this.runtime = runtime;
@@ -141,22 +141,22 @@ public final class SerfPool implements Pool {
     }
 
     @Override
-    public Reply<KeyringAnswer> installKey(String key, int relayFactor) {
+    public Reply<KeyringResult> installKey(String key, int relayFactor) {
         return onThread(() -> serf.keyring(KeyringOperation.INSTALL, key, relayFactor));
     }
 
     @Override
-    public Reply<KeyringAnswer> useKey(String key, int relayFactor) {
+    public Reply<KeyringResult> useKey(String key, int relayFactor) {
         return onThread(() -> serf.keyring(KeyringOperation.USE, key, relayFactor));
     }
 
     @Override
-    public Reply<KeyringAnswer> removeKey(String key, int relayFactor) {
+    public Reply<KeyringResult> removeKey(String key, int relayFactor) {
         return onThread(() -> serf.keyring(KeyringOperation.REMOVE, key, relayFactor));
     }
 
     @Override
-    public Reply<KeyringAnswer> listKeys(int relayFactor) {
+    public Reply<KeyringResult> listKeys(int relayFactor) {
         return onThread(() -> serf.keyring(KeyringOperation.LIST, "", relayFactor));
     }
 

@@ -5,8 +5,8 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolListener;
-import dev.praetor.gossip.swim.MeasuredMemberlist;
 import dev.praetor.gossip.swim.Memberlist;
+import dev.praetor.gossip.swim.MemberlistMetrics;
 import dev.praetor.gossip.swim.MemberlistSettings;
 import dev.praetor.gossip.swim.SingleThread;
 import dev.praetor.gossip.transport.NettyTransport;
@@ -82,7 +82,7 @@ public final class SerfPools {
                             thread,
                             transport,
                             random,
-                            new MeasuredMemberlist(metrics, settings.network())),
+                            new MemberlistMetrics(metrics, settings.network())),
                     new Member(serf.name(), memberlist.advertised(), serf.tags(), MemberStatus.ALIVE, VERSIONS));
             pool.start();
             awaitTasks(thread);

@@ -16,13 +16,13 @@ import java.util.Set;
 /** Builds and merges serf's part of a push/pull (wire-gossip.md 5.10, 7.7, 11.10). Confined to the pool's thread. */
 final class StateExchange {
 
-    private final Core core;
+    private final SerfContext core;
     private final Intents intents;
     private final UserEvents events;
     private final Queries queries;
     private int ignoringJoins;
 
-    StateExchange(Core core, Intents intents, UserEvents events, Queries queries) {
+    StateExchange(SerfContext core, Intents intents, UserEvents events, Queries queries) {
         this.core = core;
         this.intents = intents;
         this.events = events;

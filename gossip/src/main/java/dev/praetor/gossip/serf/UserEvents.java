@@ -18,7 +18,7 @@ final class UserEvents {
 
     private static final int LIMIT = 512;
 
-    private final Core core;
+    private final SerfContext core;
     private final LamportClock clock;
     private final EventRing ring = new EventRing();
     private @Unsigned long earliest;
@@ -26,7 +26,7 @@ final class UserEvents {
     /**
      * @param earliest events before this Lamport time are not delivered
      */
-    UserEvents(Core core, LamportClock clock, @Unsigned long earliest) {
+    UserEvents(SerfContext core, LamportClock clock, @Unsigned long earliest) {
         this.core = core;
         this.clock = clock;
         this.earliest = earliest;

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The thread, sockets, clock and randomness are all injected, so a run on a {@code SimulatedNetwork} is reproducible
  * from its seed.
  */
-public final class Memberlist implements Carrier {
+public final class Memberlist implements ManagedMembership {
 
     /** How long to wait for a broadcast about the local node to finish. */
     private static final Duration BROADCAST_TIMEOUT = Duration.ofSeconds(5);
@@ -66,7 +66,7 @@ public final class Memberlist implements Carrier {
         this.transport = transport;
         boolean verified = settings.security().verifyIncoming();
         Keyring sealing = settings.security().verifyOutgoing() ? keyring : null;
-        Awaited awaited = new Awaited();
+        AckHandlers awaited = new AckHandlers();
         Refutation refutation = new Refutation(context);
         alive = new AliveRule(context, refutation);
         dead = new DeadRule(context, refutation, alive);

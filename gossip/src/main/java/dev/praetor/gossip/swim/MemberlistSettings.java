@@ -15,7 +15,7 @@ public record MemberlistSettings(
         String name,
         InetSocketAddress advertised,
         GossipTuning tuning,
-        PoolPace pace,
+        PoolTimings pace,
         Security security,
         boolean compression,
         String logger) {
@@ -34,7 +34,8 @@ public record MemberlistSettings(
 
     /** Returns the default settings for a LAN pool. */
     public static MemberlistSettings lan(String name, InetSocketAddress advertised, String logger) {
-        return new MemberlistSettings(name, advertised, GossipTuning.LAN, PoolPace.LAN, Security.DEFAULT, true, logger);
+        return new MemberlistSettings(
+                name, advertised, GossipTuning.LAN, PoolTimings.LAN, Security.DEFAULT, true, logger);
     }
 
     public MemberlistSettings withTuning(GossipTuning changed) {

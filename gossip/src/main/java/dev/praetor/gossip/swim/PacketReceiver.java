@@ -20,7 +20,7 @@ import java.net.InetSocketAddress;
 final class PacketReceiver {
 
     /** The handlers for the messages that packets carry. */
-    record Rules(PingRule ping, Awaited answers, AliveRule alive, SuspectRule suspect, DeadRule dead) {}
+    record Rules(PingRule ping, AckHandlers answers, AliveRule alive, SuspectRule suspect, DeadRule dead) {}
 
     private final PoolContext context;
     private final PacketReader reader;

@@ -19,9 +19,9 @@ final class PingRule {
 
     private final PoolContext context;
     private final PacketSender sender;
-    private final Awaited awaited;
+    private final AckHandlers awaited;
 
-    PingRule(PoolContext context, PacketSender sender, Awaited awaited) {
+    PingRule(PoolContext context, PacketSender sender, AckHandlers awaited) {
         this.context = context;
         this.sender = sender;
         this.awaited = awaited;

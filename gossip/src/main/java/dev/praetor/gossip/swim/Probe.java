@@ -17,14 +17,14 @@ import java.util.function.Consumer;
  * interval ends. The interval grows with the local health score (wire-gossip.md 6.3 to 6.5). Confined to the pool's
  * thread.
  */
-final class Probe implements Awaited.Waiter {
+final class Probe implements AckHandlers.Waiter {
 
     private static final int INDIRECT_CHECKS = 3;
     private static final int STREAM_PROTOCOL = 3;
     private static final int NACK_PROTOCOL = 4;
 
     /** The dependencies of a probe. */
-    record Tools(PacketSender sender, Awaited awaited, StreamPing streams) {}
+    record Tools(PacketSender sender, AckHandlers awaited, StreamPing streams) {}
 
     private final PoolContext context;
     private final Tools tools;

@@ -88,12 +88,12 @@ class VivaldiTest {
         String hex = HexFormat.of().formatHex(packet);
         int begin = hex.indexOf("0184aa41646a7573746d656e74");
         assertThat(begin).isPositive();
-        Coord coord = CoordinateForm.decode(HexFormat.of().parseHex(hex.substring(begin)));
+        Coord coord = CoordinateEncoding.decode(HexFormat.of().parseHex(hex.substring(begin)));
         assertThat(Coordinates.isCompatible(coord)).isTrue();
-        assertThat(hex).contains(HexFormat.of().formatHex(CoordinateForm.encode(coord)));
-        assertThatThrownBy(() -> CoordinateForm.decode(new byte[] {2, (byte) 0x80}))
+        assertThat(hex).contains(HexFormat.of().formatHex(CoordinateEncoding.encode(coord)));
+        assertThatThrownBy(() -> CoordinateEncoding.decode(new byte[] {2, (byte) 0x80}))
                 .isInstanceOf(MsgpackException.class);
-        assertThatThrownBy(() -> CoordinateForm.decode(new byte[0])).isInstanceOf(MsgpackException.class);
+        assertThatThrownBy(() -> CoordinateEncoding.decode(new byte[0])).isInstanceOf(MsgpackException.class);
     }
 
     private static Coord coord(Object json) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.gossip.KeyringAnswer;
+import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.codec.KeyringException;
@@ -320,7 +320,7 @@ class ClusterSimulationTest {
         assertThat(answer(() -> pool.listKeys(0)).keys()).isEqualTo(Map.of(first, 6, second, 6));
         answer(() -> pool.useKey(second, 0));
         answer(() -> pool.removeKey(first, 0));
-        KeyringAnswer last = answer(() -> pool.listKeys(5));
+        KeyringResult last = answer(() -> pool.listKeys(5));
         assertThat(last.keys()).isEqualTo(Map.of(second, 6));
         assertThat(last.primaryKeys()).isEqualTo(Map.of(second, 6));
         advance(Duration.ofMinutes(1));
@@ -328,12 +328,12 @@ class ClusterSimulationTest {
     }
 
     /** A gossiped query can miss a member, so retry as an operator would. */
-    private KeyringAnswer answer(Supplier<Reply<KeyringAnswer>> question) {
+    private KeyringResult answer(Supplier<Reply<KeyringResult>> question) {
         for (int attempt = 0; ; attempt++) {
-            List<Outcome<KeyringAnswer>> outcomes = new ArrayList<>();
+            List<Outcome<KeyringResult>> outcomes = new ArrayList<>();
             question.get().whenDone(outcomes::add);
             until(Duration.ofSeconds(10), () -> !outcomes.isEmpty());
-            KeyringAnswer answer = ((Outcome.Success<KeyringAnswer>) outcomes.getFirst()).value();
+            KeyringResult answer = ((Outcome.Success<KeyringResult>) outcomes.getFirst()).value();
             if (answer.error().isEmpty() || attempt == 5) {
                 assertThat(answer.error()).isEmpty();
                 return answer;

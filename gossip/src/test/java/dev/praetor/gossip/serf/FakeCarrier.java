@@ -2,8 +2,8 @@ package dev.praetor.gossip.serf;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.Member;
-import dev.praetor.gossip.swim.Carrier;
 import dev.praetor.gossip.swim.JoinResult;
+import dev.praetor.gossip.swim.ManagedMembership;
 import dev.praetor.gossip.swim.Node;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A fake memberlist whose nodes are set by the test. Records the messages it is asked to send. */
-final class FakeCarrier implements Carrier {
+final class FakeCarrier implements ManagedMembership {
 
     static final Member.Versions VERSIONS = new Member.Versions(1, 5, 2, 2, 5, 4);
 

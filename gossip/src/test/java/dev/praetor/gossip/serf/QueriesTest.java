@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
-import dev.praetor.gossip.KeyringAnswer;
+import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.codec.KeyringException;
 import dev.praetor.gossip.serf.message.KeyResponse;
@@ -136,7 +136,7 @@ class QueriesTest {
         TestMember encrypted = new TestMember(settings -> settings, keyring());
         encrypted.join("a", 7001);
         encrypted.join("b", 7002);
-        List<KeyringAnswer> answers = new ArrayList<>();
+        List<KeyringResult> answers = new ArrayList<>();
         encrypted.pool.listKeys(0).whenDone(outcome -> answers.add(value(outcome)));
         encrypted.thread.run();
         QueryMessage query = Messages.decode(encrypted.drain().getFirst(), QueryMessageCodec.INSTANCE);
@@ -149,14 +149,14 @@ class QueriesTest {
         encrypted.receive(keys(query, "b", new KeyResponse(true, "", List.of(KEY), KEY)));
         assertThat(answers)
                 .containsExactly(
-                        new KeyringAnswer(3, 3, 0, Map.of(), Map.of(KEY, 3, OTHER, 1), Map.of(KEY, 2, OTHER, 1), ""));
+                        new KeyringResult(3, 3, 0, Map.of(), Map.of(KEY, 3, OTHER, 1), Map.of(KEY, 2, OTHER, 1), ""));
     }
 
     @Test
     void reportsMissingResponses() throws KeyringException {
         TestMember encrypted = new TestMember(settings -> settings, keyring());
         encrypted.join("a", 7001);
-        List<KeyringAnswer> answers = new ArrayList<>();
+        List<KeyringResult> answers = new ArrayList<>();
         encrypted.pool.installKey(OTHER, 0).whenDone(outcome -> answers.add(value(outcome)));
         encrypted.advance(Duration.ofSeconds(4));
         assertThat(answers).singleElement().satisfies(answer -> {
@@ -193,7 +193,7 @@ class QueriesTest {
         assertThat(run(encrypted, "remove", KEY).error()).isEmpty();
         assertThat(Files.readString(file))
                 .isEqualTo(Vectors.load("file-keyring-rewritten").get("text"));
-        KeyringAnswer list = run(encrypted, "list", "");
+        KeyringResult list = run(encrypted, "list", "");
         assertThat(list.keys()).isEqualTo(Map.of(OTHER, 1));
         Keyring again = KeyringSetup.of(KEY, file, "LAN", LoggerFactory.getLogger("agent"));
         assertThat(again.keys()).isEqualTo(keyring.keys());
@@ -218,7 +218,7 @@ class QueriesTest {
                 })
                 .toList();
         TestMember encrypted = new TestMember(settings -> settings, new Keyring(keys.getFirst(), keys));
-        KeyringAnswer list = run(encrypted, "list", "");
+        KeyringResult list = run(encrypted, "list", "");
         assertThat(list.error()).isEmpty();
         assertThat(list.keys().size()).isBetween(15, 20);
         assertThat(list.messages().get("me"))
@@ -284,8 +284,8 @@ class QueriesTest {
         return new Keyring(KeyringSetup.decode(KEY), List.of());
     }
 
-    private static KeyringAnswer run(TestMember member, String operation, String key) {
-        List<KeyringAnswer> answers = new ArrayList<>();
+    private static KeyringResult run(TestMember member, String operation, String key) {
+        List<KeyringResult> answers = new ArrayList<>();
         (switch (operation) {
                     case "install" -> member.pool.installKey(key, 0);
                     case "use" -> member.pool.useKey(key, 0);
@@ -297,8 +297,8 @@ class QueriesTest {
         return answers.getFirst();
     }
 
-    private static KeyringAnswer value(Outcome<KeyringAnswer> outcome) {
-        return ((Outcome.Success<KeyringAnswer>) outcome).value();
+    private static KeyringResult value(Outcome<KeyringResult> outcome) {
+        return ((Outcome.Success<KeyringResult>) outcome).value();
     }
 
     private static QueryAnswer answer(byte[] message) {

@@ -12,7 +12,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.SleepingTimers;
-import dev.praetor.gossip.KeyringAnswer;
+import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
@@ -23,7 +23,7 @@ import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.support.RealPrograms;
 import dev.praetor.gossip.swim.GossipTuning;
 import dev.praetor.gossip.swim.MemberlistSettings;
-import dev.praetor.model.event.UserEventForm;
+import dev.praetor.model.event.UserEventEncoding;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -200,10 +200,10 @@ final class RealAgentsTest {
         } while (event != null && !event.name().startsWith("consul:event:"));
         assertThat(event).isNotNull();
         assertThat(event.name()).isEqualTo("consul:event:deploy");
-        assertThat(UserEventForm.decode(event.payload()).payload()).isEqualTo(Bytes.of("hello"));
+        assertThat(UserEventEncoding.decode(event.payload()).payload()).isEqualTo(Bytes.of("hello"));
         dev.praetor.model.event.UserEvent answer = new dev.praetor.model.event.UserEvent(
                 "22222222-2222-4222-8222-222222222222", "answer", Bytes.of("well"), "", "", "", 1, 0);
-        value(ours.event("consul:event:answer", UserEventForm.encode(answer), false));
+        value(ours.event("consul:event:answer", UserEventEncoding.encode(answer), false));
         until(() -> assertThat(output(
                         "curl", "-s", "http://" + server.host + ":" + server.http + "/v1/event/list?name=answer"))
                 .contains("22222222-2222-4222-8222-222222222222"));
@@ -272,7 +272,7 @@ final class RealAgentsTest {
         assertThat(server.cli("keyring", "-install=" + OTHER)).doesNotContain("error");
         assertThat(server.cli("keyring", "-use=" + OTHER)).doesNotContain("error");
         assertThat(server.cli("keyring", "-remove=" + KEY)).doesNotContain("error");
-        KeyringAnswer answer = value(ours.listKeys(0));
+        KeyringResult answer = value(ours.listKeys(0));
         assertThat(answer.error()).isEmpty();
         assertThat(answer.keys()).isEqualTo(Map.of(OTHER, 2));
         assertThat(answer.primaryKeys()).isEqualTo(Map.of(OTHER, 2));

@@ -20,19 +20,19 @@ class RejoinTest {
     @Test
     void readsConsulSnapshot() {
         String text = (String) Vectors.load("file-snapshot").get("text");
-        Remembered remembered = Remembered.replay(text, false);
+        RejoinState remembered = RejoinState.replay(text, false);
         assertThat(remembered.alive())
                 .isEqualTo(Map.of("c2", "127.0.71.2:18301", "s1", "127.0.71.1:18301", "c3", "127.0.71.3:18301"));
         assertThat(remembered.clock()).isEqualTo(65);
         assertThat(remembered.eventClock()).isEqualTo(1010);
         assertThat(remembered.queryClock()).isEqualTo(56);
-        Remembered again = Remembered.replay(remembered.text(), false);
+        RejoinState again = RejoinState.replay(remembered.text(), false);
         assertThat(again.text()).isEqualTo(remembered.text());
     }
 
     @Test
     void skipsMalformedLines() {
-        Remembered remembered = Remembered.replay(
+        RejoinState remembered = RejoinState.replay(
                 "alive: a b 1.2.3.4:5\n"
                         + "# x\n"
                         + "coordinate: {}\n\n"
@@ -50,9 +50,9 @@ class RejoinTest {
     @Test
     void leaveClearsStateUnlessRejoinIsEnabled() {
         String text = "alive: a 1.2.3.4:5\nclock: 7\nleave\nclock: 8\n";
-        assertThat(Remembered.replay(text, false).alive()).isEmpty();
-        assertThat(Remembered.replay(text, true).alive()).hasSize(1);
-        assertThat(Remembered.replay(text, false).clock()).isEqualTo(8);
+        assertThat(RejoinState.replay(text, false).alive()).isEmpty();
+        assertThat(RejoinState.replay(text, true).alive()).hasSize(1);
+        assertThat(RejoinState.replay(text, false).clock()).isEqualTo(8);
     }
 
     @Test
@@ -112,7 +112,7 @@ class RejoinTest {
         member.join("a", 7001);
         member.advance(Duration.ofSeconds(1));
         assertThat(Files.size(file())).isLessThan(128 << 10);
-        assertThat(Remembered.replay(Files.readString(file()), false).alive()).containsOnlyKeys("a", "me");
+        assertThat(RejoinState.replay(Files.readString(file()), false).alive()).containsOnlyKeys("a", "me");
     }
 
     @Test
@@ -134,7 +134,7 @@ class RejoinTest {
         Files.delete(file());
         member.join("b", 7002);
         member.advance(Duration.ofSeconds(40));
-        assertThat(Remembered.replay(Files.readString(file()), false).alive()).containsOnlyKeys("a", "b", "me");
+        assertThat(RejoinState.replay(Files.readString(file()), false).alive()).containsOnlyKeys("a", "b", "me");
     }
 
     private TestMember start(boolean rejoin) {
@@ -147,7 +147,7 @@ class RejoinTest {
 
     @Test
     void ipv6AddressesKeepTheirBrackets() {
-        assertThat(List.of(Remembered.replay("alive: a [::1]:8301\n", false)
+        assertThat(List.of(RejoinState.replay("alive: a [::1]:8301\n", false)
                         .alive()
                         .get("a")))
                 .containsExactly("[::1]:8301");

@@ -26,13 +26,13 @@ final class FormulasTest {
         for (Object each : cases("scaling", 20)) {
             Map<?, ?> row = (Map<?, ?>) each;
             int nodes = (int) number(row.get("n"));
-            assertThat(Formulas.pushPullInterval(PoolPace.LAN.pushPullInterval(), nodes))
+            assertThat(Formulas.pushPullInterval(PoolTimings.LAN.pushPullInterval(), nodes))
                     .as("push/pull of %s", nodes)
                     .isEqualTo(Duration.ofSeconds(number(row.get("push_pull_s_lan"))));
             if (!row.containsKey("suspicion_ms_lan")) {
                 continue;
             }
-            assertThat(Formulas.pushPullInterval(PoolPace.WAN.pushPullInterval(), nodes))
+            assertThat(Formulas.pushPullInterval(PoolTimings.WAN.pushPullInterval(), nodes))
                     .isEqualTo(Duration.ofSeconds(number(row.get("push_pull_s_wan"))));
             assertThat(Formulas.retransmitLimit(4, nodes))
                     .as("retransmissions of %s", nodes)

@@ -13,9 +13,9 @@ import dev.praetor.model.acl.ACLLoginRequest;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -30,8 +30,8 @@ public record Login(Router router) implements Method {
         router.call(AclMethods.LOGIN, wanted, new Caller(request.origin().from()))
                 .whenDone(outcome -> {
                     switch (outcome) {
-                        case Outcome.Failure<Answer<ACLToken>>(Throwable cause) -> responder.end(toStatus(cause));
-                        case Outcome.Success<Answer<ACLToken>>(Answer<ACLToken> answer) ->
+                        case Outcome.Failure<RpcResponse<ACLToken>>(Throwable cause) -> responder.end(toStatus(cause));
+                        case Outcome.Success<RpcResponse<ACLToken>>(RpcResponse<ACLToken> answer) ->
                             responder.answer(new MessageWriter()
                                     .framed(answer.value(), (out, token) -> out.message(1, token, Login::token))
                                     .toByteArray());
@@ -67,7 +67,7 @@ public record Login(Router router) implements Method {
 
     /** Any otherwise unclassified error means that the auth method rejected the credential. */
     private static Status toStatus(Throwable cause) {
-        Status known = AclRefusals.of(cause);
+        Status known = AclStatuses.of(cause);
         String text = known.text();
         if (text.startsWith(UNKNOWN_METHOD)) {
             return new Status(Code.INVALID_ARGUMENT, text.substring("ACL not found: ".length()));

@@ -11,9 +11,9 @@ import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.model.acl.ACLLogoutRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
 
 /** {@code Logout}: deletes a token that a login created. Succeeds if the token no longer exists. */
 public record Logout(Router router) implements Method {
@@ -42,9 +42,10 @@ public record Logout(Router router) implements Method {
                 .whenDone(outcome -> finish(outcome, responder));
     }
 
-    private static void finish(Outcome<Answer<Boolean>> outcome, Responder responder) {
-        Status refusal =
-                outcome instanceof Outcome.Failure<Answer<Boolean>>(Throwable cause) ? AclRefusals.of(cause) : null;
+    private static void finish(Outcome<RpcResponse<Boolean>> outcome, Responder responder) {
+        Status refusal = outcome instanceof Outcome.Failure<RpcResponse<Boolean>>(Throwable cause)
+                ? AclStatuses.of(cause)
+                : null;
         if (refusal == null || refusal.text().equals("ACL not found")) {
             responder.answer(DONE);
         } else {

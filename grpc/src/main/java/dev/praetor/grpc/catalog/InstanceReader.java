@@ -20,7 +20,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the service instances that {@link InstanceForm} writes. The encoding does not distinguish an empty map from a
+ * Decodes the service instances that {@link InstanceWriter} writes. The encoding does not distinguish an empty map from a
  * missing one.
  */
 public final class InstanceReader {

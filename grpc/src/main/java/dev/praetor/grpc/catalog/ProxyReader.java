@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Decodes the mesh proxy configuration that {@link ProxyForm} writes. */
+/** Decodes the mesh proxy configuration that {@link ProxyWriter} writes. */
 final class ProxyReader {
 
     private ProxyReader() {}
@@ -31,7 +31,7 @@ final class ProxyReader {
                 case 2 -> proxy.destinationServiceId(in.text());
                 case 3 -> proxy.localServiceAddress(in.text());
                 case 4 -> proxy.localServicePort((int) in.number());
-                case 5 -> proxy.config(FreeValueReader.struct(in.message()));
+                case 5 -> proxy.config(ProtoStructReader.struct(in.message()));
                 case 6 -> upstreams.add(upstream(in.message()));
                 case 7 -> proxy.meshGateway(meshGateway(in.message()));
                 case 8 -> proxy.expose(expose(in.message()));
@@ -58,7 +58,7 @@ final class ProxyReader {
                 case 4 -> upstream.datacenter(in.text());
                 case 5 -> upstream.localBindAddress(in.text());
                 case 6 -> upstream.localBindPort((int) in.number());
-                case 7 -> upstream.config(FreeValueReader.struct(in.message()));
+                case 7 -> upstream.config(ProtoStructReader.struct(in.message()));
                 case 8 -> upstream.meshGateway(meshGateway(in.message()));
                 case 9 -> upstream.centrallyConfigured(in.flag());
                 case 10 -> upstream.localBindSocketPath(in.text());
@@ -132,7 +132,7 @@ final class ProxyReader {
             switch (field) {
                 case 1 -> name = in.text();
                 case 2 -> required = in.flag();
-                case 3 -> arguments = FreeValueReader.struct(in.message());
+                case 3 -> arguments = ProtoStructReader.struct(in.message());
                 case 4 -> consulVersion = in.text();
                 case 5 -> envoyVersion = in.text();
                 default -> {}

@@ -1,8 +1,8 @@
 package dev.praetor.grpc.discovery;
 
 import dev.praetor.server.ServerNode;
+import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.autopilot.KnownServer;
-import dev.praetor.server.autopilot.Overview;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,9 +27,9 @@ public final class ReadyServers {
         return made;
     }
 
-    private synchronized void update(Overview overview) {
+    private synchronized void update(AutopilotOverview overview) {
         List<ReadyServer> ready = overview.servers().values().stream()
-                .filter(Overview.Server::isReady)
+                .filter(AutopilotOverview.Server::isReady)
                 .map(server -> ready(server.known()))
                 .toList();
         if (!ready.equals(servers)) {

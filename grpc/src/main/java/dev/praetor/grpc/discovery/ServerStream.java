@@ -1,15 +1,15 @@
 package dev.praetor.grpc.discovery;
 
 import dev.praetor.base.reply.Outcome;
-import dev.praetor.grpc.Refusals;
 import dev.praetor.grpc.Responder;
+import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.proto.MessageWriter;
-import dev.praetor.server.auth.HeldRights;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Admission;
+import dev.praetor.server.auth.HeldPermissions;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.StreamAdmission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,22 +19,22 @@ import org.jspecify.annotations.Nullable;
  * One client's stream of server lists. It survives changes to the token's permissions and ends when the token is
  * deleted or expires. Confined to the connection's event loop.
  */
-final class ServerStream implements HeldRights.End {
+final class ServerStream implements HeldPermissions.End {
 
     private static final Status NO_TOKEN = new Status(
             Code.UNAUTHENTICATED,
             "An ACL token must be provided (via the `x-consul-token` metadata field) to call this endpoint");
 
     private final ReadyServers servers;
-    private final Admission admission;
+    private final StreamAdmission admission;
     private final String token;
     private final Responder responder;
     private final Consumer<List<ReadyServer>> follower;
-    private final List<HeldRights> held = new ArrayList<>(1);
+    private final List<HeldPermissions> held = new ArrayList<>(1);
     private boolean following;
     private boolean closed;
 
-    ServerStream(ReadyServers servers, Admission admission, String token, boolean wan, Responder responder) {
+    ServerStream(ReadyServers servers, StreamAdmission admission, String token, boolean wan, Responder responder) {
         this.servers = servers;
         this.admission = admission;
         this.token = token;
@@ -54,13 +54,13 @@ final class ServerStream implements HeldRights.End {
                 .admit("", token, this)
                 .whenDone(outcome -> responder.loop().execute(() -> {
                     switch (outcome) {
-                        case Outcome.Failure<HeldRights>(Throwable cause) -> responder.end(Refusals.of(cause));
-                        case Outcome.Success<HeldRights>(HeldRights rights) -> admitted(rights);
+                        case Outcome.Failure<HeldPermissions>(Throwable cause) -> responder.end(RpcStatuses.of(cause));
+                        case Outcome.Success<HeldPermissions>(HeldPermissions rights) -> admitted(rights);
                     }
                 }));
     }
 
-    private void admitted(HeldRights rights) {
+    private void admitted(HeldPermissions rights) {
         held.add(rights);
         responder.onClosed(this::close);
         if (closed) {
@@ -78,12 +78,12 @@ final class ServerStream implements HeldRights.End {
     }
 
     @SuppressWarnings("ReferenceEquality") // With ACLs disabled, all callers share one instance.
-    private static boolean isAnonymous(Rights rights) {
-        return rights != Rights.UNLIMITED && !rights.isNamed();
+    private static boolean isAnonymous(Permissions rights) {
+        return rights != Permissions.UNLIMITED && !rights.isNamed();
     }
 
     private void release() {
-        held.forEach(HeldRights::close);
+        held.forEach(HeldPermissions::close);
         held.clear();
     }
 
@@ -96,7 +96,7 @@ final class ServerStream implements HeldRights.End {
     @Override
     public void ended(@Nullable RpcException refusal) {
         if (refusal != null) {
-            responder.end(Refusals.of(refusal));
+            responder.end(RpcStatuses.of(refusal));
             return;
         }
         responder.loop().execute(() -> {

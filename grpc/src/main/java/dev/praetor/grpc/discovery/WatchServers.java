@@ -4,7 +4,7 @@ import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.proto.MessageReader;
-import dev.praetor.server.route.Admission;
+import dev.praetor.server.route.StreamAdmission;
 
 /**
  * {@code WatchServers}: streams the full list of ready servers, initially and on every change. Accepts any token except
@@ -12,7 +12,7 @@ import dev.praetor.server.route.Admission;
  *
  * @param admission reports when the token becomes invalid
  */
-public record WatchServers(ReadyServers servers, Admission admission) implements Method {
+public record WatchServers(ReadyServers servers, StreamAdmission admission) implements Method {
 
     @Override
     public void call(Request request, Responder responder) {

@@ -1,6 +1,6 @@
 package dev.praetor.grpc.http2;
 
-import dev.praetor.grpc.Replies;
+import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import io.netty.buffer.ByteBuf;
@@ -60,12 +60,12 @@ public final class ClientConnection extends Http2EventAdapter {
     /** A call's listener and its partially received message. */
     private static final class Call {
 
-        private final Replies replies;
+        private final ResponseListener replies;
         private final RequestBody body = RequestBody.ofAnswer(MAX_MESSAGE_BYTES);
         private boolean ended;
         private int buffered;
 
-        Call(Replies replies) {
+        Call(ResponseListener replies) {
             this.replies = replies;
         }
 
@@ -117,7 +117,7 @@ public final class ClientConnection extends Http2EventAdapter {
      * @param method {@code package.Service/Method}
      * @param request framed as by {@link dev.praetor.grpc.proto.MessageWriter#framed}
      */
-    public Open call(String method, byte[] request, Replies replies) {
+    public Open call(String method, byte[] request, ResponseListener replies) {
         Call call = new Call(replies);
         int[] id = {0};
         onLoop(() -> {
@@ -239,7 +239,7 @@ public final class ClientConnection extends Http2EventAdapter {
         lastReadAt = System.nanoTime();
         Call call = callOf(id);
         if (last && call != null) {
-            call.end(Heads.status(headers));
+            call.end(ResponseHeaders.status(headers));
         }
     }
 

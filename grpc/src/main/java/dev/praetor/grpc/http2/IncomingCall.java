@@ -261,7 +261,7 @@ final class IncomingCall implements Responder {
     /** Ends the call on behalf of the connection rather than the method. */
     void abort(Status status) {
         if (!ended) {
-            abort(Heads.end(status, !begun));
+            abort(ResponseHeaders.end(status, !begun));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.praetor.grpc.http2;
 
-import dev.praetor.grpc.Dialogue;
+import dev.praetor.grpc.BidiStreamHandler;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Status;
@@ -177,7 +177,7 @@ final class ServerConnection extends Http2EventAdapter {
         stream.setProperty(calls, call);
         RequestHeaders.Rejection invalid = headers.rejection();
         if (invalid != null) {
-            call.abort(Heads.rejection(invalid.httpStatus(), invalid.status()));
+            call.abort(ResponseHeaders.rejection(invalid.httpStatus(), invalid.status()));
             return;
         }
         Status refusal = methods.refusal(headers.path());
@@ -186,7 +186,7 @@ final class ServerConnection extends Http2EventAdapter {
             return;
         }
         call.receive(new RequestBody(headers.path(), headers.metadata()), headers.timeoutNanos());
-        Dialogue dialogue = methods.dialogue(headers.path());
+        BidiStreamHandler dialogue = methods.dialogue(headers.path());
         if (dialogue != null) {
             call.tell(dialogue.begin(call));
             call.heard();
@@ -202,7 +202,7 @@ final class ServerConnection extends Http2EventAdapter {
         }
         unsentRejections++;
         handler.encoder()
-                .writeHeaders(context, stream.id(), Heads.end(status, true), 0, true, context.newPromise())
+                .writeHeaders(context, stream.id(), ResponseHeaders.end(status, true), 0, true, context.newPromise())
                 .addListener(_ -> unsentRejections--);
         if (!last) {
             handler.resetStream(context, stream.id(), Http2Error.NO_ERROR.code(), context.newPromise());
@@ -348,7 +348,7 @@ final class ServerConnection extends Http2EventAdapter {
 
     /** Writes the headers that precede the first message. */
     void writeHead(Http2Stream stream) {
-        handler.encoder().writeHeaders(context, stream.id(), Heads.head(), 0, false, context.newPromise());
+        handler.encoder().writeHeaders(context, stream.id(), ResponseHeaders.head(), 0, false, context.newPromise());
     }
 
     /** Returns the number of parts in which the messages are written. */

@@ -2,17 +2,17 @@ package dev.praetor.grpc.operator;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.grpc.Method;
-import dev.praetor.grpc.Refusals;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
+import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.model.operator.LeaderTransferRequest;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
 
 /** {@code TransferLeader}: transfers Raft leadership to another server (wire-grpc.md section 6). */
 public record TransferLeader(Router router) implements Method {
@@ -33,8 +33,9 @@ public record TransferLeader(Router router) implements Method {
                         new Caller(request.origin().from()))
                 .whenDone(outcome -> {
                     switch (outcome) {
-                        case Outcome.Failure<Answer<Boolean>>(Throwable cause) -> responder.end(Refusals.of(cause));
-                        case Outcome.Success<Answer<Boolean>>(Answer<Boolean> answer) ->
+                        case Outcome.Failure<RpcResponse<Boolean>>(Throwable cause) ->
+                            responder.end(RpcStatuses.of(cause));
+                        case Outcome.Success<RpcResponse<Boolean>>(RpcResponse<Boolean> answer) ->
                             responder.answer(new MessageWriter()
                                     .framed(answer.value(), (out, done) -> out.flag(1, done))
                                     .toByteArray());

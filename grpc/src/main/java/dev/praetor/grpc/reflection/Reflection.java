@@ -1,6 +1,6 @@
 package dev.praetor.grpc.reflection;
 
-import dev.praetor.grpc.Dialogue;
+import dev.praetor.grpc.BidiStreamHandler;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.proto.MessageReader;
@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  *
  * @param services the full names of the port's services
  */
-public record Reflection(List<String> services) implements Dialogue {
+public record Reflection(List<String> services) implements BidiStreamHandler {
 
     /** The names of both versions of the service, which use the same messages. */
     public static final List<String> NAMES =

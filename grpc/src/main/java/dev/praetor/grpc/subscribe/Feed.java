@@ -2,13 +2,13 @@ package dev.praetor.grpc.subscribe;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.task.Tasks;
-import dev.praetor.grpc.Refusals;
+import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.model.catalog.CheckServiceNode;
-import dev.praetor.server.route.Answer;
-import dev.praetor.server.watch.Follower;
-import dev.praetor.server.watch.Following;
+import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.watch.QuerySubscriber;
+import dev.praetor.server.watch.QuerySubscription;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.Indexed;
 import java.util.LinkedHashSet;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * computed and encoded once. A feed starts with its first subscriber and ends with its last, or when the whole state is
  * replaced. Thread-safe; {@code this} guards the subscribers and is not held during callbacks.
  */
-final class Feed implements Follower<List<CheckServiceNode>> {
+final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
 
     private static final Status RESET =
             new Status(Code.ABORTED, "subscription closed by server, client must reset state and resubscribe");
@@ -42,16 +42,16 @@ final class Feed implements Follower<List<CheckServiceNode>> {
     private final Subject subject;
     private final Consumer<Feed> onEnd;
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
-    private @Nullable Following<List<CheckServiceNode>> following;
+    private @Nullable QuerySubscription<List<CheckServiceNode>> following;
     private boolean ended;
     private volatile @Nullable Newest newest;
 
     /** The latest result and the step that led to it. */
-    private record Newest(Answer<Indexed<List<CheckServiceNode>>> answer, Step step) {
+    private record Newest(RpcResponse<Indexed<List<CheckServiceNode>>> answer, Step step) {
 
         byte[] snapshot() {
             Indexed<List<CheckServiceNode>> result = answer.value();
-            return answer.encodings().get(SNAPSHOT, () -> EventForm.snapshot(result.index(), result.value()));
+            return answer.encodings().get(SNAPSHOT, () -> EventWriter.snapshot(result.index(), result.value()));
         }
     }
 
@@ -88,7 +88,7 @@ final class Feed implements Follower<List<CheckServiceNode>> {
     }
 
     private void follow() {
-        Following<List<CheckServiceNode>> begun = watches.follow(subject.query(), subject.sight(), this);
+        QuerySubscription<List<CheckServiceNode>> begun = watches.follow(subject.query(), subject.sight(), this);
         boolean unwanted;
         synchronized (this) {
             following = begun;
@@ -102,7 +102,7 @@ final class Feed implements Follower<List<CheckServiceNode>> {
     private void begin(Subscriber subscriber, Outcome<Boolean> turn) {
         Newest now = newest;
         if (turn instanceof Outcome.Failure<Boolean>(Throwable cause)) {
-            subscriber.end(Refusals.of(cause));
+            subscriber.end(RpcStatuses.of(cause));
         } else if (now != null) {
             subscriber.begin(now.snapshot(), now.step());
         }
@@ -119,7 +119,7 @@ final class Feed implements Follower<List<CheckServiceNode>> {
     }
 
     private void end() {
-        Following<List<CheckServiceNode>> last;
+        QuerySubscription<List<CheckServiceNode>> last;
         synchronized (this) {
             ended = true;
             last = following;
@@ -139,7 +139,7 @@ final class Feed implements Follower<List<CheckServiceNode>> {
     }
 
     @Override
-    public void changed(Answer<Indexed<List<CheckServiceNode>>> result) {
+    public void changed(RpcResponse<Indexed<List<CheckServiceNode>>> result) {
         Newest before = newest;
         if (before == null) {
             Newest first = new Newest(result, new Step());
@@ -154,7 +154,7 @@ final class Feed implements Follower<List<CheckServiceNode>> {
             newest = new Newest(result, before.step());
             return;
         }
-        byte[] events = EventForm.changes(result.value().index(), changes);
+        byte[] events = EventWriter.changes(result.value().index(), changes);
         if (events.length > MAX_BATCH_BYTES) {
             newest = new Newest(result, new Step());
             endAll(RESET);
@@ -181,6 +181,6 @@ final class Feed implements Follower<List<CheckServiceNode>> {
     @Override
     public void failed(Throwable cause) {
         end();
-        endAll(Refusals.of(cause));
+        endAll(RpcStatuses.of(cause));
     }
 }

@@ -61,21 +61,21 @@ public final class FollowedInstances {
     private void apply(MessageReader event, boolean withinBatch) {
         event.fields(field -> {
             switch (field) {
-                case EventForm.INDEX -> index = event.number();
-                case EventForm.END_OF_SNAPSHOT -> complete = event.flag();
-                case EventForm.NEW_SNAPSHOT_TO_FOLLOW -> {
+                case EventWriter.INDEX -> index = event.number();
+                case EventWriter.END_OF_SNAPSHOT -> complete = event.flag();
+                case EventWriter.NEW_SNAPSHOT_TO_FOLLOW -> {
                     instances.clear();
                     encodedSize = 0;
                     complete = false;
                 }
-                case EventForm.BATCH -> {
+                case EventWriter.BATCH -> {
                     if (withinBatch) {
                         throw event.refused("nested event batch");
                     }
                     MessageReader batch = event.message();
                     batch.fields(_ -> apply(batch.message(), true));
                 }
-                case EventForm.HEALTH -> change(event.message());
+                case EventWriter.HEALTH -> change(event.message());
                 default -> {}
             }
         });

@@ -1,8 +1,8 @@
 package dev.praetor.grpc.subscribe;
 
 import dev.praetor.model.catalog.CheckServiceNode;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.endpoint.Visible;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.state.catalog.ListCheckServiceNodes;
 import java.util.List;
@@ -14,10 +14,12 @@ import java.util.List;
  */
 record Subject(ListCheckServiceNodes query, ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> sight) {
 
-    static Subject of(SubscribeRequest request, Rights rights) {
+    static Subject of(SubscribeRequest request, Permissions rights) {
         return new Subject(
                 new ListCheckServiceNodes(request.key(), request.topic() == Topics.CONNECT_HEALTH),
-                request.peerName().isEmpty() ? Visible.HEALTHY_INSTANCES.sightOf(rights.authorizer()) : new OfPeers());
+                request.peerName().isEmpty()
+                        ? AclFilters.HEALTHY_INSTANCES.sightOf(rights.authorizer())
+                        : new OfPeers());
     }
 
     /** The view of instances imported from peers. It is empty because peering is not implemented. */

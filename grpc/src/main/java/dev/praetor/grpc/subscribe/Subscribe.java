@@ -2,12 +2,12 @@ package dev.praetor.grpc.subscribe;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.grpc.Method;
-import dev.praetor.grpc.Refusals;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
+import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
-import dev.praetor.server.auth.HeldRights;
-import dev.praetor.server.route.Admission;
+import dev.praetor.server.auth.HeldPermissions;
+import dev.praetor.server.route.StreamAdmission;
 import dev.praetor.server.watch.Watches;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -25,11 +25,11 @@ public final class Subscribe implements Method {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.grpc-api.subscription");
 
-    private final Admission admission;
+    private final StreamAdmission admission;
     private final Watches watches;
     private final ConcurrentHashMap<Subject, Feed> feeds = new ConcurrentHashMap<>();
 
-    public Subscribe(Admission admission, Watches watches) {
+    public Subscribe(StreamAdmission admission, Watches watches) {
         this.admission = admission;
         this.watches = watches;
     }
@@ -57,8 +57,8 @@ public final class Subscribe implements Method {
         Subscriber subscriber = new Subscriber(responder, wanted.index() != 0);
         admission.admit(wanted.datacenter(), wanted.token(), subscriber).whenDone(outcome -> {
             switch (outcome) {
-                case Outcome.Failure<HeldRights>(Throwable cause) -> responder.end(Refusals.of(cause));
-                case Outcome.Success<HeldRights>(HeldRights held) -> {
+                case Outcome.Failure<HeldPermissions>(Throwable cause) -> responder.end(RpcStatuses.of(cause));
+                case Outcome.Success<HeldPermissions>(HeldPermissions held) -> {
                     log(wanted, "new subscription");
                     Feed feed = join(Subject.of(wanted, held.rights()), subscriber);
                     responder.onClosed(() -> {

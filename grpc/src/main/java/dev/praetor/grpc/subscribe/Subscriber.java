@@ -1,10 +1,10 @@
 package dev.praetor.grpc.subscribe;
 
-import dev.praetor.grpc.Refusals;
 import dev.praetor.grpc.Responder;
+import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.server.auth.HeldRights;
+import dev.praetor.server.auth.HeldPermissions;
 import dev.praetor.server.route.RpcException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * One subscribed client. Its delivery state is confined to its connection's event loop; the other methods are
  * thread-safe.
  */
-final class Subscriber implements HeldRights.End {
+final class Subscriber implements HeldPermissions.End {
 
     private static final Status ACL_CHANGED =
             new Status(Code.ABORTED, "subscription closed by server, ACL change occurred");
@@ -46,7 +46,7 @@ final class Subscriber implements HeldRights.End {
             if (sent == null) {
                 sent = step;
                 if (resuming) {
-                    responder.send(EventForm.newSnapshotToFollow());
+                    responder.send(EventWriter.newSnapshotToFollow());
                 }
                 responder.send(snapshot);
                 deliver();
@@ -79,6 +79,6 @@ final class Subscriber implements HeldRights.End {
 
     @Override
     public void ended(@Nullable RpcException refusal) {
-        responder.end(refusal == null ? ACL_CHANGED : Refusals.of(refusal));
+        responder.end(refusal == null ? ACL_CHANGED : RpcStatuses.of(refusal));
     }
 }

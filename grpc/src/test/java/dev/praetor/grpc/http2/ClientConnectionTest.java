@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.grpc.Methods;
-import dev.praetor.grpc.Replies;
+import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.proto.MessageWriter;
@@ -36,7 +36,7 @@ final class ClientConnectionTest {
     private ClientConnection connection;
 
     /** Collects a call's messages and then its status. */
-    private static final class Recorder implements Replies {
+    private static final class Recorder implements ResponseListener {
 
         private final BlockingQueue<Object> all = new LinkedBlockingQueue<>();
 

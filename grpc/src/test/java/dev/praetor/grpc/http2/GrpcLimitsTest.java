@@ -81,7 +81,7 @@ final class GrpcLimitsTest {
     }
 
     private void assertMemoryExceeded(Http2Headers trailers) {
-        Status status = Heads.status(trailers);
+        Status status = ResponseHeaders.status(trailers);
         assertThat(status.code()).isEqualTo(Code.RESOURCE_EXHAUSTED);
         assertThat(status.text()).matches("gRPC memory limit exceeded: calls from 127.0.0.1 may hold \\d+ bytes.*");
         assertThat(server.memoryInUse()).isLessThanOrEqualTo(MEMORY / 2);
@@ -165,7 +165,7 @@ final class GrpcLimitsTest {
             client.call(RawClient.headers(SHARED));
         }
         client.call(RawClient.headers("test.Service/Unknown"));
-        assertThat(Heads.status(client.trailers()).code()).isEqualTo(Code.UNIMPLEMENTED);
+        assertThat(ResponseHeaders.status(client.trailers()).code()).isEqualTo(Code.UNIMPLEMENTED);
         assertThat(server.memoryInUse()).isBetween((long) shared.length, 2L * shared.length);
     }
 

@@ -83,7 +83,7 @@ final class FollowedInstancesTest {
             }
             FollowedInstances known = new FollowedInstances();
             known.apply(message.bytes());
-            byte[] again = first(EventForm.snapshot(known.index(), known.instances()));
+            byte[] again = first(EventWriter.snapshot(known.index(), known.instances()));
             assertThat(UnknownFieldSet.parseFrom(again).toString())
                     .isEqualTo(UnknownFieldSet.parseFrom(message.bytes()).toString());
         }
@@ -92,7 +92,7 @@ final class FollowedInstancesTest {
     @Test
     void everyFieldRoundTrips() {
         FollowedInstances known = new FollowedInstances();
-        known.apply(first(EventForm.snapshot(7, List.of(everything()))));
+        known.apply(first(EventWriter.snapshot(7, List.of(everything()))));
         assertThat(json(known.instances().getFirst())).isEqualTo(json(everything()));
     }
 
@@ -100,25 +100,26 @@ final class FollowedInstancesTest {
     void publishesChangesAfterEndOfSnapshot() {
         CheckServiceNode instance = everything();
         FollowedInstances known = new FollowedInstances();
-        assertThat(known.apply(first(EventForm.snapshot(7, List.of(instance))))).isFalse();
-        assertThat(known.apply(first(EventForm.snapshot(7, List.of())))).isTrue();
+        assertThat(known.apply(first(EventWriter.snapshot(7, List.of(instance)))))
+                .isFalse();
+        assertThat(known.apply(first(EventWriter.snapshot(7, List.of())))).isTrue();
         assertThat(known.instances()).hasSize(1);
         Change gone = new Change(instance, true);
-        assertThat(known.apply(first(EventForm.changes(9, List.of(gone, new Change(instance, false))))))
+        assertThat(known.apply(first(EventWriter.changes(9, List.of(gone, new Change(instance, false))))))
                 .isTrue();
         assertThat(known.instances()).hasSize(1);
-        assertThat(known.apply(first(EventForm.changes(11, List.of(gone))))).isTrue();
+        assertThat(known.apply(first(EventWriter.changes(11, List.of(gone))))).isTrue();
         assertThat(known.instances()).isEmpty();
         assertThat(known.index()).isEqualTo(11);
-        known.apply(first(EventForm.changes(12, List.of(new Change(instance, false)))));
-        assertThat(known.apply(first(EventForm.newSnapshotToFollow()))).isFalse();
+        known.apply(first(EventWriter.changes(12, List.of(new Change(instance, false)))));
+        assertThat(known.apply(first(EventWriter.newSnapshotToFollow()))).isFalse();
         assertThat(known.instances()).isEmpty();
     }
 
     @Test
     void corruptEventsParseOrThrowBadMessage() {
         SplittableRandom random = new SplittableRandom(SEED);
-        byte[] whole = first(EventForm.snapshot(7, List.of(everything())));
+        byte[] whole = first(EventWriter.snapshot(7, List.of(everything())));
         int refused = 0;
         for (int round = 0; round < 20_000; round++) {
             byte[] damaged =

@@ -50,18 +50,18 @@ final class RecordedEventsTest {
     private static byte[] event(Map<?, ?> body) {
         long index = Recording.number(body, "Index");
         if (body.containsKey("NewSnapshotToFollow")) {
-            return EventForm.newSnapshotToFollow();
+            return EventWriter.newSnapshotToFollow();
         }
         if (body.containsKey("EndOfSnapshot")) {
-            return EventForm.snapshot(index, List.of());
+            return EventWriter.snapshot(index, List.of());
         }
         if (body.get("EventBatch") instanceof Map<?, ?> batch) {
-            return EventForm.changes(
+            return EventWriter.changes(
                     index,
                     ((List<?>) batch.get("Events"))
                             .stream().map(each -> change((Map<?, ?>) each)).toList());
         }
-        return EventForm.changes(index, List.of(change(body)));
+        return EventWriter.changes(index, List.of(change(body)));
     }
 
     private static Change change(Map<?, ?> event) {

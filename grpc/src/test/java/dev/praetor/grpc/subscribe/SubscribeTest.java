@@ -32,10 +32,10 @@ import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.io.ByteArrayInputStream;
@@ -89,7 +89,7 @@ final class SubscribeTest {
     }
 
     private <Q, R> R call(Method<Q, R> method, Q request) {
-        Answer<R> answer = value(node.router().call(method, request, Caller.SELF));
+        RpcResponse<R> answer = value(node.router().call(method, request, Caller.SELF));
         return answer.value();
     }
 
@@ -127,7 +127,7 @@ final class SubscribeTest {
     }
 
     private static List<String> next(GrpcClient.Call call) {
-        return Seen.read(call.message()).what();
+        return DecodedEvent.read(call.message()).what();
     }
 
     /** Returns the index of a non-streaming read of the service. */
@@ -148,9 +148,10 @@ final class SubscribeTest {
         GrpcClient.Call call = follow("web");
         assertThat(next(call)).containsExactly("+n1/web:80");
         assertThat(next(call)).containsExactly("+n2/web:81");
-        assertThat(Seen.read(call.message())).isEqualTo(new Seen(index("web"), List.of("end of snapshot")));
+        assertThat(DecodedEvent.read(call.message()))
+                .isEqualTo(new DecodedEvent(index("web"), List.of("end of snapshot")));
         register("n2", "web", "web", 82);
-        assertThat(Seen.read(call.message())).isEqualTo(new Seen(index("web"), List.of("+n2/web:82")));
+        assertThat(DecodedEvent.read(call.message())).isEqualTo(new DecodedEvent(index("web"), List.of("+n2/web:82")));
         deregister("n1", "web");
         assertThat(next(call)).containsExactly("-n1/web");
         deregister("n2", "web");
@@ -165,7 +166,7 @@ final class SubscribeTest {
         GrpcClient.Call other = follow("web2");
         assertThat(next(old)).containsExactly("+n1/web:80");
         assertThat(next(old)).containsExactly("end of snapshot");
-        assertThat(Seen.read(other.message()).index()).isPositive();
+        assertThat(DecodedEvent.read(other.message()).index()).isPositive();
         register("n1", "web", "web2", 80);
         assertThat(next(old)).containsExactly("-n1/web");
         assertThat(next(other)).containsExactly("+n1/web:80");
@@ -188,8 +189,8 @@ final class SubscribeTest {
     void resumingClientGetsNewSnapshot() {
         long index = index("web");
         GrpcClient.Call call = follow("web", ROOT, index, "");
-        assertThat(Seen.read(call.message())).isEqualTo(new Seen(0, List.of("new snapshot")));
-        assertThat(Seen.read(call.message())).isEqualTo(new Seen(index, List.of("+n1/web:80")));
+        assertThat(DecodedEvent.read(call.message())).isEqualTo(new DecodedEvent(0, List.of("new snapshot")));
+        assertThat(DecodedEvent.read(call.message())).isEqualTo(new DecodedEvent(index, List.of("+n1/web:80")));
         assertThat(next(call)).containsExactly("end of snapshot");
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,14 +38,14 @@ class BrowserTest {
     Stream<DynamicTest> pagesHoldInARealBrowser()
             throws IOException, InterruptedException, ParserConfigurationException, SAXException {
         Profile.require("browser");
-        OutsideProgram.require("npm");
+        ExternalProgram.require("npm");
         if (System.getenv("PRAETOR_CHROMIUM") == null) {
-            OutsideProgram.requireOneOf(List.of("chromium", "chromium-browser", "google-chrome"));
+            ExternalProgram.requireOneOf(List.of("chromium", "chromium-browser", "google-chrome"));
         }
         Files.createDirectories(RESULTS);
         Path report = RESULTS.resolve("report.xml");
         Files.deleteIfExists(report);
-        OutsideProgram.run(RESULTS, Map.of(), "npm", "ci", "--prefix", TESTS.toString());
+        ExternalProgram.run(RESULTS, Map.of(), "npm", "ci", "--prefix", TESTS.toString());
         String printed = runTests();
         assertThat(report).as("the report of a run that printed:%n%s", printed).exists();
         NodeList tests = DocumentBuilderFactory.newDefaultInstance()

@@ -2,7 +2,7 @@ package dev.praetor.interop.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
@@ -55,13 +55,13 @@ class DigTest {
 
     @BeforeEach
     void requireProgram() {
-        OutsideProgram.require("dig");
+        ExternalProgram.require("dig");
     }
 
     private String dig(String... arguments) {
         List<String> command = new ArrayList<>(List.of("dig", "@127.0.0.1", "-p", Integer.toString(port)));
         command.addAll(List.of(arguments));
-        return OutsideProgram.run(directory, agent.environment(), command.toArray(String[]::new));
+        return ExternalProgram.run(directory, agent.environment(), command.toArray(String[]::new));
     }
 
     @Test

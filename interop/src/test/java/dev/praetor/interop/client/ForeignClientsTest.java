@@ -3,7 +3,7 @@ package dev.praetor.interop.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.DenyingAgents;
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
@@ -46,7 +46,7 @@ class ForeignClientsTest {
 
     @Test
     void curlWritesReadsAndWaits() {
-        OutsideProgram.require("curl");
+        ExternalProgram.require("curl");
         String url = agent.url() + "/v1/kv/interop/curl";
 
         assertThat(curl("-X", "PUT", "-d", "hello", url).strip()).isEqualTo("true");
@@ -62,15 +62,15 @@ class ForeignClientsTest {
         command[0] = "curl";
         command[1] = "-sS";
         System.arraycopy(arguments, 0, command, 2, arguments.length);
-        return OutsideProgram.run(directory, agent.environment(), command);
+        return ExternalProgram.run(directory, agent.environment(), command);
     }
 
     @Test
     void goClientSeesEachChangeOfAKeyExactlyOnce() {
-        OutsideProgram.require("go");
-        OutsideProgram.copy("go", directory);
+        ExternalProgram.require("go");
+        ExternalProgram.copy("go", directory);
 
-        String printed = OutsideProgram.run(directory, agent.environment(), "go", "run", ".");
+        String printed = ExternalProgram.run(directory, agent.environment(), "go", "run", ".");
 
         String changes =
                 IntStream.rangeClosed(0, 50).mapToObj(n -> "change " + n + "\n").collect(Collectors.joining());
@@ -79,15 +79,15 @@ class ForeignClientsTest {
 
     @Test
     void goStoreWorksOverHttpAndOverHttpsWithClientCertificates() throws IOException {
-        OutsideProgram.require("go");
-        OutsideProgram.copy("go-kv", directory);
+        ExternalProgram.require("go");
+        ExternalProgram.copy("go-kv", directory);
         String all = "set and get\nbatch and list\ndelete\n";
-        OutsideProgram.run(directory, agent.environment(), "go", "build", "-o", "store", ".");
+        ExternalProgram.run(directory, agent.environment(), "go", "build", "-o", "store", ".");
 
-        assertThat(OutsideProgram.run(directory, agent.environment(), "./store", "run"))
+        assertThat(ExternalProgram.run(directory, agent.environment(), "./store", "run"))
                 .isEqualTo(all + all + "token and datacenter\n");
 
-        OutsideProgram.run(directory, agent.environment(), "./store", "certificates", ".");
+        ExternalProgram.run(directory, agent.environment(), "./store", "certificates", ".");
         int port = Ports.free(1).getFirst();
         Path settings = directory.resolve("https.json");
         Files.writeString(settings, """
@@ -95,7 +95,7 @@ class ForeignClientsTest {
              "ca_file": "%2$s/ca.pem", "cert_file": "%2$s/server.pem", "key_file": "%2$s/server-key.pem"}}}
             """.formatted(port, directory));
         try (TestAgent secured = TestAgent.start(directory, List.of("-dev", "-config-file", settings.toString()))) {
-            assertThat(OutsideProgram.run(
+            assertThat(ExternalProgram.run(
                             directory,
                             secured.environment(),
                             "./store",
@@ -128,23 +128,23 @@ class ForeignClientsTest {
     }
 
     private void npmClientSucceeds(Map<String, String> environment) {
-        OutsideProgram.require("node");
-        OutsideProgram.require("npm");
-        OutsideProgram.copy("node", directory);
-        OutsideProgram.run(directory, environment, "npm", "ci", "--no-audit", "--no-fund");
+        ExternalProgram.require("node");
+        ExternalProgram.require("npm");
+        ExternalProgram.copy("node", directory);
+        ExternalProgram.run(directory, environment, "npm", "ci", "--no-audit", "--no-fund");
 
-        assertThat(OutsideProgram.run(directory, environment, "node", "client.js"))
+        assertThat(ExternalProgram.run(directory, environment, "node", "client.js"))
                 .endsWith("all steps passed\n");
     }
 
     @Test
     void pythonServiceIsFoundWhileItLivesAndVanishesWhenItDies() {
-        OutsideProgram.require("python3");
-        OutsideProgram.copy("python", directory);
-        OutsideProgram.run(directory, agent.environment(), "python3", "-m", "venv", "venv");
-        OutsideProgram.run(directory, agent.environment(), "venv/bin/pip", "install", "-q", "-r", "requirements.txt");
+        ExternalProgram.require("python3");
+        ExternalProgram.copy("python", directory);
+        ExternalProgram.run(directory, agent.environment(), "python3", "-m", "venv", "venv");
+        ExternalProgram.run(directory, agent.environment(), "venv/bin/pip", "install", "-q", "-r", "requirements.txt");
 
-        assertThat(OutsideProgram.run(directory, agent.environment(), "venv/bin/python", "service.py"))
+        assertThat(ExternalProgram.run(directory, agent.environment(), "venv/bin/python", "service.py"))
                 .endsWith("found\nvanished\n");
     }
 }

@@ -3,7 +3,7 @@ package dev.praetor.interop.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.agent.Profile;
 import java.io.IOException;
@@ -32,8 +32,8 @@ class GoApiSuiteTest {
     @Test
     void everyTestOfWhatIsBuiltPasses() throws IOException, InterruptedException {
         Profile.require("go-api-suite");
-        OutsideProgram.require("go");
-        OutsideProgram.require("bash");
+        ExternalProgram.require("go");
+        ExternalProgram.require("bash");
         Path printed = directory.resolve("printed");
         ProcessBuilder builder = new ProcessBuilder(
                         Executable.root().resolve("interop/go-api-suite/run").toString())

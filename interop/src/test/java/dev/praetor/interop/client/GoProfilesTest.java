@@ -2,7 +2,7 @@ package dev.praetor.interop.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,7 +24,7 @@ class GoProfilesTest {
 
     @BeforeAll
     static void start() {
-        OutsideProgram.require("go");
+        ExternalProgram.require("go");
         agent = TestAgent.dev(directory);
     }
 
@@ -45,7 +45,7 @@ class GoProfilesTest {
         "profile?seconds=1, Type: cpu, Duration: 1s"
     })
     void readsProfiles(String profile, String type, String content) {
-        String printed = OutsideProgram.run(
+        String printed = ExternalProgram.run(
                 directory,
                 Map.of("PPROF_TMPDIR", directory.toString()),
                 "go",

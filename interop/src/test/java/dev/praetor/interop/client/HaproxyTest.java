@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
@@ -86,7 +86,7 @@ class HaproxyTest {
 
     @Test
     void followsInstances() throws Exception {
-        OutsideProgram.require("haproxy");
+        ExternalProgram.require("haproxy");
         List<Integer> ports = Ports.free(2);
         HttpServer first = server();
         HttpServer second = server();

@@ -3,7 +3,7 @@ package dev.praetor.interop.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.client.PraetorClient;
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.testing.PraetorServer;
 import java.io.File;
 import java.io.IOException;
@@ -34,11 +34,11 @@ final class OlderJavaTest {
             System.err.println("SKIPPED, there is no JDK 17 in " + INSTALLED);
         }
         Assumptions.assumeFalse(homes.isEmpty(), "no JDK 17");
-        OutsideProgram.copy("java17", directory);
+        ExternalProgram.copy("java17", directory);
         String classPath = Stream.of(PraetorClient.class, PraetorServer.class, Extension.class, API.class)
                 .map(OlderJavaTest::jar)
                 .collect(Collectors.joining(File.pathSeparator));
-        String printed = OutsideProgram.run(
+        String printed = ExternalProgram.run(
                 directory,
                 Map.of("PRAETOR_JAVA_HOME", System.getProperty("java.home")),
                 homes.getFirst().resolve("bin/java").toString(),

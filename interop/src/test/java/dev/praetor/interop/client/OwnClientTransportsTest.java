@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.client.PraetorClient;
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
@@ -116,7 +116,7 @@ final class OwnClientTransportsTest {
                 OlderJavaTest.jar(PraetorClient.class),
                 "Write.java"));
         command.addAll(List.of(addresses));
-        return OutsideProgram.run(directory, Map.of(), command.toArray(String[]::new))
+        return ExternalProgram.run(directory, Map.of(), command.toArray(String[]::new))
                 .lines()
                 .toList();
     }

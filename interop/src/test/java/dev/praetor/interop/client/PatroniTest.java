@@ -2,7 +2,7 @@ package dev.praetor.interop.client;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.agent.TestAgent;
@@ -47,8 +47,8 @@ class PatroniTest {
 
     @Test
     void theMastersNameFollowsSwitchoverAndFailover() throws Exception {
-        OutsideProgram.require("patroni");
-        OutsideProgram.require("dig");
+        ExternalProgram.require("patroni");
+        ExternalProgram.require("dig");
         Path programs = programs();
         List<Integer> ports = Ports.free(5);
         int dns = ports.getFirst();
@@ -161,7 +161,7 @@ class PatroniTest {
 
     /** The ports that a client finds under the name of a role, one a line. */
     private String portsOf(String role, int dns) {
-        String answer = OutsideProgram.run(
+        String answer = ExternalProgram.run(
                 directory,
                 Map.of(),
                 "dig",

@@ -2,7 +2,7 @@ package dev.praetor.interop.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
@@ -34,11 +34,11 @@ class TutorialProgramsTest {
     /** One web service is killed before all other tests, as it takes the agent over a minute to give it up. */
     @BeforeAll
     static void installAndStart() {
-        OutsideProgram.require("python3");
-        OutsideProgram.copy("tutorials", directory);
+        ExternalProgram.require("python3");
+        ExternalProgram.copy("tutorials", directory);
         agent = TestAgent.dev(directory);
-        OutsideProgram.run(directory, agent.environment(), "python3", "-m", "venv", "venv");
-        OutsideProgram.run(directory, agent.environment(), "venv/bin/pip", "install", "-q", "-r", "requirements.txt");
+        ExternalProgram.run(directory, agent.environment(), "python3", "-m", "venv", "venv");
+        ExternalProgram.run(directory, agent.environment(), "venv/bin/pip", "install", "-q", "-r", "requirements.txt");
         Process crashed = webService(CRASHED);
         try {
             awaitCatalog("/v1/health/service/" + CRASHED + "?passing", "\"" + CRASHED + "\"");
@@ -100,7 +100,7 @@ class TutorialProgramsTest {
     }
 
     private static String python(String program) {
-        return OutsideProgram.run(directory, agent.environment(), "venv/bin/python", program);
+        return ExternalProgram.run(directory, agent.environment(), "venv/bin/python", program);
     }
 
     private static Process webService(String name) {

@@ -3,7 +3,7 @@ package dev.praetor.interop.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +60,7 @@ final class ExplainListingTest {
 
     @Test
     void theCommandTakesItOut() throws IOException, InterruptedException {
-        OutsideProgram.require("curl");
+        ExternalProgram.require("curl");
         try (TestAgent server = TestAgent.start(directory, List.of("-dev", "-node", "server"));
                 TestAgent client = client(server)) {
             server.put("/v1/catalog/register", """

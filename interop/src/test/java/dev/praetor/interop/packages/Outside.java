@@ -1,7 +1,7 @@
 package dev.praetor.interop.packages;
 
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Prerequisites;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -40,7 +40,7 @@ final class Outside {
     static Path debian(Path folder, String... options) {
         Path root = folder.resolve("system");
         Stream<String> command = Stream.concat(Stream.of("debootstrap", "--variant=minbase"), Stream.of(options));
-        OutsideProgram.Ended ended = end(folder, Stream.concat(command, Stream.of(root.toString())));
+        ExternalProgram.Ended ended = end(folder, Stream.concat(command, Stream.of(root.toString())));
         require(ended.status() == 0, "Debian's packages; debootstrap printed " + ended.printed());
         return root;
     }
@@ -85,7 +85,7 @@ final class Outside {
         return end(folder, Stream.of(command)).succeeded();
     }
 
-    private static OutsideProgram.Ended end(Path folder, Stream<String> command) {
-        return OutsideProgram.end(LIMIT, folder, Map.of(), command.toList());
+    private static ExternalProgram.Ended end(Path folder, Stream<String> command) {
+        return ExternalProgram.end(LIMIT, folder, Map.of(), command.toList());
     }
 }

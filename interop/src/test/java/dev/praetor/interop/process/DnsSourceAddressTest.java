@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,8 +36,8 @@ final class DnsSourceAddressTest {
     @TempDir
     private Path directory;
 
-    private OutsideProgram.Ended inOwnNetwork(String script) {
-        return OutsideProgram.end(
+    private ExternalProgram.Ended inOwnNetwork(String script) {
+        return ExternalProgram.end(
                 Duration.ofMinutes(3),
                 directory,
                 Map.of(),
@@ -46,7 +46,7 @@ final class DnsSourceAddressTest {
 
     @Test
     void respondsFromEachIpv6AddressOfTheHost() {
-        List.of("unshare", "ip", "dig").forEach(OutsideProgram::require);
+        List.of("unshare", "ip", "dig").forEach(ExternalProgram::require);
         assumeTrue(inOwnNetwork(SETUP).status() == 0, "network namespaces with IPv6 are not available");
 
         assertThat(inOwnNetwork(SETUP + QUERIES).printed().lines())

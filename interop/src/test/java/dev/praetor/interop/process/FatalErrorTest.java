@@ -3,7 +3,7 @@ package dev.praetor.interop.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,10 +18,10 @@ final class FatalErrorTest {
 
     @Test
     void aFailedLogWriteExitsWithThreeAndSigtermWithOne() {
-        OutsideProgram.require("prlimit");
+        ExternalProgram.require("prlimit");
         try (TestAgent agent = TestAgent.durable(directory)) {
             agent.put("/v1/kv/kept", "v");
-            OutsideProgram.run(
+            ExternalProgram.run(
                     directory, Map.of(), "prlimit", "--pid=" + agent.process().pid(), "--fsize=200000");
 
             // The agent may exit before it responds.

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ final class LauncherTest {
         java("exit 1");
         // Permission bits do not restrict root, but a read-only mount does.
         assumeTrue(shell("unshare -rm mount --bind -o ro home home", "sh").status() == 0, "needs mount namespaces");
-        OutsideProgram.Ended ended =
+        ExternalProgram.Ended ended =
                 shell("unshare -rm sh -c 'mount --bind -o ro home home && home/praetor --make-cache'", "sh");
         assertThat(ended.status()).isEqualTo(1);
         assertThat(ended.printed()).contains(home.toRealPath() + " is not writable");
@@ -97,7 +97,7 @@ final class LauncherTest {
     void makeCacheReportsAConcurrentRun() throws IOException {
         java("exit 1");
         Files.createDirectory(home.resolve("cache.new"));
-        OutsideProgram.Ended ended = shell("\"$0\" --make-cache", launcher);
+        ExternalProgram.Ended ended = shell("\"$0\" --make-cache", launcher);
         assertThat(ended.status()).isEqualTo(1);
         assertThat(ended.printed()).contains("another process is creating it");
         assertThat(home.resolve("cache.new")).isDirectory();
@@ -136,7 +136,7 @@ final class LauncherTest {
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     }
 
-    private OutsideProgram.Ended shell(String command, String argument) {
-        return OutsideProgram.end(LIMIT, directory, Map.of(), List.of("sh", "-c", command, argument));
+    private ExternalProgram.Ended shell(String command, String argument) {
+        return ExternalProgram.end(LIMIT, directory, Map.of(), List.of("sh", "-c", command, argument));
     }
 }

@@ -3,7 +3,7 @@ package dev.praetor.interop.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.OutsideProgram;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class SplitClusterTest {
         String[] command = new String[words.length + 1];
         command[0] = Executable.path();
         System.arraycopy(words, 0, command, 1, words.length);
-        return OutsideProgram.run(directory, agent.environment(), command);
+        return ExternalProgram.run(directory, agent.environment(), command);
     }
 
     private static String metrics(TestAgent agent) {

@@ -1,6 +1,6 @@
 package dev.praetor.model.catalog;
 
-import dev.praetor.model.request.CatalogAnswer;
+import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -9,4 +9,4 @@ import org.jspecify.annotations.Nullable;
 /** A response with the services of a node, keyed by ID. */
 @GoStruct("IndexedNodeServices")
 public record IndexedNodeServices(
-        @Nullable NodeServices nodeServices, @Inline QueryMeta meta) implements CatalogAnswer {}
+        @Nullable NodeServices nodeServices, @Inline QueryMeta meta) implements CatalogResponse {}

@@ -1,6 +1,6 @@
 package dev.praetor.model.catalog;
 
-import dev.praetor.model.request.CatalogAnswer;
+import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -12,4 +12,4 @@ import org.jspecify.annotations.Nullable;
 @GoStruct("IndexedServices")
 public record IndexedServices(
         @Nullable Map<String, List<String>> services,
-        @Inline QueryMeta meta) implements CatalogAnswer {}
+        @Inline QueryMeta meta) implements CatalogResponse {}

@@ -42,7 +42,7 @@ public final class ConfigEntryRequestCodec implements Codec<ConfigEntryRequest> 
         out.key("Datacenter");
         out.string(value.datacenter());
         out.key("Entry");
-        out.nullable(value.entry(), EntryForm.INSTANCE);
+        out.nullable(value.entry(), AnyEntryCodec.INSTANCE);
         out.key("Op");
         out.string(value.op());
         out.key("Token");
@@ -62,7 +62,7 @@ public final class ConfigEntryRequestCodec implements Codec<ConfigEntryRequest> 
         for (int next = in.nextField(); next >= 0; next = in.nextField()) {
             switch (next) {
                 case 0 -> datacenter = in.string(datacenter, "string");
-                case 1 -> entry = in.nullable(entry, EntryForm.INSTANCE);
+                case 1 -> entry = in.nullable(entry, AnyEntryCodec.INSTANCE);
                 case 2 -> op = in.string(op, "string");
                 default -> token = in.string(token, "string");
             }
@@ -82,7 +82,7 @@ public final class ConfigEntryRequestCodec implements Codec<ConfigEntryRequest> 
             if (entry == null) {
                 inner.nullValue();
             } else {
-                EntryForm.body(EntryKind.of(entry)).writeMsgpack(entry, inner);
+                AnyEntryCodec.body(EntryKind.of(entry)).writeMsgpack(entry, inner);
             }
             inner.key("Op");
             inner.string(value.op());
@@ -94,7 +94,7 @@ public final class ConfigEntryRequestCodec implements Codec<ConfigEntryRequest> 
     @Override
     public ConfigEntryRequest readMsgpack(MsgpackReader in) {
         MsgpackReader inner = in.nested();
-        EntryKind kind = EntryForm.kind(inner.string());
+        EntryKind kind = AnyEntryCodec.kind(inner.string());
         String datacenter = "";
         String op = "";
         @Nullable ConfigEntry entry = null;
@@ -105,7 +105,7 @@ public final class ConfigEntryRequestCodec implements Codec<ConfigEntryRequest> 
         for (int next = inner.nextField(); next >= 0; next = inner.nextField()) {
             switch (next) {
                 case 0 -> datacenter = inner.string();
-                case 1 -> entry = EntryForm.body(kind).readMsgpack(inner);
+                case 1 -> entry = AnyEntryCodec.body(kind).readMsgpack(inner);
                 case 2 -> op = inner.string();
                 default -> token = inner.string();
             }

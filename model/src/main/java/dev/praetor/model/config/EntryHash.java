@@ -26,7 +26,7 @@ public final class EntryHash {
 
     private static @Unsigned long hash(ConfigEntry entry) {
         ConfigEntry content = entry instanceof ControlledEntry controlled ? controlled.withStatusOf(null) : entry;
-        byte[] written = MsgpackWriter.encode(content.stored(0, NONE), EntryForm.INSTANCE);
+        byte[] written = MsgpackWriter.encode(content.stored(0, NONE), AnyEntryCodec.INSTANCE);
         try {
             return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(written))
                     .getLong();

@@ -102,7 +102,7 @@ public enum EntryKind {
         return text;
     }
 
-    /** Returns the codec for the bare entry. Unlike {@link EntryForm}, it writes no kind prefix in msgpack. */
+    /** Returns the codec for the bare entry. Unlike {@link AnyEntryCodec}, it writes no kind prefix in msgpack. */
     public Codec<ConfigEntry> codec() {
         return codec;
     }

@@ -22,16 +22,16 @@ public final class IndexedConfigEntriesCodec {
     public static final Codec<IndexedConfigEntries> INSTANCE = new NestedCodec<>(
             new IndexedConfigEntries("", List.of(), QueryMetaCodec.ZERO),
             "structs.IndexedConfigEntries",
-            (response, out) -> EntryAnswers.writeJson(response.entries(), response.meta(), out),
+            (response, out) -> EntryResponseCodecs.writeJson(response.entries(), response.meta(), out),
             IndexedConfigEntriesCodec::write,
             IndexedConfigEntriesCodec::read);
 
     private static final Codec<ConfigEntry> WITH_KIND = new NestedCodec<>(
             MeshConfigEntryCodec.ZERO,
             "structs.ConfigEntry",
-            EntryForm.INSTANCE::writeJson,
-            EntryForm.INSTANCE::writeMsgpack,
-            EntryForm.INSTANCE::readMsgpack);
+            AnyEntryCodec.INSTANCE::writeJson,
+            AnyEntryCodec.INSTANCE::writeMsgpack,
+            AnyEntryCodec.INSTANCE::readMsgpack);
 
     private static final List<String> NAMES = List.of(
             "Backend",
@@ -105,6 +105,6 @@ public final class IndexedConfigEntriesCodec {
     }
 
     private static Codec<ConfigEntry> element(String kind) {
-        return kind.isEmpty() ? WITH_KIND : EntryForm.body(EntryForm.kind(kind));
+        return kind.isEmpty() ? WITH_KIND : AnyEntryCodec.body(AnyEntryCodec.kind(kind));
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks a server to broadcast an event to all agents in its datacenter.
  *
- * @param payload the whole event, encoded by {@link UserEventForm}
+ * @param payload the whole event, encoded by {@link UserEventEncoding}
  */
 @GoStruct("EventFireRequest")
 public record EventFireRequest(

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> the Java type of the values
  */
-public abstract sealed class Scalar<V> extends Shape<V> permits TextShape, BoolShape, WholeShape, UnsignedShape {
+public abstract sealed class Scalar<V> extends Shape<V> permits StringShape, BoolShape, IntShape, UnsignedShape {
 
     Scalar() {}
 

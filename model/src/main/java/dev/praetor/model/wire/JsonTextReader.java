@@ -442,7 +442,7 @@ final class JsonTextReader implements JsonReader {
             return current;
         }
         openContainer();
-        SortedMapOfText.Collector<T> values = new SortedMapOfText.Collector<>();
+        SortedStringMap.Collector<T> values = new SortedStringMap.Collector<>();
         for (boolean first = true; nextMember(first); first = false) {
             String key = text();
             colon();
@@ -478,7 +478,7 @@ final class JsonTextReader implements JsonReader {
 
     private Map<String, @Nullable Object> anyMap() {
         openContainer();
-        SortedMapOfText.Collector<@Nullable Object> values = new SortedMapOfText.Collector<>();
+        SortedStringMap.Collector<@Nullable Object> values = new SortedStringMap.Collector<>();
         for (boolean first = true; nextMember(first); first = false) {
             String key = text();
             colon();

@@ -296,7 +296,7 @@ public final class LooseReader implements JsonReader {
         }
         List<?> parts = next instanceof List<?> list ? list : List.of(next);
         String whole = path;
-        SortedMapOfText.Collector<T> values = new SortedMapOfText.Collector<>();
+        SortedStringMap.Collector<T> values = new SortedStringMap.Collector<>();
         for (Object part : parts) {
             if (!(part instanceof Map<?, ?> map)) {
                 error("'" + whole + "' expected a map, got '" + kind(next) + "'");
@@ -322,7 +322,7 @@ public final class LooseReader implements JsonReader {
             case List<?> list when list.size() == 1 -> withoutLists(list.getFirst());
             case List<?> list -> list.stream().map(LooseReader::withoutLists).toList();
             case Map<?, ?> map -> {
-                SortedMapOfText.Collector<@Nullable Object> values = new SortedMapOfText.Collector<>();
+                SortedStringMap.Collector<@Nullable Object> values = new SortedStringMap.Collector<>();
                 map.forEach((key, each) -> values.put((String) key, withoutLists(each)));
                 yield values.finish();
             }
@@ -338,7 +338,7 @@ public final class LooseReader implements JsonReader {
                 yield Collections.unmodifiableList(values);
             }
             case Map<?, ?> map -> {
-                SortedMapOfText.Collector<@Nullable Object> values = new SortedMapOfText.Collector<>();
+                SortedStringMap.Collector<@Nullable Object> values = new SortedStringMap.Collector<>();
                 map.forEach((key, each) -> values.put((String) key, plain(each)));
                 yield values.finish();
             }

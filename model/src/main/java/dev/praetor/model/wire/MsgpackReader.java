@@ -361,7 +361,7 @@ public final class MsgpackReader {
         }
         int count = mapCount(type);
         enterContainer();
-        SortedMapOfText.Collector<T> values = new SortedMapOfText.Collector<>();
+        SortedStringMap.Collector<T> values = new SortedStringMap.Collector<>();
         for (int index = 0; index < count; index++) {
             values.put(string(), element(codec));
         }
@@ -406,7 +406,7 @@ public final class MsgpackReader {
     private Map<String, @Nullable Object> anyMap() {
         int count = mapCount(take());
         enterContainer();
-        SortedMapOfText.Collector<@Nullable Object> values = new SortedMapOfText.Collector<>();
+        SortedStringMap.Collector<@Nullable Object> values = new SortedStringMap.Collector<>();
         for (int index = 0; index < count; index++) {
             budget.charge(DecodeBudget.ELEMENT);
             values.put(string(), any());

@@ -70,7 +70,7 @@ class EntryReaderTest {
         ProxyConfigEntry entry = (ProxyConfigEntry)
                 EntryReader.read(Hcl.parse("Kind = \"proxy-defaults\"\nConfig { a = 1\n b { c = [1, 2]\n d = [3] } }"
                         .getBytes(StandardCharsets.UTF_8)));
-        assertThat(JsonWriter.encode(entry, EntryForm.INSTANCE))
+        assertThat(JsonWriter.encode(entry, AnyEntryCodec.INSTANCE))
                 .asString()
                 .contains("\"Config\":{\"a\":1,\"b\":{\"c\":[1,2],\"d\":3}}");
     }
@@ -79,9 +79,9 @@ class EntryReaderTest {
     @EnumSource
     void everyKindSurvivesMsgpack(EntryKind kind) {
         ConfigEntry entry = json("{\"Kind\": \"" + kind.text() + "\"}");
-        byte[] written = MsgpackWriter.encode(entry, EntryForm.INSTANCE);
-        assertThat(MsgpackReader.decode(written, EntryForm.INSTANCE)).isEqualTo(entry);
-        assertThat(JsonWriter.encode(entry, EntryForm.INSTANCE))
+        byte[] written = MsgpackWriter.encode(entry, AnyEntryCodec.INSTANCE);
+        assertThat(MsgpackReader.decode(written, AnyEntryCodec.INSTANCE)).isEqualTo(entry);
+        assertThat(JsonWriter.encode(entry, AnyEntryCodec.INSTANCE))
                 .asString()
                 .contains("\"Kind\":\"" + kind.text() + "\"");
     }
@@ -97,9 +97,9 @@ class EntryReaderTest {
         List<ConfigEntry> entries = List.of(entry, entry);
         assertRoundTrip(new IndexedConfigEntries(kind.text(), entries, meta), IndexedConfigEntriesCodec.INSTANCE);
         assertRoundTrip(new IndexedConfigEntries("", entries, meta), IndexedConfigEntriesCodec.INSTANCE);
-        assertRoundTrip(new IndexedGenericConfigEntries(entries, meta), EntryAnswers.SEVERAL_KINDS);
-        assertRoundTrip(new ConfigEntryResponse(entry, meta), EntryAnswers.ONE);
-        assertRoundTrip(new ConfigEntryResponse(null, meta), EntryAnswers.ONE);
+        assertRoundTrip(new IndexedGenericConfigEntries(entries, meta), EntryResponseCodecs.SEVERAL_KINDS);
+        assertRoundTrip(new ConfigEntryResponse(entry, meta), EntryResponseCodecs.ONE);
+        assertRoundTrip(new ConfigEntryResponse(null, meta), EntryResponseCodecs.ONE);
     }
 
     private static <T> void assertRoundTrip(T value, Codec<T> codec) {

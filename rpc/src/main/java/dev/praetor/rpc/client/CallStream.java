@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 /** A stream that carries one call at a time. Confined to the connection's event loop. */
 final class CallStream implements StreamHandler {
 
-    private final Link link;
+    private final PooledConnection link;
     private final MessageReader reader;
     private @Nullable Stream stream;
     private @Nullable PendingCall call;
     private long sequence;
 
-    CallStream(Link link, MessageReader reader) {
+    CallStream(PooledConnection link, MessageReader reader) {
         this.link = link;
         this.reader = reader;
     }
@@ -38,7 +38,7 @@ final class CallStream implements StreamHandler {
         return current;
     }
 
-    Link link() {
+    PooledConnection link() {
         return link;
     }
 

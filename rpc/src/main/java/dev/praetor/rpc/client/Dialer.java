@@ -82,7 +82,7 @@ public final class Dialer {
                 listener.failed(DialErrors.of(source, address, done.cause()));
                 return;
             }
-            new Opening(channel, server, protocol, security, source, timeout, listener).begin();
+            new ConnectionSetup(channel, server, protocol, security, source, timeout, listener).begin();
         });
     }
 }

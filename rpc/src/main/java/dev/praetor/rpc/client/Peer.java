@@ -30,9 +30,9 @@ final class Peer implements DialListener {
     private final Dialer dialer;
     private final Limits settings;
     private final Deque<PendingCall> waiting = new ArrayDeque<>();
-    private final Set<Link> links = new HashSet<>();
+    private final Set<PooledConnection> links = new HashSet<>();
     private final Deadlines deadlines;
-    private @Nullable Link current;
+    private @Nullable PooledConnection current;
     private @Nullable Future<?> idleTimer;
     private boolean dialing;
     private boolean serving;
@@ -77,7 +77,7 @@ final class Peer implements DialListener {
             return;
         }
         deadlines.add(call);
-        Link link = current;
+        PooledConnection link = current;
         if (waiting.isEmpty() && link != null && link.isUsable() && link.start(call)) {
             return;
         }
@@ -86,7 +86,7 @@ final class Peer implements DialListener {
     }
 
     private void connect() {
-        Link link = current;
+        PooledConnection link = current;
         if (link != null && link.isUsable() || dialing) {
             return;
         }
@@ -101,7 +101,7 @@ final class Peer implements DialListener {
             channel.close().addListener(done -> {});
             return;
         }
-        Link link = new Link(this, channel);
+        PooledConnection link = new PooledConnection(this, channel);
         links.add(link);
         current = link;
         awaitIdle(settings.idleTime().toNanos());
@@ -121,7 +121,7 @@ final class Peer implements DialListener {
 
     /** Starts waiting calls for as long as the connection accepts them. */
     void serveWaiting() {
-        Link link = current;
+        PooledConnection link = current;
         if (serving || link == null || waiting.isEmpty()) {
             return;
         }
@@ -165,7 +165,7 @@ final class Peer implements DialListener {
     }
 
     /** Stops using a connection for new calls. */
-    void retire(Link link) {
+    void retire(PooledConnection link) {
         if (current == link) {
             current = null;
             if (!waiting.isEmpty()) {
@@ -175,7 +175,7 @@ final class Peer implements DialListener {
     }
 
     /** Called when a connection closes. */
-    void ended(Link link) {
+    void ended(PooledConnection link) {
         links.remove(link);
         retire(link);
         closeWhenUnused();
@@ -191,7 +191,7 @@ final class Peer implements DialListener {
 
     private void closeIfIdle() {
         idleTimer = null;
-        Link link = current;
+        PooledConnection link = current;
         if (link == null) {
             return;
         }
@@ -230,7 +230,7 @@ final class Peer implements DialListener {
         while (!waiting.isEmpty()) {
             waiting.remove().fail(ConnectionPool.SHUT_DOWN, null);
         }
-        for (Link each : Set.copyOf(links)) {
+        for (PooledConnection each : Set.copyOf(links)) {
             each.close(ConnectionPool.SHUT_DOWN);
         }
     }

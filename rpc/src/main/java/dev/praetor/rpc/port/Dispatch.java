@@ -1,15 +1,15 @@
 package dev.praetor.rpc.port;
 
-import dev.praetor.rpc.ArchiveHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.ChannelTakeover;
 import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.RpcObserver;
+import dev.praetor.rpc.SnapshotRpcHandler;
 import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.call.CallLimits;
 import dev.praetor.rpc.call.MultiplexCalls;
 import dev.praetor.rpc.call.SingleCalls;
-import dev.praetor.rpc.stream.ArchiveConnections;
+import dev.praetor.rpc.stream.SnapshotConnectionRunner;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import javax.net.ssl.SSLSession;
@@ -71,11 +71,11 @@ final class Dispatch {
                 yield true;
             }
             case SNAPSHOT -> {
-                ArchiveHandler archives = services.archives();
+                SnapshotRpcHandler archives = services.archives();
                 if (archives == null) {
                     yield false;
                 }
-                ArchiveConnections.serve(channel, archives, origin);
+                SnapshotConnectionRunner.serve(channel, archives, origin);
                 yield true;
             }
             default -> false;

@@ -5,7 +5,7 @@ import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.TransportSecurity.Start;
-import dev.praetor.rpc.stream.RequestEnd;
+import dev.praetor.rpc.stream.CloseNotifyInterceptor;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -166,7 +166,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
         // This handler's deadline also covers the TLS handshake.
         handler.setHandshakeTimeoutMillis(0);
         handler.handshakeFuture().addListener(done -> onHandshakeDone(context, done.isSuccess() ? null : done.cause()));
-        RequestEnd lowest = new RequestEnd();
+        CloseNotifyInterceptor lowest = new CloseNotifyInterceptor();
         context.pipeline().addBefore(context.name(), LOWEST, lowest);
         context.pipeline().addBefore(context.name(), "tls", handler);
         ChannelHandlerContext below = context.pipeline().context(LOWEST);

@@ -1,9 +1,9 @@
 package dev.praetor.rpc.port;
 
-import dev.praetor.rpc.ArchiveHandler;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.ChannelTakeover;
 import dev.praetor.rpc.PortProtocol;
+import dev.praetor.rpc.SnapshotRpcHandler;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ public final class PortServices {
 
     private final CallHandler calls;
     private final Map<PortProtocol, ChannelTakeover> takeovers = new EnumMap<>(PortProtocol.class);
-    private volatile @Nullable ArchiveHandler archives;
+    private volatile @Nullable SnapshotRpcHandler archives;
 
     /**
      * @param calls handles all RPCs, whatever their transport
@@ -32,7 +32,7 @@ public final class PortServices {
     }
 
     /** Sets the handler for snapshot connections. */
-    public PortServices archives(ArchiveHandler handler) {
+    public PortServices archives(SnapshotRpcHandler handler) {
         archives = handler;
         return this;
     }
@@ -42,7 +42,7 @@ public final class PortServices {
     }
 
     @Nullable
-    ArchiveHandler archives() {
+    SnapshotRpcHandler archives() {
         return archives;
     }
 

@@ -294,7 +294,7 @@ public final class Session {
             output.header(Frames.WINDOW_UPDATE, Frames.RST, id, 0);
             return false;
         }
-        Stream stream = new Stream(this, id, false, Unused.HANDLER, now());
+        Stream stream = new Stream(this, id, false, NoOpStreamHandler.HANDLER, now());
         streams.put(id, stream);
         output.header(Frames.WINDOW_UPDATE, Frames.ACK, id, 0);
         stream.handler(listener.accepted(stream));

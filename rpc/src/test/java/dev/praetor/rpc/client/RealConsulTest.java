@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
-import dev.praetor.rpc.ArchiveExchange;
-import dev.praetor.rpc.ArchiveHandler;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.ChannelTakeover;
@@ -16,6 +14,8 @@ import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.RpcObserver;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.SnapshotExchange;
+import dev.praetor.rpc.SnapshotRpcHandler;
 import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.rpc.port.PortServices;
@@ -205,8 +205,8 @@ class RealConsulTest {
      * Over TLS, Consul disconnects without reading the client's close_notify, so a reset can discard its last data.
      * Callers retry.
      */
-    private static byte[] save(ArchiveDialer dialer, ServerAddress server) throws Exception {
-        try (ArchiveExchange exchange = dialer.open(server)) {
+    private static byte[] save(SnapshotDialer dialer, ServerAddress server) throws Exception {
+        try (SnapshotExchange exchange = dialer.open(server)) {
             exchange.output().write(body(Map.of("AllowStale", false, "Datacenter", "dc1", "Op", 0L, "Token", "")));
             exchange.output().close();
             assertThat(map(exchange.readValue(10_000)).get("Error")).isEqualTo("");
@@ -218,14 +218,14 @@ class RealConsulTest {
     @ValueSource(strings = {PLAIN, "TLSv1.2", "TLSv1.3"})
     void serverSavesAndRestoresASnapshot(String protocol) throws Exception {
         ServerAddress server = server(isSecure(protocol));
-        ArchiveDialer dialer = new ArchiveDialer(new Dialer(loops, security(protocol)));
+        SnapshotDialer dialer = new SnapshotDialer(new Dialer(loops, security(protocol)));
         byte[] archive = await().ignoreExceptions().until(() -> save(dialer, server), saved -> saved.length > 1000);
         assertThat(HexFormat.of().formatHex(archive, 0, 3)).isEqualTo("1f8b08");
         if (isSecure(protocol)) {
             // The reset described at save() can also occur here, and a restore cannot simply be retried.
             return;
         }
-        try (ArchiveExchange exchange = dialer.open(server)) {
+        try (SnapshotExchange exchange = dialer.open(server)) {
             exchange.output().write(body(Map.of("AllowStale", false, "Datacenter", "dc1", "Op", 1L, "Token", "")));
             exchange.output().write(archive);
             exchange.output().close();
@@ -297,10 +297,10 @@ class RealConsulTest {
     }
 
     /** Forwards snapshot requests to the server and relays its responses. */
-    private ArchiveHandler forwardSnapshots(ServerAddress server, TransportSecurity security) {
-        ArchiveDialer dialer = new ArchiveDialer(new Dialer(loops, security));
+    private SnapshotRpcHandler forwardSnapshots(ServerAddress server, TransportSecurity security) {
+        SnapshotDialer dialer = new SnapshotDialer(new Dialer(loops, security));
         return exchange -> {
-            try (ArchiveExchange onwards = dialer.open(server)) {
+            try (SnapshotExchange onwards = dialer.open(server)) {
                 onwards.output().write(exchange.readValue(10_000));
                 exchange.input().transferTo(onwards.output());
                 onwards.output().close();

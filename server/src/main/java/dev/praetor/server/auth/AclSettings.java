@@ -20,7 +20,7 @@ public record AclSettings(
         String downPolicy,
         boolean keyList,
         String initialManagement,
-        UnaryOperator<TokenRights> around,
+        UnaryOperator<TokenResolver> around,
         Duration shortestLife) {
 
     /** ACLs disabled. */

@@ -1,8 +1,8 @@
 package dev.praetor.server.auth;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.route.TryAgainException;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class GuardedCalls {
 
     private static final String EARLY = "the token cannot be resolved yet";
 
-    private final TokenRights tokens;
+    private final TokenResolver tokens;
     private final BooleanSupplier prepared;
     private final Set<Guarded> waiting = ConcurrentHashMap.newKeySet();
 
@@ -27,7 +27,7 @@ public final class GuardedCalls {
      * @param prepared whether a leader has created the cluster's initial tokens, or the primary datacenter has been
      *     queried for them. Until then, an unknown token may still appear.
      */
-    public GuardedCalls(TokenRights tokens, BooleanSupplier prepared) {
+    public GuardedCalls(TokenResolver tokens, BooleanSupplier prepared) {
         this.tokens = tokens;
         this.prepared = prepared;
     }
@@ -38,7 +38,7 @@ public final class GuardedCalls {
      * @throws RpcException if the token does not exist
      * @throws TryAgainException if the token may still appear
      */
-    public Rights rightsAtStart(String token) {
+    public Permissions rightsAtStart(String token) {
         try {
             return tokens.of(token);
         } catch (RpcException refused) {
@@ -49,12 +49,12 @@ public final class GuardedCalls {
     /**
      * Calls a method once with a token's permissions. Throws like {@link #rightsAtStart} if the token may still appear.
      */
-    public <Q, R> Reply<Answer<R>> call(ServiceMethod<Q, R> service, Q request, String token) {
-        Reply<Rights> asked = ask(token);
+    public <Q, R> Reply<RpcResponse<R>> call(ServiceMethod<Q, R> service, Q request, String token) {
+        Reply<Permissions> asked = ask(token);
         if (asked != null) {
             return asked.then(rights -> call(service, request, rights));
         }
-        Rights rights;
+        Permissions rights;
         try {
             rights = rightsAtStart(token);
         } catch (RpcException refused) {
@@ -63,8 +63,8 @@ public final class GuardedCalls {
         return call(service, request, rights);
     }
 
-    private @Nullable Reply<Rights> ask(String token) {
-        Reply<Rights> asked = tokens.ask(token);
+    private @Nullable Reply<Permissions> ask(String token) {
+        Reply<Permissions> asked = tokens.ask(token);
         if (asked != null && !prepared.getAsBoolean()) {
             throw new TryAgainException(EARLY);
         }
@@ -72,11 +72,11 @@ public final class GuardedCalls {
     }
 
     /** Calls a method that requires no permissions. */
-    public <Q, R> Reply<Answer<R>> openCall(ServiceMethod<Q, R> service, Q request) {
-        return call(service, request, Rights.UNLIMITED);
+    public <Q, R> Reply<RpcResponse<R>> openCall(ServiceMethod<Q, R> service, Q request) {
+        return call(service, request, Permissions.UNLIMITED);
     }
 
-    static <Q, R> Reply<Answer<R>> call(ServiceMethod<Q, R> service, Q request, Rights rights) {
+    static <Q, R> Reply<RpcResponse<R>> call(ServiceMethod<Q, R> service, Q request, Permissions rights) {
         try {
             return service.call(request, rights);
         } catch (RpcException refused) {
@@ -86,11 +86,11 @@ public final class GuardedCalls {
 
     /** Runs a query that may block. Throws like {@link #call}. */
     @SuppressWarnings("ReferenceEquality") // OFF is a singleton
-    public <Q, R> Reply<Answer<R>> waitingRead(ServiceMethod<Q, R> service, Q request, String token) {
-        if (tokens == TokenRights.OFF) {
-            return call(service, request, Rights.UNLIMITED);
+    public <Q, R> Reply<RpcResponse<R>> waitingRead(ServiceMethod<Q, R> service, Q request, String token) {
+        if (tokens == TokenResolver.OFF) {
+            return call(service, request, Permissions.UNLIMITED);
         }
-        Reply<Rights> asked = ask(token);
+        Reply<Permissions> asked = ask(token);
         GuardedRead<Q, R> read = new GuardedRead<>(this, service, request, token);
         return asked == null ? read.start() : asked.then(_ -> read.start());
     }
@@ -101,9 +101,9 @@ public final class GuardedCalls {
      * @param end notified when the permissions change, possibly before this method returns
      */
     @SuppressWarnings("ReferenceEquality") // OFF is a singleton
-    public HeldRights hold(String token, HeldRights.End end) {
-        HeldRights held = new HeldRights(this, token, rightsAtStart(token), end);
-        if (tokens != TokenRights.OFF) {
+    public HeldPermissions hold(String token, HeldPermissions.End end) {
+        HeldPermissions held = new HeldPermissions(this, token, rightsAtStart(token), end);
+        if (tokens != TokenResolver.OFF) {
             waiting.add(held);
             // The permissions may have changed before the listener was registered.
             held.look();
@@ -118,11 +118,11 @@ public final class GuardedCalls {
 
     /** Resolves a token again if another server has to be asked for that; {@code null} if {@link #rights} is already current. */
     @Nullable
-    Reply<Rights> refresh(String token) {
+    Reply<Permissions> refresh(String token) {
         return tokens.ask(token);
     }
 
-    Rights rights(String token) {
+    Permissions rights(String token) {
         return tokens.of(token);
     }
 

@@ -3,8 +3,8 @@ package dev.praetor.server.auth;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +19,12 @@ final class GuardedRead<Q, R> implements Guarded {
     private final ServiceMethod<Q, R> service;
     private final Q request;
     private final String token;
-    private final PendingReply<Answer<R>> result = new PendingReply<>(this::abandon);
+    private final PendingReply<RpcResponse<R>> result = new PendingReply<>(this::abandon);
 
     /** The permissions of the current attempt; {@code null} before the first attempt and after the last. */
-    private @Nullable Rights rights;
+    private @Nullable Permissions rights;
 
-    private @Nullable Reply<Answer<R>> running;
+    private @Nullable Reply<RpcResponse<R>> running;
     private boolean abandoned;
 
     GuardedRead(GuardedCalls calls, ServiceMethod<Q, R> service, Q request, String token) {
@@ -34,8 +34,8 @@ final class GuardedRead<Q, R> implements Guarded {
         this.token = token;
     }
 
-    Reply<Answer<R>> start() {
-        Rights first;
+    Reply<RpcResponse<R>> start() {
+        Permissions first;
         try {
             first = calls.rightsAtStart(token);
         } catch (RpcException refused) {
@@ -46,14 +46,14 @@ final class GuardedRead<Q, R> implements Guarded {
         return result;
     }
 
-    private void read(Rights with) {
+    private void read(Permissions with) {
         synchronized (this) {
             if (abandoned) {
                 return;
             }
             rights = with;
         }
-        Reply<Answer<R>> reply = GuardedCalls.call(service, request, with);
+        Reply<RpcResponse<R>> reply = GuardedCalls.call(service, request, with);
         boolean stale;
         synchronized (this) {
             stale = !isCurrent(with);
@@ -69,11 +69,11 @@ final class GuardedRead<Q, R> implements Guarded {
     }
 
     /** Completes the query, unless the token's permissions have changed. */
-    private void done(Rights with, Outcome<Answer<R>> outcome) {
+    private void done(Permissions with, Outcome<RpcResponse<R>> outcome) {
         if (!take(with)) {
             return;
         }
-        Reply<Rights> refreshed = outcome instanceof Outcome.Success<Answer<R>> ? calls.refresh(token) : null;
+        Reply<Permissions> refreshed = outcome instanceof Outcome.Success<RpcResponse<R>> ? calls.refresh(token) : null;
         if (refreshed == null) {
             finish(with, outcome);
         } else {
@@ -81,9 +81,9 @@ final class GuardedRead<Q, R> implements Guarded {
         }
     }
 
-    private void finish(Rights with, Outcome<Answer<R>> outcome) {
-        if (outcome instanceof Outcome.Success<Answer<R>>) {
-            Rights now;
+    private void finish(Permissions with, Outcome<RpcResponse<R>> outcome) {
+        if (outcome instanceof Outcome.Success<RpcResponse<R>>) {
+            Permissions now;
             try {
                 now = calls.rights(token);
             } catch (RpcException refused) {
@@ -99,15 +99,15 @@ final class GuardedRead<Q, R> implements Guarded {
     }
 
     @SuppressWarnings("ReferenceEquality") // each attempt has its own instance
-    private synchronized boolean isCurrent(Rights with) {
+    private synchronized boolean isCurrent(Permissions with) {
         return rights == with;
     }
 
-    private static boolean isSame(Rights now, Rights with) {
+    private static boolean isSame(Permissions now, Permissions with) {
         return now.authorizer().equals(with.authorizer());
     }
 
-    private void end(Outcome<Answer<R>> outcome) {
+    private void end(Outcome<RpcResponse<R>> outcome) {
         calls.remove(this);
         result.complete(outcome);
     }
@@ -115,8 +115,8 @@ final class GuardedRead<Q, R> implements Guarded {
     /** Runs the query again if the token's permissions have changed. */
     @Override
     public void look() {
-        Rights with;
-        Reply<Answer<R>> inFlight;
+        Permissions with;
+        Reply<RpcResponse<R>> inFlight;
         synchronized (this) {
             with = rights;
             inFlight = running;
@@ -124,7 +124,7 @@ final class GuardedRead<Q, R> implements Guarded {
         if (with == null || inFlight == null) {
             return;
         }
-        Rights now;
+        Permissions now;
         try {
             now = calls.rights(token);
         } catch (RpcException refused) {
@@ -141,7 +141,7 @@ final class GuardedRead<Q, R> implements Guarded {
     }
 
     /** Claims the right to complete the current attempt. Returns false if that attempt is no longer current. */
-    private synchronized boolean take(Rights with) {
+    private synchronized boolean take(Permissions with) {
         if (!isCurrent(with)) {
             return false;
         }
@@ -151,7 +151,7 @@ final class GuardedRead<Q, R> implements Guarded {
     }
 
     private void abandon() {
-        Reply<Answer<R>> inFlight;
+        Reply<RpcResponse<R>> inFlight;
         synchronized (this) {
             inFlight = running;
             abandoned = true;

@@ -4,8 +4,8 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Encodings;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.route.TryAgainException;
 import java.time.Duration;
@@ -28,10 +28,10 @@ public final class StreamTokens {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private final TokenRights tokens;
+    private final TokenResolver tokens;
     private final Timers timers;
     private final Executor executor;
-    private final Map<String, Set<HeldRights>> streams = new HashMap<>();
+    private final Map<String, Set<HeldPermissions>> streams = new HashMap<>();
     private final Set<String> resolving = ConcurrentHashMap.newKeySet();
     private boolean scheduled;
 
@@ -40,7 +40,7 @@ public final class StreamTokens {
      *
      * @param executor resolves the tokens
      */
-    public StreamTokens(TokenRights tokens, Timers timers, Executor executor) {
+    public StreamTokens(TokenResolver tokens, Timers timers, Executor executor) {
         this.tokens = tokens;
         this.timers = timers;
         this.executor = executor;
@@ -52,28 +52,28 @@ public final class StreamTokens {
      * @param end is notified when the permissions change, which may happen before the reply completes
      * @throws TryAgainException if the token cannot be resolved yet
      */
-    public Reply<HeldRights> hold(GuardedCalls guard, String token, HeldRights.End end) {
-        ServiceMethod<String, HeldRights> open =
-                (_, _) -> Reply.of(new Answer<>(track(token, guard.hold(token, end)), Encodings.NONE));
-        return guard.call(open, "", token).map(Answer::value);
+    public Reply<HeldPermissions> hold(GuardedCalls guard, String token, HeldPermissions.End end) {
+        ServiceMethod<String, HeldPermissions> open =
+                (_, _) -> Reply.of(new RpcResponse<>(track(token, guard.hold(token, end)), Encodings.NONE));
+        return guard.call(open, "", token).map(RpcResponse::value);
     }
 
     @SuppressWarnings("ReferenceEquality") // OFF is a singleton
-    private HeldRights track(String token, HeldRights held) {
-        if (tokens != TokenRights.OFF) {
+    private HeldPermissions track(String token, HeldPermissions held) {
+        if (tokens != TokenResolver.OFF) {
             add(token, held);
             held.whenOver(() -> remove(token, held));
         }
         return held;
     }
 
-    private synchronized void add(String token, HeldRights held) {
+    private synchronized void add(String token, HeldPermissions held) {
         streams.computeIfAbsent(token, _ -> new HashSet<>()).add(held);
         schedule();
     }
 
-    private synchronized void remove(String token, HeldRights held) {
-        Set<HeldRights> sameToken = streams.get(token);
+    private synchronized void remove(String token, HeldPermissions held) {
+        Set<HeldPermissions> sameToken = streams.get(token);
         if (sameToken != null && sameToken.remove(held) && sameToken.isEmpty()) {
             streams.remove(token);
         }
@@ -106,23 +106,23 @@ public final class StreamTokens {
     }
 
     /** The outcome may already be outdated, so it only selects the streams that resolve their token again. */
-    private static void check(HeldRights held, Outcome<Rights> outcome) {
-        if (!(outcome instanceof Outcome.Success<Rights>(Rights now)
+    private static void check(HeldPermissions held, Outcome<Permissions> outcome) {
+        if (!(outcome instanceof Outcome.Success<Permissions>(Permissions now)
                 && now.authorizer().equals(held.rights().authorizer()))) {
             held.look();
         }
     }
 
-    private Reply<Rights> resolve(String token) {
+    private Reply<Permissions> resolve(String token) {
         try {
-            Reply<Rights> remote = tokens.ask(token);
+            Reply<Permissions> remote = tokens.ask(token);
             return remote == null ? Reply.of(tokens.of(token)) : remote;
         } catch (RuntimeException failure) {
             return Reply.failed(failure);
         }
     }
 
-    private synchronized List<HeldRights> streamsOf(String token) {
+    private synchronized List<HeldPermissions> streamsOf(String token) {
         return List.copyOf(streams.getOrDefault(token, Set.of()));
     }
 }

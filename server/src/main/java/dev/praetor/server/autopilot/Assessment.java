@@ -40,10 +40,10 @@ record Assessment(
         Set<String> silent) {
 
     /** Returns the current overview, given the previous one. */
-    Overview after(Overview previous, Instant now) {
+    AutopilotOverview after(AutopilotOverview previous, Instant now) {
         Map<String, Member> configured =
                 members.stream().collect(Collectors.toMap(Member::id, Function.identity(), (first, second) -> first));
-        SortedMap<String, Overview.Server> servers = new TreeMap<>();
+        SortedMap<String, AutopilotOverview.Server> servers = new TreeMap<>();
         for (KnownServer server : known) {
             Member member = configured.remove(server.id());
             if (member != null || !server.isGone()) {
@@ -54,13 +54,15 @@ record Assessment(
             KnownServer stranger = KnownServer.stranger(member.id(), member.address());
             servers.put(member.id(), assess(stranger, member, previous, now));
         }
-        long voters = servers.values().stream().filter(Overview.Server::votes).count();
+        long voters = servers.values().stream()
+                .filter(AutopilotOverview.Server::votes)
+                .count();
         long healthyVoters = servers.values().stream()
                 .filter(server -> server.votes() && server.healthy())
                 .count();
-        boolean healthy = !servers.isEmpty() && servers.values().stream().allMatch(Overview.Server::healthy);
+        boolean healthy = !servers.isEmpty() && servers.values().stream().allMatch(AutopilotOverview.Server::healthy);
         Instant since = previous.since();
-        return new Overview(
+        return new AutopilotOverview(
                 healthy,
                 (int) Math.max(0, healthyVoters - (voters / 2 + 1)),
                 servers,
@@ -69,12 +71,13 @@ record Assessment(
                 since == null ? now : since);
     }
 
-    private Overview.Server assess(KnownServer server, @Nullable Member member, Overview previous, Instant now) {
+    private AutopilotOverview.Server assess(
+            KnownServer server, @Nullable Member member, AutopilotOverview previous, Instant now) {
         ServerStats reported = stats.getOrDefault(server.id(), ServerStats.UNKNOWN);
         boolean healthy = isHealthy(server, reported);
-        Overview.Server before = previous.servers().get(server.id());
+        AutopilotOverview.Server before = previous.servers().get(server.id());
         Instant since = before != null && before.healthy() == healthy ? before.stableSince() : now;
-        return new Overview.Server(server, role(server.id(), member), reported, healthy, since);
+        return new AutopilotOverview.Server(server, role(server.id(), member), reported, healthy, since);
     }
 
     private String role(String id, @Nullable Member member) {
@@ -101,11 +104,11 @@ record Assessment(
         return Long.compareUnsigned(Math.max(0, newest.lastIndex() - index), config.maxTrailingLogs()) <= 0;
     }
 
-    private static List<String> voters(SortedMap<String, Overview.Server> servers) {
+    private static List<String> voters(SortedMap<String, AutopilotOverview.Server> servers) {
         return servers.values().stream()
-                .filter(Overview.Server::votes)
-                .sorted(Comparator.comparing(
-                                (Overview.Server server) -> !server.role().equals("leader"))
+                .filter(AutopilotOverview.Server::votes)
+                .sorted(Comparator.comparing((AutopilotOverview.Server server) ->
+                                !server.role().equals("leader"))
                         .thenComparing(server -> server.known().name()))
                 .map(server -> server.known().id())
                 .toList();

@@ -47,7 +47,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
     private final String self;
     private final Consensus consensus;
     private final ServerDirectory directory;
-    private final Survey survey;
+    private final StatsPoller survey;
     private final FailedServers failed;
     private final AutopilotConfig initial;
     private final LeaderWrites writes;
@@ -55,8 +55,8 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
     private final Clock clock;
     private final Timers timers;
     private final Executor executor;
-    private volatile Overview overview = Overview.NONE;
-    private final List<Consumer<Overview>> listeners = new CopyOnWriteArrayList<>();
+    private volatile AutopilotOverview overview = AutopilotOverview.NONE;
+    private final List<Consumer<AutopilotOverview>> listeners = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
     private Timers.@Nullable Timeout next;
     private boolean leading;
@@ -100,7 +100,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         this.self = self;
         this.consensus = consensus;
         this.directory = directory;
-        this.survey = new Survey(source, executor, new PollRound());
+        this.survey = new StatsPoller(source, executor, new PollRound());
         this.failed = failed;
         this.initial = initial;
         this.writes = new LeaderWrites(consensus);
@@ -124,8 +124,8 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
      * Returns server health from a poll that starts after this call. Takes at most one second, or two if a poll is
      * already running, and much less if every server responds or is known to be down. Thread-safe.
      */
-    public Reply<Overview> lookNow() {
-        PendingReply<Overview> reply = new PendingReply<>();
+    public Reply<AutopilotOverview> lookNow() {
+        PendingReply<AutopilotOverview> reply = new PendingReply<>();
         executor.execute(() -> survey.ask(() -> reply.succeed(overview)));
         return reply;
     }
@@ -137,12 +137,12 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
     }
 
     /** Returns the result of the last poll. Thread-safe. */
-    public Overview overview() {
+    public AutopilotOverview overview() {
         return overview;
     }
 
     /** Registers a listener that runs on the leader's executor after each poll and must not block. Thread-safe. */
-    public void onLook(Consumer<Overview> listener) {
+    public void onLook(Consumer<AutopilotOverview> listener) {
         listeners.add(listener);
     }
 
@@ -203,7 +203,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
     }
 
     /** The callbacks for each polling round. */
-    private final class PollRound implements Survey.Round {
+    private final class PollRound implements StatsPoller.Round {
 
         @Override
         public List<KnownServer> begin() {
@@ -226,7 +226,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
     }
 
     private void promoteStable() {
-        Decisions.promotions(overview, config(), now()).forEach(this::promote);
+        AutopilotDecisions.promotions(overview, config(), now()).forEach(this::promote);
     }
 
     private void assess() {
@@ -248,7 +248,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
                 newest,
                 survey.stats(),
                 survey.silent());
-        Overview seen = assessment.after(overview, now());
+        AutopilotOverview seen = assessment.after(overview, now());
         overview = seen;
         listeners.forEach(listener -> Tasks.run("autopilot_listener", () -> listener.accept(seen)));
         survey.retain(overview.servers().keySet());
@@ -264,7 +264,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         }
         next = timers.schedule(RECONCILE, () -> executor.execute(this::reconcile));
         assess();
-        Decisions.removals(overview, config(), self, now()).forEach(this::remove);
+        AutopilotDecisions.removals(overview, config(), self, now()).forEach(this::remove);
         promoteStable();
     }
 

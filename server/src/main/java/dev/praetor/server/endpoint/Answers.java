@@ -1,8 +1,8 @@
 package dev.praetor.server.endpoint;
 
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Encodings;
+import dev.praetor.server.route.RpcResponse;
 
 /** Helpers shared by RPC methods. */
 public final class Answers {
@@ -13,7 +13,7 @@ public final class Answers {
     private Answers() {}
 
     /** Returns a response whose encoding is not shared with other callers. */
-    public static <R> Answer<R> own(R reply) {
-        return new Answer<>(reply, Encodings.NONE);
+    public static <R> RpcResponse<R> own(R reply) {
+        return new RpcResponse<>(reply, Encodings.NONE);
     }
 }

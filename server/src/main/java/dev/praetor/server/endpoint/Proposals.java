@@ -9,8 +9,8 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.command.MessageType;
-import dev.praetor.state.command.Refusal;
 
 /** Proposes client writes to the Raft log and reports failures in Consul's wording. Thread-safe. */
 public final class Proposals {
@@ -39,7 +39,7 @@ public final class Proposals {
     public Reply<Submission.Applied> propose(MessageType type, Record request, String errorPrefix) {
         try {
             CatalogLimits.check(request, state());
-        } catch (Refusal tooLarge) {
+        } catch (CommandRejectedException tooLarge) {
             return Reply.failed(new RpcException(tooLarge.text()));
         }
         return consensus.apply(new Command(type, request), Consensus.ANY_TERM).map(submission -> switch (submission) {

@@ -5,7 +5,7 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.table.StateReader;
@@ -16,7 +16,7 @@ import dev.praetor.state.table.StateReader;
  *
  * <p>Every method throws {@link RpcException} if the permission is missing.
  */
-public record StoredPermissions(Rights rights, StateReader state) {
+public record StoredPermissions(Permissions rights, StateReader state) {
 
     private static final String CONNECT_PROXY = "connect-proxy";
 

@@ -4,7 +4,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.operator.SystemMetadataRequest;
-import dev.praetor.server.endpoint.removal.Marks;
+import dev.praetor.server.endpoint.removal.RemovalMarks;
 import dev.praetor.state.command.MessageType;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +63,7 @@ public final class RemovalReaper implements LeaderDuty {
             return;
         }
         Instant now = Instant.ofEpochMilli(clock.wallMillis());
-        for (SystemMetadataRequest removal : Marks.outdated(consensus.snapshot(), datacenter, now, BATCH_SIZE)) {
+        for (SystemMetadataRequest removal : RemovalMarks.outdated(consensus.snapshot(), datacenter, now, BATCH_SIZE)) {
             writes.write(
                     term,
                     MessageType.SYSTEM_METADATA,

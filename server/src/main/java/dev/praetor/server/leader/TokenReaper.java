@@ -6,7 +6,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
 import dev.praetor.server.auth.AclSettings;
-import dev.praetor.server.auth.GrantedRights;
+import dev.praetor.server.auth.PermissionsFactory;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.tree.Cursor;
@@ -92,7 +92,7 @@ public final class TokenReaper implements LeaderDuty {
                 .table(AclTables.TOKENS)
                 .rows(AclTables.TOKENS_BY_EXPIRATION)
                 .prefix(new byte[0]);
-        while (accessors.size() < BATCH && soonest.next() && GrantedRights.isExpired(soonest.value(), now)) {
+        while (accessors.size() < BATCH && soonest.next() && PermissionsFactory.isExpired(soonest.value(), now)) {
             accessors.add(soonest.value().accessorId());
         }
         return accessors;

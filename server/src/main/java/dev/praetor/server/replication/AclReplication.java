@@ -16,7 +16,7 @@ public final class AclReplication {
     private AclReplication() {}
 
     /** Returns the replication duties, all running on the executor in {@code tools}. */
-    static List<LeaderDuty> duties(ReplicationTools tools, AclStatus status) {
+    static List<LeaderDuty> duties(ReplicationTools tools, AclReplicationTracker status) {
         return factories(tools, status).values().stream()
                 .map(factory -> factory.apply(tools.executor()))
                 .toList();
@@ -25,7 +25,8 @@ public final class AclReplication {
     /**
      * Returns factories for the duties by name, each taking the executor to run on. Empty in the primary datacenter.
      */
-    public static Map<String, Function<Executor, LeaderDuty>> factories(ReplicationTools tools, AclStatus status) {
+    public static Map<String, Function<Executor, LeaderDuty>> factories(
+            ReplicationTools tools, AclReplicationTracker status) {
         PrimarySettings settings = tools.settings();
         Map<String, Function<Executor, LeaderDuty>> duties = new LinkedHashMap<>();
         if (settings.isHere()) {
@@ -34,19 +35,22 @@ public final class AclReplication {
         duties.put("acl_replication_status", _ -> status);
         duties.put(
                 "acl_policy_replication",
-                executor -> replicator(new CopiedPolicies(settings.name()), tools.on(executor), status.ofPolicies()));
+                executor ->
+                        replicator(new ReplicatedPolicies(settings.name()), tools.on(executor), status.ofPolicies()));
         duties.put(
                 "acl_role_replication",
-                executor -> replicator(new CopiedRoles(settings.name()), tools.on(executor), status.ofRoles()));
+                executor -> replicator(new ReplicatedRoles(settings.name()), tools.on(executor), status.ofRoles()));
         if (settings.copiesTokens()) {
             duties.put(
                     "acl_token_replication",
-                    executor -> replicator(new CopiedTokens(settings.name()), tools.on(executor), status.ofTokens()));
+                    executor ->
+                            replicator(new ReplicatedTokens(settings.name()), tools.on(executor), status.ofTokens()));
         }
         return duties;
     }
 
-    private static <S, R> LeaderDuty replicator(Copied<S, R> copied, ReplicationTools tools, RoundObserver observer) {
+    private static <S, R> LeaderDuty replicator(
+            ReplicatedKind<S, R> copied, ReplicationTools tools, RoundObserver observer) {
         return new Replicator<>(copied, tools, true, Pace::ofAccessControl, observer);
     }
 }

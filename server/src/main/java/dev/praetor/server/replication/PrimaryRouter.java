@@ -1,11 +1,11 @@
 package dev.praetor.server.replication;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
-import dev.praetor.server.route.PrimaryPart;
+import dev.praetor.server.route.PrimaryForwarding;
 import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 public record PrimaryRouter(Router next, PrimarySettings settings, boolean accessControl) implements Router {
 
     @Override
-    public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         return next.call(method, placed(method.routing().primary(), request), caller);
     }
 
-    private <Q> Q placed(@Nullable PrimaryPart<Q> part, Q request) {
+    private <Q> Q placed(@Nullable PrimaryForwarding<Q> part, Q request) {
         if (part == null
                 || settings.isHere() && !part.keeps()
                 || !part.condition().holds(request, accessControl, settings.hasTokens())) {

@@ -1,6 +1,6 @@
 package dev.praetor.server.replication;
 
-import dev.praetor.server.auth.remote.AnswerTimes;
+import dev.praetor.server.auth.remote.AclTtls;
 import java.util.function.Supplier;
 
 /**
@@ -13,12 +13,11 @@ import java.util.function.Supplier;
  * @param token the replication token, or empty if unset; read on every use because it can be set at runtime
  * @param times how long to cache the primary's ACL responses for objects that are not replicated
  */
-public record PrimarySettings(
-        String own, String name, boolean copiesTokens, Supplier<String> token, AnswerTimes times) {
+public record PrimarySettings(String own, String name, boolean copiesTokens, Supplier<String> token, AclTtls times) {
 
     /** Returns the settings for a server in the primary datacenter. */
     public static PrimarySettings here(String datacenter) {
-        return new PrimarySettings(datacenter, datacenter, false, () -> "", AnswerTimes.DEFAULT);
+        return new PrimarySettings(datacenter, datacenter, false, () -> "", AclTtls.DEFAULT);
     }
 
     /** Returns whether this server is in the primary datacenter. */

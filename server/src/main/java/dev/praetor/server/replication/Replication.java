@@ -5,12 +5,12 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.AclSettings;
-import dev.praetor.server.auth.TokenRights;
+import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.auth.remote.AclCalls;
-import dev.praetor.server.auth.remote.PrimaryRights;
 import dev.praetor.server.auth.remote.RemoteObserver;
-import dev.praetor.server.auth.remote.RemoteRights;
 import dev.praetor.server.auth.remote.RemoteSettings;
+import dev.praetor.server.auth.remote.RemoteTokenResolver;
+import dev.praetor.server.auth.remote.SecondaryTokenResolver;
 import dev.praetor.server.leader.LeaderDuties;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.route.Router;
@@ -27,10 +27,10 @@ public final class Replication {
     private final AclSettings acl;
     private final RoutedPrimary primary;
     private final ReplicationTools tools;
-    private final AclStatus status;
+    private final AclReplicationTracker status;
 
     /** Resolves tokens in a secondary datacenter; {@code null} in the primary. */
-    private volatile @Nullable PrimaryRights secondaryResolver;
+    private volatile @Nullable SecondaryTokenResolver secondaryResolver;
 
     /**
      * The primary is unreachable until {@link #router} is called.
@@ -49,7 +49,7 @@ public final class Replication {
         this.acl = acl;
         this.primary = new RoutedPrimary(settings.name());
         this.tools = new ReplicationTools(settings, primary, consensus, clock, timers, executor, metrics);
-        this.status = new AclStatus(settings, clock);
+        this.status = new AclReplicationTracker(settings, clock);
     }
 
     /** Adds the leader duties: replication in secondary datacenters, and reporting this datacenter's mesh gateways. */
@@ -61,7 +61,7 @@ public final class Replication {
             duties.add(
                     "config_entry_replication",
                     executor -> new Replicator<>(
-                            new CopiedConfigEntries(tools.settings().name(), tools.consensus()::snapshot),
+                            new ReplicatedConfigEntries(tools.settings().name(), tools.consensus()::snapshot),
                             tools.on(executor),
                             acl.enabled(),
                             Pace::ofOthers,
@@ -69,13 +69,13 @@ public final class Replication {
             duties.add(
                     "federation_state_replication",
                     executor -> new Replicator<>(
-                            new CopiedFederationStates(tools.settings().name()),
+                            new ReplicatedFederationStates(tools.settings().name()),
                             tools.on(executor),
                             false,
                             Pace::ofOthers,
                             RoundObserver.NONE));
         }
-        duties.add("federation_state_sync", executor -> new FederationUpkeep(tools.on(executor), primary::others));
+        duties.add("federation_state_sync", executor -> new FederationStateSync(tools.on(executor), primary::others));
     }
 
     /**
@@ -95,17 +95,17 @@ public final class Replication {
      * @param local resolves locally stored tokens, which in the primary datacenter is all of them
      * @param executor processes responses from the primary
      */
-    public TokenRights rights(TokenRights local, Executor executor) {
+    public TokenResolver rights(TokenResolver local, Executor executor) {
         PrimarySettings settings = tools.settings();
         if (settings.isHere()) {
             return local;
         }
         Consensus consensus = tools.consensus();
-        PrimaryRights rights = new PrimaryRights(
+        SecondaryTokenResolver rights = new SecondaryTokenResolver(
                 () -> settings.copiesTokens()
                         && consensus.snapshot().table(AclTables.TOKENS).lastChange() != 0,
                 local,
-                new RemoteRights(
+                new RemoteTokenResolver(
                         new RemoteSettings(acl.allowByDefault(), acl.downPolicy(), settings.times()),
                         new AclCalls(primary, settings.own(), settings.name(), executor),
                         () -> replicatedPolicies(consensus.snapshot()),
@@ -116,9 +116,9 @@ public final class Replication {
         return rights;
     }
 
-    /** Returns whether token resolution is ready; see {@link PrimaryRights#isPrepared}. */
+    /** Returns whether token resolution is ready; see {@link SecondaryTokenResolver#isPrepared}. */
     public boolean isPrepared() {
-        PrimaryRights rights = secondaryResolver;
+        SecondaryTokenResolver rights = secondaryResolver;
         return rights == null || rights.isPrepared();
     }
 
@@ -132,7 +132,7 @@ public final class Replication {
     }
 
     /** Returns the status of ACL replication. */
-    public AclStatus status() {
+    public AclReplicationTracker status() {
         return status;
     }
 }

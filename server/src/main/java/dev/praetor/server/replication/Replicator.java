@@ -28,7 +28,7 @@ public final class Replicator<S, R> implements LeaderDuty {
      */
     private static final Duration DISCOVERY_POLL_INTERVAL = Duration.ofMillis(100);
 
-    private final Copied<S, R> copied;
+    private final ReplicatedKind<S, R> copied;
     private final ReplicationTools tools;
     private final boolean needsToken;
     private final LongFunction<Pace> firstPace;
@@ -49,7 +49,7 @@ public final class Replicator<S, R> implements LeaderDuty {
      * @param firstPace creates a new leader's initial pace from the monotonic time
      */
     public Replicator(
-            Copied<S, R> copied,
+            ReplicatedKind<S, R> copied,
             ReplicationTools tools,
             boolean needsToken,
             LongFunction<Pace> firstPace,

@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * @param last the primary's index at the last successful round, or 0 if there was none
  */
 record Round<S, R>(
-        Copied<S, R> copied,
+        ReplicatedKind<S, R> copied,
         ReplicationTools tools,
         CommandQueue commands,
         long term,
@@ -60,8 +60,8 @@ record Round<S, R>(
             original.add(entry);
             listed.put(entry.key(), object);
         }
-        Difference difference =
-                Difference.of(original, copied.here(tools.consensus().snapshot()), since);
+        ReplicationDiff difference =
+                ReplicationDiff.of(original, copied.here(tools.consensus().snapshot()), since);
         if (difference.isEmpty()) {
             return Reply.of(listing.index());
         }

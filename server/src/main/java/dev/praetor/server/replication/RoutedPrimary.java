@@ -1,12 +1,12 @@
 package dev.praetor.server.replication;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ final class RoutedPrimary implements Primary, Router {
     }
 
     @Override
-    public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         Router known = router;
         return known == null
                 ? Reply.failed(new RpcException(DatacenterCalls.NO_PATH))
@@ -53,6 +53,6 @@ final class RoutedPrimary implements Primary, Router {
 
     @Override
     public <Q, R> Reply<R> call(Method<Q, R> method, Q request) {
-        return call(method, request, Caller.SELF).map(Answer::value);
+        return call(method, request, Caller.SELF).map(RpcResponse::value);
     }
 }

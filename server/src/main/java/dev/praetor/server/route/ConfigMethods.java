@@ -9,8 +9,8 @@ import dev.praetor.model.config.ConfigEntryQueryCodec;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.ConfigEntryRequestCodec;
 import dev.praetor.model.config.ConfigEntryResponse;
-import dev.praetor.model.config.EntryAnswers;
 import dev.praetor.model.config.EntryKind;
+import dev.praetor.model.config.EntryResponseCodecs;
 import dev.praetor.model.config.IndexedConfigEntries;
 import dev.praetor.model.config.IndexedConfigEntriesCodec;
 import dev.praetor.model.config.IndexedGenericConfigEntries;
@@ -38,7 +38,7 @@ public final class ConfigMethods {
 
     /** Reads an entry. */
     public static final Method<ConfigEntryQuery, ConfigEntryResponse> GET = new Method<>(
-            "ConfigEntry.Get", RateClass.READ, Routing.read(), ConfigEntryQueryCodec.INSTANCE, EntryAnswers.ONE);
+            "ConfigEntry.Get", RateClass.READ, Routing.read(), ConfigEntryQueryCodec.INSTANCE, EntryResponseCodecs.ONE);
 
     /** Lists the entries of one kind, or of all kinds. */
     public static final Method<ConfigEntryQuery, IndexedConfigEntries> LIST = new Method<>(
@@ -54,7 +54,7 @@ public final class ConfigMethods {
             RateClass.READ,
             Routing.read(),
             ConfigEntryListAllRequestCodec.INSTANCE,
-            EntryAnswers.SEVERAL_KINDS);
+            EntryResponseCodecs.SEVERAL_KINDS);
 
     static final List<Method<?, ?>> ALL = List.of(APPLY, DELETE, GET, LIST, LIST_ALL);
 

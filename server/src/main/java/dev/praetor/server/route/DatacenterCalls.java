@@ -17,5 +17,5 @@ public interface DatacenterCalls {
      *
      * @return fails with {@link RpcException}, including when the datacenter is unknown
      */
-    <Q, R> Reply<Answer<R>> call(String datacenter, Method<Q, R> method, Q request);
+    <Q, R> Reply<RpcResponse<R>> call(String datacenter, Method<Q, R> method, Q request);
 }

@@ -6,21 +6,21 @@ import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.server.ServerLinks;
-import dev.praetor.server.auth.FollowerRights;
-import dev.praetor.server.auth.StateRights;
-import dev.praetor.server.auth.TokenRights;
+import dev.praetor.server.auth.FollowerTokenResolver;
+import dev.praetor.server.auth.StateTokenResolver;
+import dev.praetor.server.auth.TokenResolver;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up tokens on the leader for a follower. Thread-safe. */
-public final class LeaderTokens implements FollowerRights.Leader {
+public final class LeaderTokens implements FollowerTokenResolver.Leader {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    private final OtherLeader leader;
+    private final RemoteLeader leader;
     private final ServerClient client;
 
-    private LeaderTokens(OtherLeader leader, ServerClient client) {
+    private LeaderTokens(RemoteLeader leader, ServerClient client) {
         this.leader = leader;
         this.client = client;
     }
@@ -30,11 +30,12 @@ public final class LeaderTokens implements FollowerRights.Leader {
      *
      * @param links {@code null}, like {@code leader}, for a server that is always alone
      */
-    public static TokenRights awaited(
-            StateRights local, @Nullable ServerLinks links, @Nullable OtherLeader leader, Timers timers) {
+    public static TokenResolver awaited(
+            StateTokenResolver local, @Nullable ServerLinks links, @Nullable RemoteLeader leader, Timers timers) {
         return links == null || leader == null
                 ? local
-                : new FollowerRights(local, new LeaderTokens(leader, new ServerClient(links.calls(), leader)), timers);
+                : new FollowerTokenResolver(
+                        local, new LeaderTokens(leader, new ServerClient(links.calls(), leader)), timers);
     }
 
     @Override

@@ -20,21 +20,21 @@ public final class MsgpackRouter implements Router {
     }
 
     @Override
-    public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         Q arrived = CallBodies.decode(CallBodies.encode(request, method.requestCodec()), method.requestCodec());
-        Reply<Answer<R>> answer = target.call(method, arrived, caller);
-        PendingReply<Answer<R>> carried = new PendingReply<>(answer::cancel);
+        Reply<RpcResponse<R>> answer = target.call(method, arrived, caller);
+        PendingReply<RpcResponse<R>> carried = new PendingReply<>(answer::cancel);
         answer.whenDone(outcome -> carried.complete(carry(method, outcome)));
         return carried;
     }
 
-    private static <R> Outcome<Answer<R>> carry(Method<?, R> method, Outcome<Answer<R>> outcome) {
+    private static <R> Outcome<RpcResponse<R>> carry(Method<?, R> method, Outcome<RpcResponse<R>> outcome) {
         return switch (outcome) {
-            case Outcome.Success<Answer<R>>(Answer<R> answer) ->
-                new Outcome.Success<>(new Answer<>(
+            case Outcome.Success<RpcResponse<R>>(RpcResponse<R> answer) ->
+                new Outcome.Success<>(new RpcResponse<>(
                         CallBodies.decode(CallBodies.encode(answer.value(), method.replyCodec()), method.replyCodec()),
                         Encodings.NONE));
-            case Outcome.Failure<Answer<R>>(Throwable cause) -> {
+            case Outcome.Failure<RpcResponse<R>>(Throwable cause) -> {
                 String message = cause.getMessage();
                 yield new Outcome.Failure<>(new RpcException(message == null ? cause.toString() : message));
             }

@@ -9,7 +9,7 @@ import java.time.Duration;
 public final class PeerClient {
 
     private final CallClient client;
-    private final KnownReplies replies = new KnownReplies();
+    private final DecodedResponseCache replies = new DecodedResponseCache();
 
     public PeerClient(CallClient client) {
         this.client = client;
@@ -17,21 +17,22 @@ public final class PeerClient {
 
     /** Sends an RPC without retrying. Fails like {@link CallClient#call}, or if the response cannot be decoded. */
     public <Q, R> Reply<R> call(ServerAddress server, Method<Q, R> method, Q request, Duration timeout) {
-        return ask(server, method, request, timeout).map(Answer::value);
+        return ask(server, method, request, timeout).map(RpcResponse::value);
     }
 
     /** Like {@link #call}, but also returns the response's shared encodings. */
-    public <Q, R> Reply<Answer<R>> ask(ServerAddress server, Method<Q, R> method, Q request, Duration timeout) {
+    public <Q, R> Reply<RpcResponse<R>> ask(ServerAddress server, Method<Q, R> method, Q request, Duration timeout) {
         return send(server, method, CallBodies.encode(request, method.requestCodec()), timeout);
     }
 
     /** Like {@link #ask}, but strips the request's token. */
-    public <Q, R> Reply<Answer<R>> askWithoutToken(
+    public <Q, R> Reply<RpcResponse<R>> askWithoutToken(
             ServerAddress server, Method<Q, R> method, Q request, Duration timeout) {
         return send(server, method, CallBodies.encodeWithoutToken(request, method.requestCodec()), timeout);
     }
 
-    private <R> Reply<Answer<R>> send(ServerAddress server, Method<?, R> method, byte[] request, Duration timeout) {
+    private <R> Reply<RpcResponse<R>> send(
+            ServerAddress server, Method<?, R> method, byte[] request, Duration timeout) {
         return client.call(server, method.name(), request, timeout).map(body -> replies.read(method, body));
     }
 }

@@ -10,5 +10,5 @@ import dev.praetor.base.reply.Reply;
  */
 public interface Router {
 
-    <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller);
+    <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller);
 }

@@ -22,7 +22,7 @@ public record Routing<Q>(
         Function<? super Q, String> datacenter,
         @Nullable Function<? super Q, QueryOptions> options,
         @Nullable Function<? super Q, String> token,
-        @Nullable PrimaryPart<Q> primary) {
+        @Nullable PrimaryForwarding<Q> primary) {
 
     private Routing(
             Kind kind,
@@ -111,8 +111,9 @@ public record Routing<Q>(
      *
      * @param moved copies a request with a different datacenter
      */
-    public Routing<Q> inPrimary(PrimaryPart.Condition<? super Q> condition, BiFunction<? super Q, String, Q> moved) {
-        return new Routing<>(kind, datacenter, options, token, new PrimaryPart<>(condition, moved, false));
+    public Routing<Q> inPrimary(
+            PrimaryForwarding.Condition<? super Q> condition, BiFunction<? super Q, String, Q> moved) {
+        return new Routing<>(kind, datacenter, options, token, new PrimaryForwarding<>(condition, moved, false));
     }
 
     /**
@@ -120,8 +121,8 @@ public record Routing<Q>(
      * datacenter.
      */
     public Routing<Q> onlyInPrimary(
-            PrimaryPart.Condition<? super Q> condition, BiFunction<? super Q, String, Q> moved) {
-        return new Routing<>(kind, datacenter, options, token, new PrimaryPart<>(condition, moved, true));
+            PrimaryForwarding.Condition<? super Q> condition, BiFunction<? super Q, String, Q> moved) {
+        return new Routing<>(kind, datacenter, options, token, new PrimaryForwarding<>(condition, moved, true));
     }
 
     /** Returns the query options of a read, or {@code null} for other requests. */

@@ -3,7 +3,7 @@ package dev.praetor.server.route;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.request.CatalogAnswer;
+import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.rpc.CallHandler;
@@ -55,13 +55,15 @@ public final class RpcCalls implements CallHandler {
      * Shares one encoding among all readers of a result, unless the metadata differs for each response, as it does on
      * followers.
      */
-    private static <R> byte[] encoded(Method<?, R> method, Answer<R> answer) {
+    private static <R> byte[] encoded(Method<?, R> method, RpcResponse<R> answer) {
         R reply = answer.value();
-        boolean isShared = reply instanceof CatalogAnswer about
+        boolean isShared = reply instanceof CatalogResponse about
                 && about.meta().lastContact().isZero();
         return isShared
                 ? answer.encodings()
-                        .get(new ReplyForm(method.name(), reply), () -> CallBodies.encode(reply, method.replyCodec()))
+                        .get(
+                                new RpcEncodingKey(method.name(), reply),
+                                () -> CallBodies.encode(reply, method.replyCodec()))
                 : CallBodies.encode(reply, method.replyCodec());
     }
 }

@@ -35,7 +35,7 @@ public final class ServerClient {
 
     private final CallClient client;
     private final Destination destination;
-    private final KnownReplies replies = new KnownReplies();
+    private final DecodedResponseCache replies = new DecodedResponseCache();
 
     public ServerClient(CallClient client, Destination destination) {
         this.client = client;
@@ -49,7 +49,7 @@ public final class ServerClient {
      * @param timeout the time allowed for the response
      * @return fails with {@link TryAgainException} if the RPC can be retried, otherwise with {@link RpcException}
      */
-    <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, boolean repeatable, Duration timeout) {
+    <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, boolean repeatable, Duration timeout) {
         ServerAddress server;
         byte[] body;
         try {
@@ -59,10 +59,10 @@ public final class ServerClient {
             return Reply.failed(unsent);
         }
         Reply<byte[]> sent = client.call(server, method.name(), body, timeout);
-        PendingReply<Answer<R>> answer = new PendingReply<>(sent::cancel);
+        PendingReply<RpcResponse<R>> answer = new PendingReply<>(sent::cancel);
         sent.whenDone(outcome -> {
-            Outcome<Answer<R>> result = answer(method, outcome, repeatable);
-            if (result instanceof Outcome.Failure<Answer<R>>(Throwable cause)) {
+            Outcome<RpcResponse<R>> result = answer(method, outcome, repeatable);
+            if (result instanceof Outcome.Failure<RpcResponse<R>>(Throwable cause)) {
                 destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
             }
             answer.complete(result);
@@ -70,14 +70,14 @@ public final class ServerClient {
         return answer;
     }
 
-    private <R> Outcome<Answer<R>> answer(Method<?, R> method, Outcome<byte[]> outcome, boolean repeatable) {
+    private <R> Outcome<RpcResponse<R>> answer(Method<?, R> method, Outcome<byte[]> outcome, boolean repeatable) {
         return switch (outcome) {
             case Outcome.Success<byte[]>(byte[] body) -> decoded(method, body);
             case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(method, cause, repeatable));
         };
     }
 
-    private <R> Outcome<Answer<R>> decoded(Method<?, R> method, byte[] body) {
+    private <R> Outcome<RpcResponse<R>> decoded(Method<?, R> method, byte[] body) {
         try {
             return new Outcome.Success<>(replies.read(method, body));
         } catch (MsgpackException damaged) {

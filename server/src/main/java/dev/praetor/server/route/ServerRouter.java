@@ -43,14 +43,14 @@ public final class ServerRouter implements Router {
     }
 
     @Override
-    public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         Services.Registered<Q, R> registered;
         try {
             registered = services.find(method);
         } catch (RpcException refusal) {
             return Reply.failed(refusal);
         }
-        Supplier<Reply<Answer<R>>> here = () -> callHere(registered.service(), method.routing(), request);
+        Supplier<Reply<RpcResponse<R>>> here = () -> callHere(registered.service(), method.routing(), request);
         ServerClient other = leader;
         return placement.answer(
                 method.routing(),
@@ -60,7 +60,7 @@ public final class ServerRouter implements Router {
                 datacenter -> datacenters.call(datacenter, method, request));
     }
 
-    private <Q, R> Reply<Answer<R>> callHere(ServiceMethod<Q, R> service, Routing<Q> routing, Q request) {
+    private <Q, R> Reply<RpcResponse<R>> callHere(ServiceMethod<Q, R> service, Routing<Q> routing, Q request) {
         Function<? super Q, String> token = routing.token();
         if (token == null) {
             return guard.openCall(service, request);
@@ -71,7 +71,7 @@ public final class ServerRouter implements Router {
                 : guard.call(service, request, token.apply(request));
     }
 
-    private <Q, R> Reply<Answer<R>> callLeader(ServerClient other, Method<Q, R> method, Q request) {
+    private <Q, R> Reply<RpcResponse<R>> callLeader(ServerClient other, Method<Q, R> method, Q request) {
         QueryOptions options = method.routing().optionsOf(request);
         return other.call(method, request, options != null, times.of(options));
     }

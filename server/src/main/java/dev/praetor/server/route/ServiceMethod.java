@@ -1,7 +1,7 @@
 package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 
 /**
  * Implements one RPC method on a server. The request has already been routed to a server that may handle it. Called on
@@ -16,5 +16,5 @@ import dev.praetor.server.auth.Rights;
 @FunctionalInterface
 public interface ServiceMethod<Q, R> {
 
-    Reply<Answer<R>> call(Q request, Rights rights);
+    Reply<RpcResponse<R>> call(Q request, Permissions rights);
 }

@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.snapshot.SnapshotRequest;
-import dev.praetor.server.auth.TokenRights;
+import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.route.RpcException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Requires {@code acl:write} to save or restore a snapshot, because a snapshot contains every token. */
-public record GuardedSnapshots(SnapshotService service, TokenRights tokens) implements SnapshotService {
+public record GuardedSnapshots(SnapshotService service, TokenResolver tokens) implements SnapshotService {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.snapshot");
 

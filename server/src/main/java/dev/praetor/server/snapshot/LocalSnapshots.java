@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves and restores this server's state. {@link PlacedSnapshots} decides whether this server should do so. A save uses
+ * Saves and restores this server's state. {@link RoutedSnapshots} decides whether this server should do so. A save uses
  * an immutable point-in-time state, so writes continue meanwhile. Thread-safe.
  */
 public final class LocalSnapshots implements SnapshotService {
@@ -159,7 +159,7 @@ public final class LocalSnapshots implements SnapshotService {
     private void restore(InputStream archive, long term, PendingReply<Restored> reply) {
         try (archive) {
             LOG.info("restoring a snapshot");
-            try (IncomingArchive incoming = IncomingArchive.receive(archive, settings)) {
+            try (IncomingSnapshot incoming = IncomingSnapshot.receive(archive, settings)) {
                 propose(incoming, term);
             }
         } catch (IOException | RuntimeException refused) {
@@ -172,7 +172,7 @@ public final class LocalSnapshots implements SnapshotService {
         leaderExecutor.execute(() -> reply.succeed(Restored.DONE));
     }
 
-    private void propose(IncomingArchive incoming, long term) throws IOException {
+    private void propose(IncomingSnapshot incoming, long term) throws IOException {
         String id = UUID.randomUUID().toString();
         try {
             incoming.read(state -> new RestoreProposals(consensus, term).restore(id, state));

@@ -3,9 +3,9 @@ package dev.praetor.server.snapshot;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
-import dev.praetor.rpc.ArchiveExchange;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.SnapshotExchange;
 import dev.praetor.server.ServerLinks;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.TryAgainException;
@@ -31,7 +31,7 @@ record RemoteSnapshots(ServerLinks.Archives archives, Executor threads) {
     Reply<SavedSnapshot> save(ServerAddress server, SnapshotRequest request) {
         PendingReply<SavedSnapshot> reply = new PendingReply<>();
         threads.execute(() -> {
-            ArchiveExchange exchange = open(server, reply);
+            SnapshotExchange exchange = open(server, reply);
             if (exchange == null) {
                 return;
             }
@@ -55,7 +55,7 @@ record RemoteSnapshots(ServerLinks.Archives archives, Executor threads) {
     Reply<SnapshotService.Restored> restore(ServerAddress server, SnapshotRequest request, InputStream archive) {
         PendingReply<SnapshotService.Restored> reply = new PendingReply<>();
         threads.execute(() -> {
-            ArchiveExchange exchange = open(server, reply);
+            SnapshotExchange exchange = open(server, reply);
             if (exchange == null) {
                 return;
             }
@@ -73,8 +73,8 @@ record RemoteSnapshots(ServerLinks.Archives archives, Executor threads) {
     }
 
     /** Sends the archive. A server that rejects it early stops reading and responds with the reason. */
-    private static void send(InputStream archive, ArchiveExchange exchange) throws IOException {
-        byte[] buffer = new byte[ArchiveExchange.BUFFER];
+    private static void send(InputStream archive, SnapshotExchange exchange) throws IOException {
+        byte[] buffer = new byte[SnapshotExchange.BUFFER];
         int count = archive.read(buffer);
         while (count >= 0) {
             try {
@@ -87,7 +87,7 @@ record RemoteSnapshots(ServerLinks.Archives archives, Executor threads) {
         exchange.output().close();
     }
 
-    private @Nullable ArchiveExchange open(ServerAddress server, PendingReply<?> reply) {
+    private @Nullable SnapshotExchange open(ServerAddress server, PendingReply<?> reply) {
         try {
             return archives.open(server);
         } catch (CallFailedException nothingHappened) {

@@ -5,13 +5,13 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.model.snapshot.SnapshotResponse;
-import dev.praetor.rpc.ArchiveExchange;
-import dev.praetor.rpc.ArchiveHandler;
+import dev.praetor.rpc.SnapshotExchange;
+import dev.praetor.rpc.SnapshotRpcHandler;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves snapshot connections on the server port (first byte 5), each on its connection's thread. */
-public final class SnapshotConnections implements ArchiveHandler {
+public final class SnapshotConnections implements SnapshotRpcHandler {
 
     private final SnapshotService service;
 
@@ -20,7 +20,7 @@ public final class SnapshotConnections implements ArchiveHandler {
     }
 
     @Override
-    public void serve(ArchiveExchange exchange) throws IOException {
+    public void serve(SnapshotExchange exchange) throws IOException {
         SnapshotRequest request = SnapshotMessages.request(exchange);
         switch (request.op()) {
             case SnapshotRequest.SAVE -> save(exchange, request);
@@ -31,7 +31,7 @@ public final class SnapshotConnections implements ArchiveHandler {
         exchange.output().close();
     }
 
-    private void save(ArchiveExchange exchange, SnapshotRequest request) throws IOException {
+    private void save(SnapshotExchange exchange, SnapshotRequest request) throws IOException {
         switch (await(service.save(request))) {
             case Outcome.Success<SavedSnapshot>(SavedSnapshot saved) -> {
                 SnapshotMessages.respond(exchange, new SnapshotResponse("", saved.meta()));
@@ -42,7 +42,7 @@ public final class SnapshotConnections implements ArchiveHandler {
         }
     }
 
-    private void restore(ArchiveExchange exchange, SnapshotRequest request) throws IOException {
+    private void restore(SnapshotExchange exchange, SnapshotRequest request) throws IOException {
         switch (await(service.restore(request, exchange.input()))) {
             case Outcome.Success<SnapshotService.Restored> done ->
                 SnapshotMessages.respond(exchange, new SnapshotResponse("", QueryMetaCodec.ZERO));
@@ -51,7 +51,7 @@ public final class SnapshotConnections implements ArchiveHandler {
         }
     }
 
-    private static void refuse(ArchiveExchange exchange, String text) throws IOException {
+    private static void refuse(SnapshotExchange exchange, String text) throws IOException {
         SnapshotMessages.respond(exchange, new SnapshotResponse(text, QueryMetaCodec.ZERO));
     }
 

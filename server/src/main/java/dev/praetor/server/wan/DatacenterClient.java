@@ -3,13 +3,13 @@ package dev.praetor.server.wan;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.PeerClient;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -43,7 +43,7 @@ public final class DatacenterClient implements DatacenterCalls {
     }
 
     @Override
-    public <Q, R> Reply<Answer<R>> call(String datacenter, Method<Q, R> method, Q request) {
+    public <Q, R> Reply<RpcResponse<R>> call(String datacenter, Method<Q, R> method, Q request) {
         ServerAddress server;
         try {
             server = datacenters.server(datacenter);
@@ -52,7 +52,7 @@ public final class DatacenterClient implements DatacenterCalls {
         }
         Function<? super Q, String> token = method.routing().token();
         Duration timeout = times.of(method.routing().optionsOf(request));
-        Reply<Answer<R>> answer = token != null && isLocal.test(token.apply(request))
+        Reply<RpcResponse<R>> answer = token != null && isLocal.test(token.apply(request))
                 ? client.askWithoutToken(server, method, request, timeout)
                 : client.ask(server, method, request, timeout);
         return answer.otherwise(cause -> {

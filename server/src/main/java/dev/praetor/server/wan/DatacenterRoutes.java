@@ -5,7 +5,7 @@ import dev.praetor.gossip.Pool;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.Pools;
 import dev.praetor.server.ServerLinks;
-import dev.praetor.server.members.Rebalancing;
+import dev.praetor.server.members.ServerRebalancer;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.route.PeerClient;
@@ -59,7 +59,7 @@ public final class DatacenterRoutes implements AutoCloseable {
             Predicate<String> isLocal) {
         Datacenters datacenters = new Datacenters(datacenter);
         PeerClient client = new PeerClient(links.calls());
-        Rebalancing rebalancing = new Rebalancing(
+        ServerRebalancer rebalancing = new ServerRebalancer(
                 () -> datacenters.names().stream()
                         .map(name -> new DatacenterServers(datacenters, name, random))
                         .toList(),

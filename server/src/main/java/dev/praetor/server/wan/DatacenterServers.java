@@ -1,14 +1,15 @@
 package dev.praetor.server.wan;
 
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.members.Rebalancing;
+import dev.praetor.server.members.ServerRebalancer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** The servers of one remote datacenter, as a group for rebalancing. */
-record DatacenterServers(Datacenters datacenters, String name, RandomGenerator random) implements Rebalancing.Servers {
+record DatacenterServers(Datacenters datacenters, String name, RandomGenerator random)
+        implements ServerRebalancer.Servers {
 
     @Override
     public List<ServerAddress> shuffled() {

@@ -1,10 +1,10 @@
 package dev.praetor.server.wan;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 
 /** The RPC client of a server that knows no other datacenters. */
@@ -16,7 +16,7 @@ record Unconnected() implements DatacenterCalls {
     }
 
     @Override
-    public <Q, R> Reply<Answer<R>> call(String datacenter, Method<Q, R> method, Q request) {
+    public <Q, R> Reply<RpcResponse<R>> call(String datacenter, Method<Q, R> method, Q request) {
         return Reply.failed(new RpcException(NO_PATH));
     }
 }

@@ -3,8 +3,8 @@ package dev.praetor.server.watch;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.request.QueryMeta;
-import dev.praetor.server.auth.Hiding;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.AclFilter;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.state.catalog.Imported;
 import dev.praetor.state.interest.Query;
 import java.util.Map;
@@ -61,7 +61,7 @@ public record Read<T, V, R>(
      * Returns this read with ACL filtering. ACLs apply before the rule, so that a filter cannot probe hidden data
      * (semantics.md 4.15). Only a caller that supplied a token is told that results were filtered.
      */
-    public Read<T, V, R> seenBy(Rights rights, Hiding<T> hiding) {
+    public Read<T, V, R> seenBy(Permissions rights, AclFilter<T> hiding) {
         Assembly<V, R> reporting =
                 rights.isNamed() ? assembly : (data, meta) -> assembly.reply(data, meta.filteredByAcls(false));
         return new Read<>(query, hiding.sightOf(rights.authorizer()), rule, reporting, listing, rights.atOnce());
@@ -76,7 +76,7 @@ public record Read<T, V, R>(
      * For a query that filters by node metadata before ACLs are applied. Whether rows were hidden would then reveal the metadata of hidden nodes, so a token
      * that cannot read every node is always told that the result may be incomplete.
      */
-    public Read<T, V, R> filteredByNodeMeta(Rights rights, Map<String, String> nodeMeta) {
+    public Read<T, V, R> filteredByNodeMeta(Permissions rights, Map<String, String> nodeMeta) {
         if (nodeMeta.isEmpty() || rights.authorizer().allowsAll(Resource.NODE, Access.READ)) {
             return this;
         }
@@ -85,7 +85,7 @@ public record Read<T, V, R>(
     }
 
     /** Returns this read for a caller that has already been authorized to see the whole result. */
-    public Read<T, V, R> allowedBy(Rights rights) {
+    public Read<T, V, R> allowedBy(Permissions rights) {
         return new Read<>(query, sight, rule, assembly, listing, rights.atOnce());
     }
 }

@@ -1,7 +1,7 @@
 package dev.praetor.server.watch;
 
 import dev.praetor.model.filter.FilterSize;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,13 +71,13 @@ final class View<T, V> {
         return known != null && newest != null && known.of(newest);
     }
 
-    <R> Answer<R> answer(Read.Assembly<V, R> assembly) {
+    <R> RpcResponse<R> answer(Read.Assembly<V, R> assembly) {
         return answer(subscription.current(), assembly);
     }
 
-    <R> Answer<R> answer(Evaluation<T> evaluation, Read.Assembly<V, R> assembly) {
+    <R> RpcResponse<R> answer(Evaluation<T> evaluation, Read.Assembly<V, R> assembly) {
         Seen<T, V> now = see(evaluation);
-        return new Answer<>(
+        return new RpcResponse<>(
                 assembly.reply(
                         now.data(), engine.meta(evaluation.found().index()).filteredByAcls(now.hidden())),
                 now.encodings());

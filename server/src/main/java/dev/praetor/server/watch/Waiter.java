@@ -5,7 +5,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ final class Waiter<V, R> {
     private final @Unsigned long seenIndex;
     private final boolean consistent;
     private final boolean stale;
-    private final PendingReply<Answer<R>> reply = new PendingReply<>(this::cancel);
+    private final PendingReply<RpcResponse<R>> reply = new PendingReply<>(this::cancel);
     private Timers.@Nullable Timeout timeout;
 
     Waiter(Watches engine, View<?, V> view, Read.Assembly<V, R> assembly, QueryOptions options) {
@@ -43,7 +43,7 @@ final class Waiter<V, R> {
         this.stale = options.allowStale();
     }
 
-    Reply<Answer<R>> reply() {
+    Reply<RpcResponse<R>> reply() {
         return reply;
     }
 
@@ -90,7 +90,7 @@ final class Waiter<V, R> {
     /** Responds with the view's current result. Called with no lock held. */
     void answer() {
         stop();
-        Answer<R> answer;
+        RpcResponse<R> answer;
         try {
             answer = view.answer(assembly);
         } catch (RuntimeException failure) {

@@ -10,9 +10,9 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
@@ -99,7 +99,7 @@ public final class Watches implements CommitListener {
      * Serves a read immediately, or when its index is exceeded or it times out (semantics.md 1.3, 1.5 to 1.9).
      * Cancelling the reply removes the waiter immediately.
      */
-    public <T, V, R> Reply<Answer<R>> read(Read<T, V, R> read, QueryOptions options) {
+    public <T, V, R> Reply<RpcResponse<R>> read(Read<T, V, R> read, QueryOptions options) {
         if (options.requireConsistent()) {
             return consensus().readIndex().then(confirmed -> readInTurn(read, options));
         }
@@ -107,7 +107,7 @@ public final class Watches implements CommitListener {
     }
 
     /** Builds large uncached results on the read executor, because the calling thread may be an event loop. */
-    private <T, V, R> Reply<Answer<R>> readInTurn(Read<T, V, R> read, QueryOptions options) {
+    private <T, V, R> Reply<RpcResponse<R>> readInTurn(Read<T, V, R> read, QueryOptions options) {
         if (!read.listing() || isCached(read)) {
             return readHere(read, options);
         }
@@ -143,7 +143,7 @@ public final class Watches implements CommitListener {
      *
      * @param sight the follower's ACL filter
      */
-    public <T> Following<T> follow(Query<T> query, ViewRule<T, T> sight, Follower<T> follower) {
+    public <T> QuerySubscription<T> follow(Query<T> query, ViewRule<T, T> sight, QuerySubscriber<T> follower) {
         Read<T, T, Indexed<T>> read = new Read<>(
                 query,
                 sight,
@@ -151,7 +151,7 @@ public final class Watches implements CommitListener {
                 (value, meta) -> new Indexed<>(meta.index(), value),
                 true,
                 false);
-        Following<T> following = new Following<>(this, read, follower);
+        QuerySubscription<T> following = new QuerySubscription<>(this, read, follower);
         execute(following::next);
         return following;
     }
@@ -163,7 +163,7 @@ public final class Watches implements CommitListener {
         return view != null && view.isCurrent();
     }
 
-    private <T, V, R> Reply<Answer<R>> readHere(Read<T, V, R> read, QueryOptions options) {
+    private <T, V, R> Reply<RpcResponse<R>> readHere(Read<T, V, R> read, QueryOptions options) {
         if (options.minQueryIndex() == 0 || read.atOnce()) {
             return Reply.of(plain(read));
         }
@@ -177,7 +177,7 @@ public final class Watches implements CommitListener {
         return park(read, options);
     }
 
-    private <T, V, R> Answer<R> plain(Read<T, V, R> read) {
+    private <T, V, R> RpcResponse<R> plain(Read<T, V, R> read) {
         Subscription<T> known = find(read.query());
         View<T, V> view = known == null ? null : known.find(read.sight(), read.rule());
         if (view == null && !recent.seenBefore(Objects.hash(read.query(), read.sight(), read.rule()))) {
@@ -194,10 +194,10 @@ public final class Watches implements CommitListener {
     }
 
     @SuppressWarnings("ReferenceEquality") // A sight that filters nothing returns the same instance.
-    private <T, V, R> Answer<R> once(Read<T, V, R> read, Indexed<T> found) {
+    private <T, V, R> RpcResponse<R> once(Read<T, V, R> read, Indexed<T> found) {
         T allowed = read.sight().see(found.value());
         QueryMeta meta = meta(found.index()).filteredByAcls(allowed != found.value());
-        return new Answer<>(read.assembly().reply(read.rule().see(allowed), meta), Encodings.NONE);
+        return new RpcResponse<>(read.assembly().reply(read.rule().see(allowed), meta), Encodings.NONE);
     }
 
     private <T> Indexed<T> evaluate(Query<T> query) {
@@ -206,7 +206,7 @@ public final class Watches implements CommitListener {
     }
 
     /** Responds from a shared, cached result when the index is exceeded, or immediately if the index is 0. */
-    <T, V, R> Reply<Answer<R>> park(Read<T, V, R> read, QueryOptions options) {
+    <T, V, R> Reply<RpcResponse<R>> park(Read<T, V, R> read, QueryOptions options) {
         while (true) {
             View<T, V> view = acquire(read);
             view.read = true;
@@ -314,14 +314,14 @@ public final class Watches implements CommitListener {
     }
 
     /** Returns the current metrics. */
-    public WatchFigures figures() {
+    public WatchMetrics figures() {
         int waiters = 0;
         int views = 0;
         for (Subscription<?> subscription : subscriptions.values()) {
             waiters += subscription.waiting();
             views += subscription.viewCount();
         }
-        return new WatchFigures(
+        return new WatchMetrics(
                 subscriptions.size(), views, waiters, idle.size(), encodings.bytes(), evaluations.sum());
     }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Authorizer;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.route.TryAgainException;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ class GuardedCallsTest {
         AtomicBoolean prepared = new AtomicBoolean();
         GuardedCalls calls = new GuardedCalls(
                 token -> {
-                    throw TokenRights.unknown(token);
+                    throw TokenResolver.unknown(token);
                 },
                 prepared::get);
 
@@ -44,25 +44,25 @@ class GuardedCallsTest {
 
     @Test
     void notifiesHoldersOnceWhenPermissionsChange() {
-        AtomicReference<Rights> now = new AtomicReference<>(Rights.UNLIMITED);
+        AtomicReference<Permissions> now = new AtomicReference<>(Permissions.UNLIMITED);
         GuardedCalls calls = new GuardedCalls(token -> now.get(), () -> true);
         List<String> ends = new ArrayList<>();
-        HeldRights changing = calls.hold("t", refusal -> ends.add("changed"));
-        HeldRights closed = calls.hold("t", refusal -> ends.add("closed"));
+        HeldPermissions changing = calls.hold("t", refusal -> ends.add("changed"));
+        HeldPermissions closed = calls.hold("t", refusal -> ends.add("closed"));
         closed.close();
         calls.rightsChanged();
         assertThat(ends).isEmpty();
-        now.set(new Rights(Authorizer.nothing(), "", false));
+        now.set(new Permissions(Authorizer.nothing(), "", false));
         calls.rightsChanged();
         calls.rightsChanged();
         assertThat(ends).containsExactly("changed");
-        assertThat(changing.rights()).isEqualTo(Rights.UNLIMITED);
+        assertThat(changing.rights()).isEqualTo(Permissions.UNLIMITED);
     }
 
-    private static Throwable failure(Reply<Answer<String>> reply) {
+    private static Throwable failure(Reply<RpcResponse<String>> reply) {
         List<Throwable> failures = new ArrayList<>();
         reply.whenDone(outcome -> {
-            if (outcome instanceof Outcome.Failure<Answer<String>>(Throwable cause)) {
+            if (outcome instanceof Outcome.Failure<RpcResponse<String>>(Throwable cause)) {
                 failures.add(cause);
             }
         });

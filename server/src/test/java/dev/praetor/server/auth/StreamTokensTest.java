@@ -18,32 +18,32 @@ import org.junit.jupiter.api.Test;
 
 final class StreamTokensTest {
 
-    private static Rights deleted() {
-        throw TokenRights.unknown("t");
+    private static Permissions deleted() {
+        throw TokenResolver.unknown("t");
     }
 
     /** A primary datacenter that responds when the test says so. Until then its previous response applies. */
-    private static final class Primary implements TokenRights {
+    private static final class Primary implements TokenResolver {
 
-        final List<PendingReply<Rights>> requests = new ArrayList<>();
-        Supplier<Rights> cached = () -> Rights.UNLIMITED;
+        final List<PendingReply<Permissions>> requests = new ArrayList<>();
+        Supplier<Permissions> cached = () -> Permissions.UNLIMITED;
 
         @Override
-        public Rights of(String token) {
+        public Permissions of(String token) {
             return cached.get();
         }
 
         @Override
-        public Reply<Rights> ask(String token) {
+        public Reply<Permissions> ask(String token) {
             requests.add(new PendingReply<>());
             return requests.getLast();
         }
 
-        void respond(Supplier<Rights> response) {
+        void respond(Supplier<Permissions> response) {
             cached = response;
-            List<PendingReply<Rights>> pending = List.copyOf(requests);
+            List<PendingReply<Permissions>> pending = List.copyOf(requests);
             requests.clear();
-            for (PendingReply<Rights> request : pending) {
+            for (PendingReply<Permissions> request : pending) {
                 try {
                     request.succeed(response.get());
                 } catch (RpcException | TryAgainException failure) {
@@ -57,15 +57,16 @@ final class StreamTokensTest {
     private final Primary primary = new Primary();
     private final GuardedCalls guard = new GuardedCalls(primary, () -> true);
     private final StreamTokens tokens = new StreamTokens(primary, timers, Runnable::run);
-    private final List<HeldRights> open = new ArrayList<>();
+    private final List<HeldPermissions> open = new ArrayList<>();
     private final List<String> ends = new ArrayList<>();
 
     private void subscribe() {
         tokens.hold(guard, "t", refusal -> ends.add(refusal == null ? "changed" : refusal.getMessage()))
                 .whenDone(outcome -> {
                     switch (outcome) {
-                        case Outcome.Success<HeldRights>(HeldRights held) -> open.add(held);
-                        case Outcome.Failure<HeldRights>(Throwable cause) -> ends.add("denied: " + cause.getMessage());
+                        case Outcome.Success<HeldPermissions>(HeldPermissions held) -> open.add(held);
+                        case Outcome.Failure<HeldPermissions>(Throwable cause) ->
+                            ends.add("denied: " + cause.getMessage());
                     }
                 });
     }
@@ -74,7 +75,7 @@ final class StreamTokensTest {
         for (int stream = 0; stream < count; stream++) {
             subscribe();
         }
-        primary.respond(() -> Rights.UNLIMITED);
+        primary.respond(() -> Permissions.UNLIMITED);
         assertThat(open).hasSize(count);
     }
 
@@ -82,7 +83,7 @@ final class StreamTokensTest {
     void endsStreamsWhoseTokenWasDeletedInThePrimary() {
         openStreams(2);
         timers.advance(Duration.ofSeconds(1));
-        primary.respond(() -> Rights.UNLIMITED);
+        primary.respond(() -> Permissions.UNLIMITED);
         assertThat(ends).isEmpty();
         timers.advance(Duration.ofSeconds(1));
         primary.respond(StreamTokensTest::deleted);
@@ -93,7 +94,7 @@ final class StreamTokensTest {
     void restartsStreamsWhoseTokenWasNarrowed() {
         openStreams(1);
         timers.advance(Duration.ofSeconds(1));
-        primary.respond(() -> new Rights(Authorizer.nothing(), "", false));
+        primary.respond(() -> new Permissions(Authorizer.nothing(), "", false));
         assertThat(ends).containsExactly("changed");
     }
 
@@ -121,8 +122,8 @@ final class StreamTokensTest {
         openStreams(100);
         timers.advance(Duration.ofSeconds(10));
         assertThat(primary.requests).hasSize(1);
-        primary.respond(() -> Rights.UNLIMITED);
-        open.forEach(HeldRights::close);
+        primary.respond(() -> Permissions.UNLIMITED);
+        open.forEach(HeldPermissions::close);
         timers.advance(Duration.ofSeconds(10));
         assertThat(primary.requests).isEmpty();
     }

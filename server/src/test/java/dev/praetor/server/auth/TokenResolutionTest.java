@@ -52,7 +52,8 @@ class TokenResolutionTest {
 
     @Test
     void oldPolicyVersionsAreReleasedEvenIfTheirTokenIsIdle() {
-        StateRights rights = new StateRights(acl::state, acl.server.clock, "dc1", false, new CacheBudget(100_000));
+        StateTokenResolver rights =
+                new StateTokenResolver(acl::state, acl.server.clock, "dc1", false, new CacheBudget(100_000));
         ACLPolicy policy = acl.policy("");
         String link = "'Policies': [{'ID': '" + policy.id() + "'}]";
         WeakReference<Authorizer> first =
@@ -134,7 +135,7 @@ class TokenResolutionTest {
         assertThat(listed.roles()).isEqualTo(read.roles());
     }
 
-    private StateRights in(String datacenter) {
-        return new StateRights(acl::state, acl.server.clock, datacenter, false);
+    private StateTokenResolver in(String datacenter) {
+        return new StateTokenResolver(acl::state, acl.server.clock, datacenter, false);
     }
 }

@@ -48,7 +48,7 @@ class TransactionResultsTest {
                                 random.nextInt(3) == 0 ? "deny" : "read"));
             }
             String secret = acl.secret(rules.toString());
-            Rights rights = new StateRights(acl::state, acl.server.clock, "dc1", false).of(secret);
+            Permissions rights = new StateTokenResolver(acl::state, acl.server.clock, "dc1", false).of(secret);
             String prefix = "a" + name(random);
             List<String> stored =
                     keys.stream().filter(key -> key.startsWith(prefix)).toList();

@@ -106,7 +106,7 @@ class AdmissionTest {
         Member wanMember = TestMembers.member("s1.dc1", server("s1", "1").tags());
         Member other = TestMembers.member(
                 "s2.dc2", with(server("s2", "9"), "dc", "dc2").tags());
-        assertThat(WanIntroducer.missing(
+        assertThat(WanFloodJoiner.missing(
                         "dc1",
                         List.of(
                                 ours("s1", "1"),

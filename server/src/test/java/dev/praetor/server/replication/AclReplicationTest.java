@@ -20,15 +20,15 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.server.RunToCompletion;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.AclSettings;
-import dev.praetor.server.auth.remote.AnswerTimes;
+import dev.praetor.server.auth.remote.AclTtls;
 import dev.praetor.server.leader.LeaderDuty;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderObserver.Work;
 import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.table.Table;
 import java.time.Duration;
@@ -55,8 +55,8 @@ class AclReplicationTest {
     private boolean known = true;
     private String secret = ROOT;
     private final PrimarySettings settings =
-            new PrimarySettings("dc2", TestServer.DATACENTER, true, () -> secret, AnswerTimes.DEFAULT);
-    private final AclStatus status = new AclStatus(settings, secondary.clock);
+            new PrimarySettings("dc2", TestServer.DATACENTER, true, () -> secret, AclTtls.DEFAULT);
+    private final AclReplicationTracker status = new AclReplicationTracker(settings, secondary.clock);
     private final List<LeaderDuty> duties = AclReplication.duties(
             new ReplicationTools(
                     settings,
@@ -67,7 +67,7 @@ class AclReplicationTest {
                                     ? primary.node
                                             .router()
                                             .call(method, request, Caller.SELF)
-                                            .map(Answer::value)
+                                            .map(RpcResponse::value)
                                     : Reply.failed(new RpcException("No path to datacenter"));
                         }
 

@@ -11,12 +11,12 @@ import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntryBuilder;
 import dev.praetor.server.RunToCompletion;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.auth.remote.AnswerTimes;
+import dev.praetor.server.auth.remote.AclTtls;
 import dev.praetor.server.leader.LeaderObserver;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.ConfigMethods;
 import dev.praetor.server.route.Method;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.config.ListConfigEntries;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,16 +30,16 @@ class ConfigReplicationTest {
     private final TestServer primary = new TestServer();
     private final TestServer secondary = new TestServer();
     private final Replicator<ConfigEntry, ConfigEntry> replicator = new Replicator<>(
-            new CopiedConfigEntries(TestServer.DATACENTER, secondary.node.consensus()::snapshot),
+            new ReplicatedConfigEntries(TestServer.DATACENTER, secondary.node.consensus()::snapshot),
             new ReplicationTools(
-                    new PrimarySettings("dc2", TestServer.DATACENTER, false, () -> "", AnswerTimes.DEFAULT),
+                    new PrimarySettings("dc2", TestServer.DATACENTER, false, () -> "", AclTtls.DEFAULT),
                     new Primary() {
                         @Override
                         public <Q, R> Reply<R> call(Method<Q, R> method, Q request) {
                             return primary.node
                                     .router()
                                     .call(method, request, Caller.SELF)
-                                    .map(Answer::value);
+                                    .map(RpcResponse::value);
                         }
                     },
                     secondary.node.consensus(),

@@ -19,14 +19,14 @@ import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ServiceConfigEntryBuilder;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.auth.remote.AnswerTimes;
+import dev.praetor.server.auth.remote.AclTtls;
 import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.ConfigMethods;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class PrimaryRouterTest {
 
     private final Router next = new Router() {
         @Override
-        public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             boolean local = request instanceof ACLTokenListRequest list && list.includeLocal();
             routed.add(method.name() + " " + method.routing().datacenter().apply(request) + (local ? " local" : ""));
             return Reply.failed(new RpcException("not this time"));
@@ -47,7 +47,7 @@ class PrimaryRouterTest {
     };
 
     private List<String> sent(boolean copiesTokens, String secret, boolean accessControl) {
-        PrimarySettings settings = new PrimarySettings("dc2", "dc1", copiesTokens, () -> secret, AnswerTimes.DEFAULT);
+        PrimarySettings settings = new PrimarySettings("dc2", "dc1", copiesTokens, () -> secret, AclTtls.DEFAULT);
         return sent(new PrimaryRouter(next, settings, accessControl));
     }
 

@@ -41,12 +41,12 @@ class MsgpackRouterTest {
         Router router = new MsgpackRouter(new Router() {
             @Override
             @SuppressWarnings("unchecked") // the test calls KVS.Get only
-            public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q arrived, Caller caller) {
+            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q arrived, Caller caller) {
                 seen.add(arrived);
-                return Reply.of(new Answer<>((R) entries, (form, encoder) -> new byte[] {1}));
+                return Reply.of(new RpcResponse<>((R) entries, (form, encoder) -> new byte[] {1}));
             }
         });
-        Answer<IndexedDirEntries> answer = success(router.call(Methods.KVS_GET, request, CALLER));
+        RpcResponse<IndexedDirEntries> answer = success(router.call(Methods.KVS_GET, request, CALLER));
         assertThat(seen).singleElement().isEqualTo(request).isNotSameAs(request);
         assertThat(answer.value()).isEqualTo(entries).isNotSameAs(entries);
         assertThat(answer.encodings()).as("shared encodings are not forwarded").isSameAs(Encodings.NONE);
@@ -62,8 +62,8 @@ class MsgpackRouterTest {
 
     @Test
     void roundTripsEmptyResponse() {
-        Router router = new MsgpackRouter(answering(Reply.of(new Answer<>(Nothing.INSTANCE, Encodings.NONE))));
-        Reply<Answer<Nothing>> reply = router.call(
+        Router router = new MsgpackRouter(answering(Reply.of(new RpcResponse<>(Nothing.INSTANCE, Encodings.NONE))));
+        Reply<RpcResponse<Nothing>> reply = router.call(
                 Methods.CATALOG_DEREGISTER,
                 Methods.CATALOG_DEREGISTER.requestCodec().zero(),
                 CALLER);
@@ -83,8 +83,8 @@ class MsgpackRouterTest {
         return new Router() {
             @Override
             @SuppressWarnings("unchecked") // each test supplies a reply that matches its method
-            public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                return (Reply<Answer<R>>) reply;
+            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+                return (Reply<RpcResponse<R>>) reply;
             }
         };
     }

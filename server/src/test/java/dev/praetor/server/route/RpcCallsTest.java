@@ -20,7 +20,7 @@ class RpcCallsTest {
 
     private static final CallOrigin ORIGIN = new CallOrigin(new InetSocketAddress("127.0.0.1", 1), false);
 
-    private final Encodings encodings = new KeptEncodings();
+    private final Encodings encodings = new CachedEncodings();
     private QueryMeta meta = meta(7, Duration.ZERO);
 
     private static QueryMeta meta(long index, Duration lastContact) {
@@ -35,8 +35,8 @@ class RpcCallsTest {
                 new Router() {
                     @Override
                     @SuppressWarnings("unchecked") // the test calls only one method
-                    public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                        return (Reply<Answer<R>>) (Reply<?>) answer();
+                    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+                        return (Reply<RpcResponse<R>>) (Reply<?>) answer();
                     }
                 });
         byte[] request = CallBodies.encode(DCSpecificRequestCodec.ZERO, Methods.CATALOG_LIST_SERVICES.requestCodec());
@@ -49,8 +49,8 @@ class RpcCallsTest {
         return body.get();
     }
 
-    private Reply<Answer<IndexedServices>> answer() {
-        return Reply.of(new Answer<>(new IndexedServices(Map.of("web", List.of("v1")), meta), encodings));
+    private Reply<RpcResponse<IndexedServices>> answer() {
+        return Reply.of(new RpcResponse<>(new IndexedServices(Map.of("web", List.of("v1")), meta), encodings));
     }
 
     private static QueryMeta metaOf(byte[] body) {

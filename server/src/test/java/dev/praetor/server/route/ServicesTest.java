@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ServicesTest {
 
     private final Services services = Services.builder()
-            .add(Methods.STATUS_LEADER, (request, caller) -> Reply.of(new Answer<>("", Encodings.NONE)))
+            .add(Methods.STATUS_LEADER, (request, caller) -> Reply.of(new RpcResponse<>("", Encodings.NONE)))
             .build();
 
     @Test

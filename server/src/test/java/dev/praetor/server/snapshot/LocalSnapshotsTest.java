@@ -88,7 +88,7 @@ class LocalSnapshotsTest {
                 task -> Thread.ofPlatform().daemon().start(task),
                 Runnable::run,
                 new SnapshotSettings(directory.resolve("restore"), largestState, leastRoom, 2));
-        return new PlacedSnapshots(
+        return new RoutedSnapshots(
                 new Placement("dc1", hold),
                 local,
                 local,

@@ -24,7 +24,7 @@ class IdleViewsTest {
         server.call(Methods.KVS_LIST, new KeyRequest("", Bytes.of(prefix), TestServer.DEFAULT));
     }
 
-    private WatchFigures figures() {
+    private WatchMetrics figures() {
         return server.node.watches().figures();
     }
 

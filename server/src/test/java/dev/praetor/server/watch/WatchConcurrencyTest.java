@@ -13,9 +13,9 @@ import dev.praetor.model.request.KVSRequest;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ class WatchConcurrencyTest {
         done.await();
     }
 
-    private Reply<Answer<IndexedDirEntries>> read(String key, long index) {
+    private Reply<RpcResponse<IndexedDirEntries>> read(String key, long index) {
         return node.router()
                 .call(Methods.KVS_GET, new KeyRequest("", Bytes.of(key), TestServer.blocking(index)), CALLER);
     }
@@ -74,11 +74,11 @@ class WatchConcurrencyTest {
         return index.get();
     }
 
-    private static IndexedDirEntries success(Outcome<Answer<IndexedDirEntries>> outcome) {
+    private static IndexedDirEntries success(Outcome<RpcResponse<IndexedDirEntries>> outcome) {
         return switch (outcome) {
-            case Outcome.Success<Answer<IndexedDirEntries>> success ->
+            case Outcome.Success<RpcResponse<IndexedDirEntries>> success ->
                 success.value().value();
-            case Outcome.Failure<Answer<IndexedDirEntries>> failure -> throw new AssertionError(failure.cause());
+            case Outcome.Failure<RpcResponse<IndexedDirEntries>> failure -> throw new AssertionError(failure.cause());
         };
     }
 
@@ -154,7 +154,9 @@ class WatchConcurrencyTest {
         AtomicInteger encodings = new AtomicInteger();
         for (int number = 0; number < count; number++) {
             read("hot", index).whenDone(outcome -> {
-                if (outcome instanceof Outcome.Success<Answer<IndexedDirEntries>>(Answer<IndexedDirEntries> answer)) {
+                if (outcome
+                        instanceof
+                        Outcome.Success<RpcResponse<IndexedDirEntries>>(RpcResponse<IndexedDirEntries> answer)) {
                     answer.encodings().get("json", () -> {
                         encodings.incrementAndGet();
                         return new byte[100];
@@ -189,7 +191,7 @@ class WatchConcurrencyTest {
             }
         });
         for (int number = 0; number < 5_000; number++) {
-            Reply<Answer<IndexedDirEntries>> reply = read("k", index("k") + random.nextInt(40));
+            Reply<RpcResponse<IndexedDirEntries>> reply = read("k", index("k") + random.nextInt(40));
             reply.whenDone(outcome -> completed.incrementAndGet());
             replies.add(reply);
             if (random.nextBoolean()) {
@@ -252,7 +254,7 @@ class WatchConcurrencyTest {
         Runtime.getRuntime().gc();
         long before = used();
         for (int number = 0; number < count; number++) {
-            Reply<Answer<IndexedDirEntries>> reply = read("parked", index);
+            Reply<RpcResponse<IndexedDirEntries>> reply = read("parked", index);
             reply.whenDone(outcome -> {});
             replies.add(reply);
         }

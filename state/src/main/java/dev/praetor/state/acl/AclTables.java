@@ -12,7 +12,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.KeyBuilder;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +23,7 @@ public final class AclTables {
     public static final Table<ACLToken> TOKENS = new Table<>(
             14,
             "acl-tokens",
-            RowForm.of(ACLTokenCodec.INSTANCE),
+            RowCodec.of(ACLTokenCodec.INSTANCE),
             token -> key(token.accessorId()),
             token -> token.raftIndex().modifyIndex());
 
@@ -41,7 +41,7 @@ public final class AclTables {
     public static final Table<ACLPolicy> POLICIES = new Table<>(
             15,
             "acl-policies",
-            RowForm.of(ACLPolicyCodec.INSTANCE),
+            RowCodec.of(ACLPolicyCodec.INSTANCE),
             policy -> key(policy.id()),
             policy -> policy.raftIndex().modifyIndex());
 
@@ -50,7 +50,7 @@ public final class AclTables {
     public static final Table<ACLRole> ROLES = new Table<>(
             16,
             "acl-roles",
-            RowForm.of(ACLRoleCodec.INSTANCE),
+            RowCodec.of(ACLRoleCodec.INSTANCE),
             role -> key(role.id()),
             role -> role.raftIndex().modifyIndex());
 
@@ -59,14 +59,14 @@ public final class AclTables {
     public static final Table<ACLBindingRule> BINDING_RULES = new Table<>(
             17,
             "acl-binding-rules",
-            RowForm.of(ACLBindingRuleCodec.INSTANCE),
+            RowCodec.of(ACLBindingRuleCodec.INSTANCE),
             rule -> key(rule.id()),
             rule -> rule.raftIndex().modifyIndex());
 
     public static final Table<ACLAuthMethod> AUTH_METHODS = new Table<>(
             18,
             "acl-auth-methods",
-            RowForm.of(ACLAuthMethodCodec.INSTANCE),
+            RowCodec.of(ACLAuthMethodCodec.INSTANCE),
             method -> key(method.name()),
             method -> method.raftIndex().modifyIndex());
 

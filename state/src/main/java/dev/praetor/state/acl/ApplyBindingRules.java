@@ -4,7 +4,7 @@ import dev.praetor.model.acl.ACLBindingRule;
 import dev.praetor.model.acl.ACLBindingRuleBatchSetRequest;
 import dev.praetor.model.acl.ACLBindingRuleBuilder;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ public final class ApplyBindingRules implements CommandHandler<ACLBindingRuleBat
 
     private static void write(ACLBindingRule rule, Transaction transaction) {
         if (transaction.table(AclTables.AUTH_METHODS).rows().get(AclTables.key(rule.authMethod())) == null) {
-            throw new Refusal("failed inserting acl binding rule: auth method not found");
+            throw new CommandRejectedException("failed inserting acl binding rule: auth method not found");
         }
         ACLBindingRule present =
                 transaction.table(AclTables.BINDING_RULES).rows().get(AclTables.key(rule.id()));

@@ -3,7 +3,7 @@ package dev.praetor.state.acl;
 import dev.praetor.model.acl.ACLTokenBootstrapRequest;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.system.Counter;
 import dev.praetor.state.system.Counters;
 import dev.praetor.state.table.StateReader;
@@ -20,7 +20,8 @@ public final class ApplyBootstrap implements CommandHandler<ACLTokenBootstrapReq
     public @Nullable Object apply(ACLTokenBootstrapRequest command, Transaction transaction) {
         @Unsigned long done = resetIndex(transaction);
         if (done != 0 && command.resetIndex() != done) {
-            throw new Refusal(command.resetIndex() == 0 ? NOT_ALLOWED : "Invalid ACL bootstrap reset index");
+            throw new CommandRejectedException(
+                    command.resetIndex() == 0 ? NOT_ALLOWED : "Invalid ACL bootstrap reset index");
         }
         transaction.protect();
         ApplyTokens.write(command.token(), null, transaction);

@@ -4,7 +4,7 @@ import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBatchSetRequest;
 import dev.praetor.model.acl.ACLPolicyBuilder;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ public final class ApplyPolicies implements CommandHandler<ACLPolicyBatchSetRequ
                 .rows(AclTables.POLICIES_BY_NAME)
                 .get(AclTables.key(policy.name()));
         if (sameName != null && !sameName.id().equalsIgnoreCase(policy.id())) {
-            throw new Refusal("A policy with name \"" + policy.name() + "\" already exists");
+            throw new CommandRejectedException("A policy with name \"" + policy.name() + "\" already exists");
         }
         ACLPolicy present = transaction.table(AclTables.POLICIES).rows().get(AclTables.key(policy.id()));
         transaction.put(

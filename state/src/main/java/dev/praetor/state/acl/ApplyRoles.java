@@ -4,7 +4,7 @@ import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.ACLRoleBatchSetRequest;
 import dev.praetor.model.acl.ACLRoleBuilder;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public final class ApplyRoles implements CommandHandler<ACLRoleBatchSetRequest> 
         ACLRole sameName =
                 transaction.table(AclTables.ROLES).rows(AclTables.ROLES_BY_NAME).get(AclTables.key(role.name()));
         if (sameName != null && !sameName.id().equalsIgnoreCase(role.id())) {
-            throw new Refusal("A role with name \"" + role.name() + "\" already exists");
+            throw new CommandRejectedException("A role with name \"" + role.name() + "\" already exists");
         }
         if (!allowMissingLinks) {
             Links.requirePolicies(transaction, role.policies());

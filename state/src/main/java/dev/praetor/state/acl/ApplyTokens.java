@@ -4,7 +4,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
 
     private static void require(ACLToken token, ACLTokenBatchSetRequest command, Transaction transaction) {
         if (command.fromReplication() && token.local()) {
-            throw new Refusal("Cannot replicate local tokens");
+            throw new CommandRejectedException("Cannot replicate local tokens");
         }
         if (!command.allowMissingLinks()) {
             Links.requirePolicies(transaction, token.policies());
@@ -52,10 +52,10 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
         if (!token.authMethod().isEmpty()
                 && !command.fromReplication()
                 && transaction.table(AclTables.AUTH_METHODS).rows().get(AclTables.key(token.authMethod())) == null) {
-            throw new Refusal("No such auth method with Name: " + token.authMethod());
+            throw new CommandRejectedException("No such auth method with Name: " + token.authMethod());
         }
         if (command.prohibitUnprivileged() && !hasPrivileges(Links.resolved(transaction, token))) {
-            throw new Refusal(NO_PRIVILEGES);
+            throw new CommandRejectedException(NO_PRIVILEGES);
         }
     }
 
@@ -74,14 +74,14 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
     /** Writes a token whose links were checked. */
     static void write(ACLToken token, @Nullable ACLToken present, Transaction transaction) {
         if (present != null && !present.secretId().equals(token.secretId())) {
-            throw new Refusal("The ACL Token SecretID field is immutable");
+            throw new CommandRejectedException("The ACL Token SecretID field is immutable");
         }
         ACLToken sameSecret = transaction
                 .table(AclTables.TOKENS)
                 .rows(AclTables.TOKENS_BY_SECRET)
                 .get(AclTables.secretKey(token.secretId()));
         if (sameSecret != null && !sameSecret.accessorId().equalsIgnoreCase(token.accessorId())) {
-            throw new Refusal("another token has the same SecretID");
+            throw new CommandRejectedException("another token has the same SecretID");
         }
         transaction.put(
                 AclTables.TOKENS,

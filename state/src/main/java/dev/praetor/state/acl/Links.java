@@ -6,7 +6,7 @@ import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.ACLRoleBuilder;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.StateReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ public final class Links {
     /**
      * Checks that the linked policies exist.
      *
-     * @throws Refusal for the first missing policy
+     * @throws CommandRejectedException for the first missing policy
      */
     static void requirePolicies(StateReader state, @Nullable List<ACLLink> links) {
         require(state, links, Links::policyName, "policy");
@@ -85,7 +85,7 @@ public final class Links {
         }
         for (ACLLink link : links) {
             if (nameOf.apply(state, link.id()) == null) {
-                throw new Refusal("No such " + kind + " with ID: " + link.id());
+                throw new CommandRejectedException("No such " + kind + " with ID: " + link.id());
             }
         }
     }

@@ -8,7 +8,7 @@ import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.RegisterRequest;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Transaction;
 import java.util.ArrayList;
@@ -46,8 +46,8 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
     private static void within(String prefix, Runnable write) {
         try {
             write.run();
-        } catch (Refusal refusal) {
-            throw new Refusal(prefix + refusal.text());
+        } catch (CommandRejectedException refusal) {
+            throw new CommandRejectedException(prefix + refusal.text());
         }
     }
 
@@ -68,7 +68,7 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
         checks.replaceAll(check -> complete(check, command));
         for (HealthCheck check : checks) {
             if (!Names.same(check.node(), command.node())) {
-                throw new Refusal("Node '" + check.node() + "' for check '" + check.checkId()
+                throw new CommandRejectedException("Node '" + check.node() + "' for check '" + check.checkId()
                         + "' doesn't match register request node '" + command.node() + "'");
             }
         }
@@ -95,7 +95,8 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
         }
         ServiceInstance present = CatalogReads.service(transaction, command.node(), id);
         if (present == null || !present.service().id().equals(id)) {
-            throw new Refusal("Unknown service ID '" + id + "' for check ID '" + check.checkId() + "'");
+            throw new CommandRejectedException(
+                    "Unknown service ID '" + id + "' for check ID '" + check.checkId() + "'");
         }
     }
 

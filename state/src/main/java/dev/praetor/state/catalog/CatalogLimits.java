@@ -5,7 +5,7 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.request.RegisterRequest;
 import dev.praetor.model.request.TxnRequest;
 import dev.praetor.model.txn.TxnOp;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.StateReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ public final class CatalogLimits {
      * Checks a request before it is proposed, and again when it is applied because an earlier version may have proposed it. Requests that write no checks
      * always pass.
      *
-     * @throws Refusal when it exceeds the limit
+     * @throws CommandRejectedException when it exceeds the limit
      */
     public static void check(Record request, StateReader state) {
         if (request instanceof RegisterRequest register) {
@@ -71,7 +71,7 @@ public final class CatalogLimits {
             copied += Math.max(largestService, stored == null ? 0 : size(stored.service()));
         }
         if (copied > MAX_COPIED) {
-            throw new Refusal(
+            throw new CommandRejectedException(
                     "Request is too large: every check stores its node name, service name and service tags, and these"
                             + " copies may total at most "
                             + MAX_COPIED + " bytes per request; use fewer checks or tags");

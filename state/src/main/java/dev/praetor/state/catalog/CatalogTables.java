@@ -8,7 +8,7 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
 import java.nio.charset.StandardCharsets;
 
@@ -18,7 +18,7 @@ public final class CatalogTables {
     public static final Table<Node> NODES = new Table<>(
             4,
             "nodes",
-            RowForm.of(NodeCodec.INSTANCE),
+            RowCodec.of(NodeCodec.INSTANCE),
             node -> nodeKey(node.node()),
             node -> node.raftIndex().modifyIndex());
 
@@ -45,7 +45,7 @@ public final class CatalogTables {
     public static final Table<HealthCheck> CHECKS = new Table<>(
             6,
             "checks",
-            RowForm.of(HealthCheckCodec.INSTANCE),
+            RowCodec.of(HealthCheckCodec.INSTANCE),
             check -> checkKey(check.node(), check.checkId()),
             check -> check.raftIndex().modifyIndex());
 

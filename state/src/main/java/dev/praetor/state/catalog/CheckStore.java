@@ -5,7 +5,7 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.session.Session;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.session.SessionStore;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Transaction;
@@ -26,14 +26,15 @@ public final class CheckStore {
      * Adds or replaces a check, skipping the write if nothing changed. A critical check invalidates the sessions that
      * depend on it.
      *
-     * @throws Refusal before any write, if the node name or check ID is empty, or the node or service does not exist
+     * @throws CommandRejectedException before any write, if the node name or check ID is empty, or the node or service does not exist
      */
     public void put(HealthCheck check) {
         if (check.node().isEmpty() || check.checkId().isEmpty()) {
-            throw new Refusal("failed health check lookup: index error: object is missing a value for this index");
+            throw new CommandRejectedException(
+                    "failed health check lookup: index error: object is missing a value for this index");
         }
         if (CatalogReads.node(transaction, check.node()) == null) {
-            throw new Refusal("Missing node registration");
+            throw new CommandRejectedException("Missing node registration");
         }
         HealthCheck present = CatalogReads.check(transaction, check.node(), check.checkId());
         HealthCheck stored = complete(check);
@@ -60,7 +61,7 @@ public final class CheckStore {
         if (!check.serviceId().isEmpty()) {
             ServiceInstance instance = CatalogReads.service(transaction, check.node(), check.serviceId());
             if (instance == null) {
-                throw new Refusal("Missing service registration");
+                throw new CommandRejectedException("Missing service registration");
             }
             NodeService service = instance.service();
             complete.serviceName(service.service()).serviceTags(service.tags());

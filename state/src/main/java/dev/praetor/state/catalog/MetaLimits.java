@@ -1,7 +1,7 @@
 package dev.praetor.state.catalog;
 
 import dev.praetor.model.catalog.NodeService;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,7 +21,7 @@ public final class MetaLimits {
     static void check(String node, NodeService service) {
         String problem = problem(withoutMark(service), false);
         if (problem != null) {
-            throw new Refusal(
+            throw new CommandRejectedException(
                     "Invalid Service Meta for node " + node + " and serviceID " + service.id() + ": " + problem);
         }
     }

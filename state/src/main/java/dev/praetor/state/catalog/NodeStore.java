@@ -4,7 +4,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.request.RaftIndex;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.coordinate.CoordinateTables;
 import dev.praetor.state.session.SessionStore;
 import dev.praetor.state.table.Names;
@@ -25,7 +25,7 @@ public final class NodeStore {
      * Adds or replaces a node, matched by ID and then by name. A known ID with a new name is a rename, which deletes
      * the old node and everything on it. A change only in the case of the name is not written.
      *
-     * @throws Refusal if the name belongs to a healthy node with another ID
+     * @throws CommandRejectedException if the name belongs to a healthy node with another ID
      */
     public void put(Node node) {
         Node present = owner(node);
@@ -71,9 +71,10 @@ public final class NodeStore {
         if (gossip == null || gossip.status().equals("critical")) {
             return;
         }
-        throw new Refusal("Error while renaming Node ID: \"" + wanted.id() + "\"" + address + ": Node name "
-                + wanted.node() + " is reserved by node " + holder.id() + " with name " + holder.node() + " ("
-                + holder.address() + ")");
+        throw new CommandRejectedException(
+                "Error while renaming Node ID: \"" + wanted.id() + "\"" + address + ": Node name "
+                        + wanted.node() + " is reserved by node " + holder.id() + " with name " + holder.node() + " ("
+                        + holder.address() + ")");
     }
 
     /** As in Consul, a change in locality alone is ignored. */

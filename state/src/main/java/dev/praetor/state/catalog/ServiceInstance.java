@@ -2,12 +2,12 @@ package dev.praetor.state.catalog;
 
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceCodec;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 
 /** A row of the services table: a service and its node name, as registered. */
 public record ServiceInstance(String node, NodeService service) {
 
-    static final RowForm<ServiceInstance> FORM = RowForm.of(
+    static final RowCodec<ServiceInstance> FORM = RowCodec.of(
             (instance, out) -> {
                 out.string(instance.node);
                 NodeServiceCodec.INSTANCE.writeMsgpack(instance.service, out);

@@ -5,7 +5,7 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.Weights;
 import dev.praetor.model.request.RaftIndex;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import java.util.List;
 import java.util.Objects;
@@ -25,12 +25,12 @@ public final class ServiceStore {
     /**
      * Adds or replaces an instance, skipping the write if nothing changed.
      *
-     * @throws Refusal before any write, if the node does not exist or the metadata is invalid
+     * @throws CommandRejectedException before any write, if the node does not exist or the metadata is invalid
      */
     public void put(String node, NodeService service) {
         MetaLimits.check(node, service);
         if (CatalogReads.node(transaction, node) == null) {
-            throw new Refusal("Missing node registration");
+            throw new CommandRejectedException("Missing node registration");
         }
         ServiceInstance present = CatalogReads.service(transaction, node, service.id());
         NodeService stored = normal(service);

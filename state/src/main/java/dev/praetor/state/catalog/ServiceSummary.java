@@ -3,7 +3,7 @@ package dev.praetor.state.catalog;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 import java.util.Map;
 
 /**
@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public record ServiceSummary(String name, int instances, TagCounts tags) {
 
-    static final RowForm<ServiceSummary> FORM = RowForm.of(ServiceSummary::write, ServiceSummary::read);
+    static final RowCodec<ServiceSummary> FORM = RowCodec.of(ServiceSummary::write, ServiceSummary::read);
 
     private static void write(ServiceSummary summary, MsgpackWriter out) {
         out.string(summary.name);

@@ -10,7 +10,7 @@ public interface CommandHandler<C extends Record> {
      * Applies the command.
      *
      * @return the result described in {@link MessageType}
-     * @throws Refusal to reject the command; a handler that may throw after writing must protect the transaction before
+     * @throws CommandRejectedException to reject the command; a handler that may throw after writing must protect the transaction before
      *     its first write
      */
     @Nullable

@@ -4,7 +4,7 @@ import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ public final class ApplyConfigEntry implements CommandHandler<ConfigEntryRequest
     public @Nullable Object apply(ConfigEntryRequest command, Transaction transaction) {
         ConfigEntry entry = command.entry();
         if (entry == null) {
-            throw new Refusal("config entry is nil");
+            throw new CommandRejectedException("config entry is nil");
         }
         EntryStore store = new EntryStore(transaction);
         @Unsigned long index = entry.raftIndex().modifyIndex();
@@ -49,7 +49,7 @@ public final class ApplyConfigEntry implements CommandHandler<ConfigEntryRequest
                 store.delete(entry);
                 return null;
             }
-            default -> throw new Refusal("invalid config entry operation type: " + command.op());
+            default -> throw new CommandRejectedException("invalid config entry operation type: " + command.op());
         }
     }
 }

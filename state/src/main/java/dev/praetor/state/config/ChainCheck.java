@@ -13,7 +13,7 @@ import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
 import dev.praetor.model.config.chain.ServiceSplit;
 import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -88,7 +88,7 @@ final class ChainCheck {
     /**
      * Validates the chain of a service.
      *
-     * @throws Refusal with Consul's message if it is invalid
+     * @throws CommandRejectedException with Consul's message if it is invalid
      */
     static Chain follow(Entries entries, String service) {
         ChainCheck check = new ChainCheck(entries, service);
@@ -97,7 +97,7 @@ final class ChainCheck {
             check.steps.pop().run();
         }
         if (check.divides && !Protocols.isHttp(check.protocol)) {
-            throw new Refusal("discovery chain " + GoQuote.quote(service) + " uses a protocol "
+            throw new CommandRejectedException("discovery chain " + GoQuote.quote(service) + " uses a protocol "
                     + GoQuote.quote(check.protocol) + " that does not permit advanced routing or splitting behavior");
         }
         return new Chain(check.protocol, check.divides);
@@ -143,7 +143,8 @@ final class ChainCheck {
         }
         String node = "splitter:" + to + ".default.default";
         if (!splitters.add(node)) {
-            throw new Refusal("detected circular reference: [" + String.join(" -> ", splitters) + " -> " + node + "]");
+            throw new CommandRejectedException(
+                    "detected circular reference: [" + String.join(" -> ", splitters) + " -> " + node + "]");
         }
         List<Runnable> branches = new ArrayList<>();
         for (ServiceSplit each : splitter.splits()) {
@@ -172,7 +173,7 @@ final class ChainCheck {
                         ServiceResolverConfigEntry.class, ServiceResolverConfigEntry.KIND, target.service());
             }
             if (!redirected.add(target)) {
-                throw new Refusal("detected circular resolver redirect: ["
+                throw new CommandRejectedException("detected circular resolver redirect: ["
                         + redirected.stream().map(Target::shown).collect(Collectors.joining(" -> "))
                         + " -> " + target.shown() + "]");
             }
@@ -209,7 +210,8 @@ final class ChainCheck {
         Map<String, ServiceResolverSubset> subsets =
                 resolver == null || resolver.subsets() == null ? Map.of() : resolver.subsets();
         if (!target.subset().isEmpty() && !subsets.containsKey(target.subset())) {
-            throw new Refusal("service " + name + " does not have a subset named " + GoQuote.quote(target.subset()));
+            throw new CommandRejectedException(
+                    "service " + name + " does not have a subset named " + GoQuote.quote(target.subset()));
         }
         ServiceConfigEntry defaults = entries.get(ServiceConfigEntry.class, ServiceConfigEntry.KIND, target.service());
         if (resolver == null || defaults == null || defaults.externalSni().isEmpty()) {
@@ -221,7 +223,7 @@ final class ChainCheck {
                         ? "subsets"
                         : resolver.failover() != null && !resolver.failover().isEmpty() ? "failover" : "";
         if (!fault.isEmpty()) {
-            throw new Refusal(
+            throw new CommandRejectedException(
                     "service " + name + " has an external SNI set; cannot define " + fault + " for external services");
         }
     }
@@ -254,7 +256,8 @@ final class ChainCheck {
         if (protocol.isEmpty()) {
             protocol = actual;
         } else if (!protocol.equals(actual)) {
-            throw new Refusal("discovery chain " + GoQuote.quote(service) + " uses inconsistent protocols; service "
+            throw new CommandRejectedException("discovery chain " + GoQuote.quote(service)
+                    + " uses inconsistent protocols; service "
                     + GoQuote.quote(to) + " has " + GoQuote.quote(actual) + " which is not " + GoQuote.quote(protocol)
                     + advice(link));
         }

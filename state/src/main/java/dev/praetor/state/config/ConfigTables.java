@@ -1,9 +1,9 @@
 package dev.praetor.state.config;
 
-import dev.praetor.model.config.ArchivedEntry;
+import dev.praetor.model.config.ConfigEntrySnapshotFormat;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.state.table.KeyBuilder;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
 
 /** The config entry table, keyed by kind and case-insensitive name. */
@@ -12,7 +12,7 @@ public final class ConfigTables {
     public static final Table<ConfigEntry> ENTRIES = new Table<>(
             21,
             "config-entries",
-            RowForm.of(ArchivedEntry::write, ArchivedEntry::read),
+            RowCodec.of(ConfigEntrySnapshotFormat::write, ConfigEntrySnapshotFormat::read),
             entry -> key(entry.kind(), entry.name()),
             entry -> entry.raftIndex().modifyIndex());
 

@@ -10,14 +10,14 @@ import dev.praetor.model.config.gateway.IngressGatewayConfigEntry;
 import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntry;
 import dev.praetor.model.config.intention.JWTProviderConfigEntry;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.StateReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Validates an entry against the entries that it depends on or that depend on it (semantics.md row 12.9). Throws a
- * {@link Refusal} with Consul's message.
+ * {@link CommandRejectedException} with Consul's message.
  */
 final class EntryChecks {
 
@@ -57,7 +57,7 @@ final class EntryChecks {
             for (ServiceIntentionsConfigEntry intentions :
                     entries.all(ServiceIntentionsConfigEntry.class, ServiceIntentionsConfigEntry.KIND)) {
                 if (intentions.providers().contains(provider.name())) {
-                    throw new Refusal(
+                    throw new CommandRejectedException(
                             "cannot delete jwt provider config entry referenced by an intention. Provider name: "
                                     + provider.name() + ", intention name: " + intentions.name());
                 }
@@ -73,16 +73,18 @@ final class EntryChecks {
         }
         MeshConfigEntry mesh = entries.get(MeshConfigEntry.class, MeshConfigEntry.KIND, MeshConfigEntry.KIND);
         if (mesh == null || !mesh.allowEnablingPermissiveMutualTls()) {
-            throw new Refusal("cannot set MutualTLSMode=permissive because AllowEnablingPermissiveMutualTLS=false"
-                    + " in the mesh config entry");
+            throw new CommandRejectedException(
+                    "cannot set MutualTLSMode=permissive because AllowEnablingPermissiveMutualTLS=false"
+                            + " in the mesh config entry");
         }
     }
 
     private static void requireNoOther(Entries entries, ConfigEntry gateway, String otherKind) {
         if (entries.get(ConfigEntry.class, otherKind, gateway.name()) != null) {
-            throw new Refusal("cannot create a " + GoQuote.quote(gateway.kind()) + " config entry with name "
-                    + GoQuote.quote(gateway.name()) + ", a " + GoQuote.quote(otherKind)
-                    + " config entry with that name already exists");
+            throw new CommandRejectedException(
+                    "cannot create a " + GoQuote.quote(gateway.kind()) + " config entry with name "
+                            + GoQuote.quote(gateway.name()) + ", a " + GoQuote.quote(otherKind)
+                            + " config entry with that name already exists");
         }
     }
 
@@ -92,7 +94,7 @@ final class EntryChecks {
                 .map(name -> "Referenced JWT Provider does not exist. Provider Name: " + name)
                 .toList();
         if (!faults.isEmpty()) {
-            throw new Refusal(GoErrors.together(faults));
+            throw new CommandRejectedException(GoErrors.together(faults));
         }
     }
 }

@@ -4,7 +4,7 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ public final class EntryStore {
     /**
      * Adds or replaces an entry.
      *
-     * @throws Refusal before any write, if it conflicts with other entries
+     * @throws CommandRejectedException before any write, if it conflicts with other entries
      */
     void set(ConfigEntry entry) {
         ConfigEntry present = present(entry);
@@ -43,7 +43,7 @@ public final class EntryStore {
     /**
      * Deletes an entry if it exists.
      *
-     * @throws Refusal if other entries depend on it
+     * @throws CommandRejectedException if other entries depend on it
      */
     void delete(ConfigEntry entry) {
         ConfigEntry present = present(entry);

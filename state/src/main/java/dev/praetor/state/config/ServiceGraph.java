@@ -13,7 +13,7 @@ import dev.praetor.model.config.gateway.IngressGatewayConfigEntry;
 import dev.praetor.model.config.gateway.IngressListener;
 import dev.praetor.model.config.gateway.IngressService;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.TreeSet;
 
 /**
  * Validates everything that a changed entry affects: discovery chains, ingress gateways and L7 intentions (semantics.md
- * row 12.9). Throws a {@link Refusal} with Consul's message.
+ * row 12.9). Throws a {@link CommandRejectedException} with Consul's message.
  */
 final class ServiceGraph {
 
@@ -101,7 +101,7 @@ final class ServiceGraph {
         for (ServiceIntentionsConfigEntry entry : intentions) {
             ChainCheck.Chain chain = chains.get(entry.name());
             if (hasL7Permissions(entry) && chain != null && !Protocols.isHttp(chain.protocol())) {
-                throw new Refusal("service " + GoQuote.quote(entry.name()) + " has protocol "
+                throw new CommandRejectedException("service " + GoQuote.quote(entry.name()) + " has protocol "
                         + GoQuote.quote(chain.protocol())
                         + ", which is incompatible with L7 intentions permissions");
             }
@@ -128,7 +128,7 @@ final class ServiceGraph {
                 continue;
             }
             if (newGateway || !listener.protocol().equals("tcp") || chain.divides()) {
-                throw new Refusal("service " + GoQuote.quote(service.name()) + " has protocol "
+                throw new CommandRejectedException("service " + GoQuote.quote(service.name()) + " has protocol "
                         + GoQuote.quote(chain.protocol()) + ", which does not match defined listener protocol "
                         + GoQuote.quote(listener.protocol()));
             }

@@ -3,7 +3,7 @@ package dev.praetor.state.coordinate;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.CoordinateCodec;
 import dev.praetor.state.table.KeyBuilder;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.Transaction;
@@ -13,7 +13,7 @@ import java.util.List;
 public final class CoordinateTables {
 
     public static final Table<Coordinate> COORDINATES = new Table<>(
-            11, "coordinates", RowForm.of(CoordinateCodec.INSTANCE), CoordinateTables::key, coordinate -> 0);
+            11, "coordinates", RowCodec.of(CoordinateCodec.INSTANCE), CoordinateTables::key, coordinate -> 0);
 
     private CoordinateTables() {}
 

@@ -5,7 +5,7 @@ import dev.praetor.model.federation.FederationStateRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 
 /** Writes or deletes a federation state. Returns {@code true}. */
@@ -15,13 +15,13 @@ public final class ApplyFederationState implements CommandHandler<FederationStat
     public Object apply(FederationStateRequest command, Transaction transaction) {
         FederationState state = command.state();
         if (state == null || state.datacenter().isEmpty()) {
-            throw new Refusal("missing datacenter on federation state");
+            throw new CommandRejectedException("missing datacenter on federation state");
         }
         switch (command.op()) {
             case FederationStateRequest.UPSERT -> write(state, transaction);
             case FederationStateRequest.DELETE ->
                 transaction.remove(FederationTables.STATES, FederationTables.key(state.datacenter()));
-            default -> throw new Refusal("invalid federation state operation type: " + command.op());
+            default -> throw new CommandRejectedException("invalid federation state operation type: " + command.op());
         }
         return true;
     }

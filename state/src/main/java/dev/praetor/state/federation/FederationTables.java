@@ -8,7 +8,7 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.table.KeyBuilder;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
 
 /** The federation state table. */
@@ -17,7 +17,7 @@ public final class FederationTables {
     public static final Table<FederationState> STATES = new Table<>(
             20,
             "federation-states",
-            RowForm.of(FederationTables::write, FederationTables::read),
+            RowCodec.of(FederationTables::write, FederationTables::read),
             state -> key(state.datacenter()),
             state -> state.raftIndex().modifyIndex());
 

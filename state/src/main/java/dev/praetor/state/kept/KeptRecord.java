@@ -1,7 +1,7 @@
 package dev.praetor.state.kept;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 
 /**
  * A snapshot record for a feature that is not implemented. It is stored verbatim and written back unchanged. Once the
@@ -13,7 +13,7 @@ import dev.praetor.state.table.RowForm;
  */
 public record KeptRecord(int type, Bytes key, Bytes value) {
 
-    static final RowForm<KeptRecord> FORM = RowForm.of(
+    static final RowCodec<KeptRecord> FORM = RowCodec.of(
             (kept, out) -> {
                 out.int32(kept.type);
                 out.rawString(kept.key);

@@ -3,7 +3,7 @@ package dev.praetor.state.kv;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.request.KVSRequest;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ public final class ApplyKeyCommand implements CommandHandler<KVSRequest> {
             case "unlock" -> {
                 return store.unlock(entry);
             }
-            default -> throw new Refusal("Invalid KVS operation '" + command.op() + "'");
+            default -> throw new CommandRejectedException("Invalid KVS operation '" + command.op() + "'");
         }
         return null;
     }

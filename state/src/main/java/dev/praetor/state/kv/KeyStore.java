@@ -4,7 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.session.SessionTables;
 import dev.praetor.state.table.Transaction;
 import dev.praetor.state.tree.Cursor;
@@ -50,7 +50,7 @@ public final class KeyStore {
     public boolean lock(DirEntry entry) {
         requireSession(entry);
         if (transaction.table(SessionTables.SESSIONS).rows().get(SessionTables.sessionKey(entry.session())) == null) {
-            throw new Refusal("invalid session \"" + entry.session() + "\"");
+            throw new CommandRejectedException("invalid session \"" + entry.session() + "\"");
         }
         DirEntry present = get(entry.key());
         if (present == null) {
@@ -81,7 +81,7 @@ public final class KeyStore {
 
     private static void requireSession(DirEntry entry) {
         if (entry.session().isEmpty()) {
-            throw new Refusal("missing session");
+            throw new CommandRejectedException("missing session");
         }
     }
 

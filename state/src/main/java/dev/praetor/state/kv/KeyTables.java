@@ -5,7 +5,7 @@ import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryCodec;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.KeyBuilder;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Table;
 import java.util.Arrays;
@@ -18,7 +18,7 @@ public final class KeyTables {
     public static final Table<DirEntry> KEYS = new Table<>(
             0,
             "kvs",
-            RowForm.of(DirEntryCodec.INSTANCE),
+            RowCodec.of(DirEntryCodec.INSTANCE),
             entry -> rowKey(entry.key()),
             entry -> entry.raftIndex().modifyIndex());
 

@@ -2,7 +2,7 @@ package dev.praetor.state.kv;
 
 import dev.praetor.model.request.TombstoneRequest;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ public final class ReapTombstones implements CommandHandler<TombstoneRequest> {
     @Override
     public @Nullable Object apply(TombstoneRequest command, Transaction transaction) {
         if (!command.op().equals("reap")) {
-            throw new Refusal("Invalid Tombstone operation '" + command.op() + "'");
+            throw new CommandRejectedException("Invalid Tombstone operation '" + command.op() + "'");
         }
         Tombstones.reap(transaction, command.reapIndex());
         return null;

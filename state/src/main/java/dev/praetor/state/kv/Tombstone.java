@@ -2,12 +2,12 @@ package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 
 /** Records the index at which a key was deleted. Kept until reaped, even if the key is recreated. */
 public record Tombstone(Bytes key, @Unsigned long index) {
 
-    static final RowForm<Tombstone> FORM = RowForm.of(
+    static final RowCodec<Tombstone> FORM = RowCodec.of(
             (tombstone, out) -> {
                 out.rawString(tombstone.key);
                 out.uint64(tombstone.index);

@@ -3,7 +3,7 @@ package dev.praetor.state.operator;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotConfigCodec;
 import dev.praetor.state.table.KeyBuilder;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ public final class AutopilotTable {
     public static final Table<AutopilotConfig> AUTOPILOT = new Table<>(
             12,
             "autopilot-config",
-            RowForm.of(AutopilotConfigCodec.INSTANCE),
+            RowCodec.of(AutopilotConfigCodec.INSTANCE),
             config -> KEY,
             config -> config.raftIndex().modifyIndex());
 

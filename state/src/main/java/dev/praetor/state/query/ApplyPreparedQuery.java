@@ -4,7 +4,7 @@ import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryCodec;
 import dev.praetor.model.query.PreparedQueryRequest;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ public final class ApplyPreparedQuery implements CommandHandler<PreparedQueryReq
         switch (command.op()) {
             case PreparedQueryRequest.CREATE, PreparedQueryRequest.UPDATE -> store.set(query);
             case PreparedQueryRequest.DELETE -> store.delete(query.id());
-            default -> throw new Refusal("Invalid PreparedQuery operation '" + command.op() + "'");
+            default -> throw new CommandRejectedException("Invalid PreparedQuery operation '" + command.op() + "'");
         }
         return null;
     }

@@ -5,7 +5,7 @@ import dev.praetor.model.query.PreparedQueryBuilder;
 import dev.praetor.model.query.template.QueryTemplate;
 import dev.praetor.model.query.template.TemplateException;
 import dev.praetor.model.request.RaftIndex;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.session.SessionTables;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.TableEditor;
@@ -28,18 +28,18 @@ public final class QueryStore {
     /**
      * Adds or replaces a query by ID.
      *
-     * @throws Refusal before any write, if its name is taken, its session does not exist or its template is malformed
+     * @throws CommandRejectedException before any write, if its name is taken, its session does not exist or its template is malformed
      */
     public void set(PreparedQuery query) {
         if (query.id().isEmpty()) {
-            throw new Refusal("Missing Query ID");
+            throw new CommandRejectedException("Missing Query ID");
         }
         TableEditor<PreparedQuery> table = transaction.table(QueryTables.QUERIES);
         requireFreeName(query, table);
         if (!query.session().isEmpty()
                 && transaction.table(SessionTables.SESSIONS).rows().get(SessionTables.sessionKey(query.session()))
                         == null) {
-            throw new Refusal("invalid session \"" + query.session() + "\"");
+            throw new CommandRejectedException("invalid session \"" + query.session() + "\"");
         }
         if (query.isTemplate()) {
             requireWellFormed(query);
@@ -63,7 +63,7 @@ public final class QueryStore {
             QueryTemplate.compile(template);
         } catch (TemplateException invalid) {
             if (!invalid.isOverLimit()) {
-                throw new Refusal(BAD_TEMPLATE + invalid.text());
+                throw new CommandRejectedException(BAD_TEMPLATE + invalid.text());
             }
         }
     }
@@ -74,15 +74,15 @@ public final class QueryStore {
         if (name.isEmpty()) {
             PreparedQuery nameless = table.rows(QueryTables.TEMPLATES).get(QueryTables.beginning(""));
             if (query.isTemplate() && isAnother(nameless, query)) {
-                throw new Refusal("a query template with an empty name already exists");
+                throw new CommandRejectedException("a query template with an empty name already exists");
             }
             return;
         }
         if (isAnother(table.rows(QueryTables.QUERIES_BY_NAME).get(QueryTables.key(name)), query)) {
-            throw new Refusal("name '" + name + "' aliases an existing query name");
+            throw new CommandRejectedException("name '" + name + "' aliases an existing query name");
         }
         if (table.rows().get(QueryTables.key(name)) != null) {
-            throw new Refusal("name '" + name + "' aliases an existing query ID");
+            throw new CommandRejectedException("name '" + name + "' aliases an existing query ID");
         }
     }
 

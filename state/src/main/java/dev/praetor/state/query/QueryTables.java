@@ -5,7 +5,7 @@ import dev.praetor.model.query.PreparedQueryCodec;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
 import java.nio.charset.StandardCharsets;
 
@@ -15,7 +15,7 @@ public final class QueryTables {
     public static final Table<PreparedQuery> QUERIES = new Table<>(
             19,
             "prepared-queries",
-            RowForm.of(PreparedQueryCodec.INSTANCE),
+            RowCodec.of(PreparedQueryCodec.INSTANCE),
             query -> key(query.id()),
             query -> query.raftIndex().modifyIndex());
 

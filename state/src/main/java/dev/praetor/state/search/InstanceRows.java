@@ -48,11 +48,12 @@ final class InstanceRows implements Rows<ServiceInstance> {
     }
 
     @Override
-    public @Nullable Fit fit(byte[] key, ServiceInstance instance) {
+    public @Nullable MatchQuality fit(byte[] key, ServiceInstance instance) {
         String address = address(instance);
-        Fit ofAddress = text.fit(address);
-        Fit ofBoth = ofAddress == Fit.EQUAL ? ofAddress : text.fit(withPort(address, instance.service()));
-        return Fit.better(text.fit(instance.service().id()), Fit.better(ofAddress, ofBoth));
+        MatchQuality ofAddress = text.fit(address);
+        MatchQuality ofBoth =
+                ofAddress == MatchQuality.EQUAL ? ofAddress : text.fit(withPort(address, instance.service()));
+        return MatchQuality.better(text.fit(instance.service().id()), MatchQuality.better(ofAddress, ofBoth));
     }
 
     private String address(ServiceInstance instance) {
@@ -78,7 +79,7 @@ final class InstanceRows implements Rows<ServiceInstance> {
     public SearchMatch match(ServiceInstance instance) {
         NodeService service = instance.service();
         return new SearchMatch(
-                Kind.INSTANCE.text(),
+                SearchCategory.INSTANCE.text(),
                 service.service(),
                 instance.node(),
                 service.id(),

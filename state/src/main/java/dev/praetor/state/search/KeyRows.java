@@ -22,13 +22,13 @@ record KeyRows(StateSnapshot state, SearchText text, VisibleKeys visible) implem
 
     /** Reads only the row key, to avoid loading millions of entries from memory. */
     @Override
-    public @Nullable Fit fit(byte[] key, DirEntry entry) {
+    public @Nullable MatchQuality fit(byte[] key, DirEntry entry) {
         int start = VisibleKeys.nameStart();
         return text.fit(key, start, text.find(key, start));
     }
 
     @Override
     public SearchMatch match(DirEntry entry) {
-        return new SearchMatch(Kind.KEY.text(), entry.key().utf8(), "", "", "");
+        return new SearchMatch(SearchCategory.KEY.text(), entry.key().utf8(), "", "", "");
     }
 }

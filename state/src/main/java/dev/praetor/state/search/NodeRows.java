@@ -24,12 +24,13 @@ record NodeRows(StateSnapshot state, SearchText text, Authorizer rights) impleme
     }
 
     @Override
-    public @Nullable Fit fit(byte[] key, Node node) {
-        return Fit.better(text.fit(node.node()), Fit.better(text.fit(node.address()), text.fit(node.id())));
+    public @Nullable MatchQuality fit(byte[] key, Node node) {
+        return MatchQuality.better(
+                text.fit(node.node()), MatchQuality.better(text.fit(node.address()), text.fit(node.id())));
     }
 
     @Override
     public SearchMatch match(Node node) {
-        return new SearchMatch(Kind.NODE.text(), node.node(), "", node.id(), node.address());
+        return new SearchMatch(SearchCategory.NODE.text(), node.node(), "", node.id(), node.address());
     }
 }

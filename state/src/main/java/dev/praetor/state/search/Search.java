@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 public final class Search {
 
     private final StateSnapshot state;
-    private final Question query;
+    private final SearchQuery query;
     private final Authorizer authorizer;
     private final Access keyAccess;
-    private final Best best;
+    private final TopMatches best;
     private final Bounds bounds;
     private int rows;
     private long valueBytes;
@@ -40,13 +40,13 @@ public final class Search {
      */
     public record Result(SearchAnswer answer, boolean hidden) {}
 
-    private Search(StateSnapshot state, Question query, Authorizer authorizer, Access keyAccess, Bounds bounds) {
+    private Search(StateSnapshot state, SearchQuery query, Authorizer authorizer, Access keyAccess, Bounds bounds) {
         this.state = state;
         this.query = query;
         this.authorizer = authorizer;
         this.keyAccess = keyAccess;
         this.bounds = bounds;
-        this.best = new Best(query.limit(), query.stretch().last());
+        this.best = new TopMatches(query.limit(), query.stretch().last());
     }
 
     /**
@@ -56,24 +56,24 @@ public final class Search {
      * @param keyAccess the access needed to find a key
      */
     public static Result run(
-            StateSnapshot state, Question query, Authorizer authorizer, Access keyAccess, Bounds bounds) {
+            StateSnapshot state, SearchQuery query, Authorizer authorizer, Access keyAccess, Bounds bounds) {
         return new Search(state, query, authorizer, keyAccess, bounds).result();
     }
 
     private Result result() {
-        Place end = null;
-        for (Kind kind : Kind.values()) {
+        ScanPosition end = null;
+        for (SearchCategory kind : SearchCategory.values()) {
             if (end == null && query.kinds().contains(kind)) {
                 end = scan(kind);
             }
         }
-        Stretch stretch = query.stretch();
-        Stretch.Ranked last = best.lastOfMore();
+        ScanRange stretch = query.stretch();
+        ScanRange.Ranked last = best.lastOfMore();
         String next = "";
         if (last != null) {
-            next = new Stretch(stretch.from(), end, last).text();
+            next = new ScanRange(stretch.from(), end, last).text();
         } else if (end != null) {
-            next = new Stretch(end, null, null).text();
+            next = new ScanRange(end, null, null).text();
         }
         return new Result(new SearchAnswer(best.matches(), next, stretch.last() == null ? rows : 0), isRestricted());
     }
@@ -83,7 +83,7 @@ public final class Search {
         return !query.kinds().stream().allMatch(this::readsAll);
     }
 
-    private boolean readsAll(Kind kind) {
+    private boolean readsAll(SearchCategory kind) {
         return switch (kind) {
             case SERVICE, INSTANCE ->
                 authorizer.allowsAll(Resource.SERVICE, Access.READ) && authorizer.allowsAll(Resource.NODE, Access.READ);
@@ -93,7 +93,7 @@ public final class Search {
         };
     }
 
-    private @Nullable Place scan(Kind kind) {
+    private @Nullable ScanPosition scan(SearchCategory kind) {
         SearchText text = new SearchText(query.text());
         return switch (kind) {
             case SERVICE -> scan(kind, new ServiceRows(state, text, authorizer));
@@ -110,8 +110,8 @@ public final class Search {
     }
 
     /** Scans the rows of one kind. Returns the end of the range if it lies among them. */
-    private <R> @Nullable Place scan(Kind kind, Rows<R> of) {
-        Place from = query.stretch().from();
+    private <R> @Nullable ScanPosition scan(SearchCategory kind, Rows<R> of) {
+        ScanPosition from = query.stretch().from();
         if (kind.compareTo(from.kind()) < 0) {
             return null;
         }
@@ -128,11 +128,11 @@ public final class Search {
                 continue;
             }
             if (isEnd(kind, key)) {
-                return new Place(kind, Bytes.wrap(key));
+                return new ScanPosition(kind, Bytes.wrap(key));
             }
             rows++;
             valueBytes += of.valueBytes(row);
-            Fit fit = of.fit(key, row);
+            MatchQuality fit = of.fit(key, row);
             if (fit != null) {
                 best.offer(fit, kind, key, () -> of.match(row));
             }
@@ -140,8 +140,8 @@ public final class Search {
         return null;
     }
 
-    private boolean isEnd(Kind kind, byte[] key) {
-        Place to = query.stretch().to();
+    private boolean isEnd(SearchCategory kind, byte[] key) {
+        ScanPosition to = query.stretch().to();
         return rows >= bounds.rows() || valueBytes >= bounds.valueBytes() || (to != null && !to.isAfter(kind, key));
     }
 }

@@ -31,7 +31,7 @@ final class SearchText {
 
     /** Returns the quality of the match, or {@code null} if there is none. */
     @Nullable
-    Fit fit(String text) {
+    MatchQuality fit(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return fit(bytes, 0, find(bytes, 0));
     }
@@ -43,14 +43,14 @@ final class SearchText {
      * @param place the result of {@link #find}
      */
     @Nullable
-    Fit fit(byte[] in, int from, int place) {
+    MatchQuality fit(byte[] in, int from, int place) {
         if (place < 0) {
             return null;
         }
         if (place == from) {
-            return in.length - from == length ? Fit.EQUAL : Fit.BEGINNING;
+            return in.length - from == length ? MatchQuality.EQUAL : MatchQuality.BEGINNING;
         }
-        return beginsWord(in, place) ? Fit.WORD : Fit.INSIDE;
+        return beginsWord(in, place) ? MatchQuality.WORD : MatchQuality.INSIDE;
     }
 
     /** Returns the offset of the best match, the first among equals, or -1. */

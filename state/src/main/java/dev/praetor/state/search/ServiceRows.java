@@ -43,10 +43,10 @@ record ServiceRows(StateSnapshot state, SearchText text, Authorizer rights, bool
     }
 
     @Override
-    public @Nullable Fit fit(byte[] key, ServiceSummary service) {
-        Fit best = text.fit(service.name());
+    public @Nullable MatchQuality fit(byte[] key, ServiceSummary service) {
+        MatchQuality best = text.fit(service.name());
         for (String tag : tags(service)) {
-            best = Fit.better(best, text.fit(tag));
+            best = MatchQuality.better(best, text.fit(tag));
         }
         return best;
     }
@@ -55,17 +55,17 @@ record ServiceRows(StateSnapshot state, SearchText text, Authorizer rights, bool
     @Override
     public SearchMatch match(ServiceSummary service) {
         String found = "";
-        Fit best = text.fit(service.name());
+        MatchQuality best = text.fit(service.name());
         if (best == null) {
             for (String tag : tags(service)) {
-                Fit fit = text.fit(tag);
+                MatchQuality fit = text.fit(tag);
                 if (fit != null && (best == null || fit.compareTo(best) < 0)) {
                     found = tag;
                     best = fit;
                 }
             }
         }
-        return new SearchMatch(Kind.SERVICE.text(), service.name(), "", "", found);
+        return new SearchMatch(SearchCategory.SERVICE.text(), service.name(), "", "", found);
     }
 
     private Set<String> tags(ServiceSummary service) {

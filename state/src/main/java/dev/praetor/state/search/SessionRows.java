@@ -24,12 +24,12 @@ record SessionRows(StateSnapshot state, SearchText text, Authorizer rights) impl
     }
 
     @Override
-    public @Nullable Fit fit(byte[] key, Session session) {
-        return Fit.better(text.fit(session.id()), text.fit(session.name()));
+    public @Nullable MatchQuality fit(byte[] key, Session session) {
+        return MatchQuality.better(text.fit(session.id()), text.fit(session.name()));
     }
 
     @Override
     public SearchMatch match(Session session) {
-        return new SearchMatch(Kind.SESSION.text(), session.name(), session.node(), session.id(), "");
+        return new SearchMatch(SearchCategory.SESSION.text(), session.name(), session.node(), session.id(), "");
     }
 }

@@ -32,7 +32,7 @@ record ValueRows(StateSnapshot state, SearchText text, VisibleKeys visible) impl
     }
 
     @Override
-    public @Nullable Fit fit(byte[] key, DirEntry entry) {
+    public @Nullable MatchQuality fit(byte[] key, DirEntry entry) {
         byte[] value = value(entry);
         int place = text.find(value, 0);
         return place >= 0 && Excerpt.isText(value) ? text.fit(value, 0, place) : null;
@@ -41,6 +41,7 @@ record ValueRows(StateSnapshot state, SearchText text, VisibleKeys visible) impl
     @Override
     public SearchMatch match(DirEntry entry) {
         byte[] value = value(entry);
-        return new SearchMatch(Kind.VALUE.text(), entry.key().utf8(), "", "", Excerpt.of(value, text.find(value, 0)));
+        return new SearchMatch(
+                SearchCategory.VALUE.text(), entry.key().utf8(), "", "", Excerpt.of(value, text.find(value, 0)));
     }
 }

@@ -2,7 +2,7 @@ package dev.praetor.state.session;
 
 import dev.praetor.model.request.SessionRequest;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ public final class ApplySessionCommand implements CommandHandler<SessionRequest>
                 store.destroy(command.session().id());
                 yield null;
             }
-            default -> throw new Refusal("Invalid Session operation '" + command.op() + "'");
+            default -> throw new CommandRejectedException("Invalid Session operation '" + command.op() + "'");
         };
     }
 }

@@ -1,11 +1,11 @@
 package dev.praetor.state.session;
 
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 
 /** Links a session to a check that it depends on. */
 public record SessionCheck(String node, String checkId, String session) {
 
-    static final RowForm<SessionCheck> FORM = RowForm.of(
+    static final RowCodec<SessionCheck> FORM = RowCodec.of(
             (check, out) -> {
                 out.string(check.node);
                 out.string(check.checkId);

@@ -8,7 +8,7 @@ import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CheckStore;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.kv.KeyStore;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.query.QueryStore;
@@ -29,18 +29,18 @@ public final class SessionStore {
     /**
      * Creates a session with the given ID.
      *
-     * @throws Refusal before any write, if its node or one of its checks does not exist, or a check is critical
+     * @throws CommandRejectedException before any write, if its node or one of its checks does not exist, or a check is critical
      */
     public void create(Session session) {
         if (session.id().isEmpty()) {
-            throw new Refusal("Missing Session ID");
+            throw new CommandRejectedException("Missing Session ID");
         }
         String behavior = session.behavior().isEmpty() ? "release" : session.behavior();
         if (!behavior.equals("release") && !behavior.equals("delete")) {
-            throw new Refusal("Invalid session behavior: " + behavior);
+            throw new CommandRejectedException("Invalid session behavior: " + behavior);
         }
         if (CatalogReads.node(transaction, session.node()) == null) {
-            throw new Refusal("Missing node registration");
+            throw new CommandRejectedException("Missing node registration");
         }
         for (String check : checksOf(session)) {
             requireHealthy(session.node(), check);
@@ -75,10 +75,10 @@ public final class SessionStore {
     private void requireHealthy(String node, String checkId) {
         HealthCheck check = CatalogReads.check(transaction, node, checkId);
         if (check == null) {
-            throw new Refusal("Missing check '" + checkId + "' registration");
+            throw new CommandRejectedException("Missing check '" + checkId + "' registration");
         }
         if (check.status().equals("critical") && !check.type().equals("session")) {
-            throw new Refusal("Check '" + checkId + "' is in critical state");
+            throw new CommandRejectedException("Check '" + checkId + "' is in critical state");
         }
     }
 

@@ -4,7 +4,7 @@ import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionCodec;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.KeyBuilder;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
 
 /** The tables of sessions. */
@@ -13,7 +13,7 @@ public final class SessionTables {
     public static final Table<Session> SESSIONS = new Table<>(
             2,
             "sessions",
-            RowForm.of(SessionCodec.INSTANCE),
+            RowCodec.of(SessionCodec.INSTANCE),
             session -> sessionKey(session.id()),
             session -> session.raftIndex().modifyIndex());
 

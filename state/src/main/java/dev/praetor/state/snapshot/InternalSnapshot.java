@@ -6,7 +6,7 @@ import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.Tables;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.TableEditor;
 import dev.praetor.state.table.TableVersion;
@@ -82,7 +82,7 @@ public final class InternalSnapshot {
         header.string(prefix + version.table().name());
         header.uint64(version.lastChange());
         Frames.write(header.toByteArray(), out);
-        RowForm<R> form = version.table().form();
+        RowCodec<R> form = version.table().form();
         MsgpackWriter frame = new MsgpackWriter(FRAME);
         Cursor<R> cursor = version.rows().prefix(new byte[0]);
         while (cursor.next()) {
@@ -137,8 +137,11 @@ public final class InternalSnapshot {
                 if (rows != number) {
                     throw new IOException("snapshot is damaged: found " + rows + " rows, expected " + number);
                 }
-                return StateSnapshot.of(index, offset, floor, Adoption.of(tables, floor, true))
-                        .with(staging == null ? null : staging.with(Adoption.of(staged, staging.index(), false)));
+                return StateSnapshot.of(index, offset, floor, KeptRecordMigration.of(tables, floor, true))
+                        .with(
+                                staging == null
+                                        ? null
+                                        : staging.with(KeptRecordMigration.of(staged, staging.index(), false)));
             }
             if (name.equals(STAGING)) {
                 staging = new Staging(next.string(), number, next.uint64(), next.rawString(), staged);
@@ -164,7 +167,7 @@ public final class InternalSnapshot {
     private static <R> TableVersion<R> readTable(Table<R> table, @Unsigned long lastChange, InputStream in)
             throws IOException {
         TableEditor<R> editor = TableVersion.empty(table).edit();
-        RowForm<R> form = table.form();
+        RowCodec<R> form = table.form();
         for (byte[] frame = Frames.read(in); frame.length > 0; frame = Frames.read(in)) {
             MsgpackReader rows = new MsgpackReader(frame);
             while (rows.position() < frame.length) {

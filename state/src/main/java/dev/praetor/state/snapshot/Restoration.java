@@ -4,7 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import java.util.Arrays;
 
@@ -31,7 +31,7 @@ public final class Restoration {
     /**
      * Starts a restore.
      *
-     * @throws Refusal if the header is invalid
+     * @throws CommandRejectedException if the header is invalid
      */
     public static Restoration begin(RestoreRequest request) {
         Transaction tables = new Transaction(StateSnapshot.empty().tables());
@@ -63,7 +63,7 @@ public final class Restoration {
     /**
      * Applies a step that carries records.
      *
-     * @throws Refusal if it is out of sequence or corrupt, after which the restore cannot continue
+     * @throws CommandRejectedException if it is out of sequence or corrupt, after which the restore cannot continue
      */
     public void take(RestoreRequest request) {
         requireNext(request);
@@ -71,7 +71,7 @@ public final class Restoration {
         Bytes data = joined(part, bytes(request));
         if (request.op().equals(RestoreRequest.PART)) {
             if (data.length() > StateStream.LONGEST_RECORD) {
-                throw new Refusal("restore failed: a record is too long");
+                throw new CommandRejectedException("restore failed: a record is too long");
             }
             part = data;
             return;
@@ -89,25 +89,25 @@ public final class Restoration {
      * Completes the restore.
      *
      * @return the restored state, with the highest index found in it
-     * @throws Refusal if a step is missing
+     * @throws CommandRejectedException if a step is missing
      */
     public StateSnapshot finish(RestoreRequest request) {
         requireNext(request);
         if (!part.isEmpty()) {
-            throw new Refusal("restore failed: a record is not complete");
+            throw new CommandRejectedException("restore failed: a record is not complete");
         }
         return RestoredIndexes.finish(tables, records.index());
     }
 
     private void requireNext(RestoreRequest request) {
         if (request.sequence() != next) {
-            throw new Refusal("restore failed: received step " + Long.toUnsignedString(request.sequence())
-                    + ", expected step " + next);
+            throw new CommandRejectedException("restore failed: received step "
+                    + Long.toUnsignedString(request.sequence()) + ", expected step " + next);
         }
     }
 
-    private static Refusal refusal(Exception damaged) {
-        return new Refusal("restore failed: " + damaged.getMessage());
+    private static CommandRejectedException refusal(Exception damaged) {
+        return new CommandRejectedException("restore failed: " + damaged.getMessage());
     }
 
     private static Bytes bytes(RestoreRequest request) {

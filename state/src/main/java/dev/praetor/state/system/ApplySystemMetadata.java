@@ -5,7 +5,7 @@ import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.command.CommandHandler;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ public final class ApplySystemMetadata implements CommandHandler<SystemMetadataR
                     SystemMetadata.remove(transaction, entry.key());
                 }
             }
-            default -> throw new Refusal("Invalid system metadata operation: " + command.op());
+            default -> throw new CommandRejectedException("Invalid system metadata operation: " + command.op());
         }
         return null;
     }

@@ -1,7 +1,7 @@
 package dev.praetor.state.system;
 
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 
 /** A named number in the state. */
 public record Counter(String name, @Unsigned long value) {
@@ -21,7 +21,7 @@ public record Counter(String name, @Unsigned long value) {
     /** The index of the ACL bootstrap. Consul's index table uses the same name. */
     public static final String ACL_BOOTSTRAP = "acl-token-bootstrap";
 
-    static final RowForm<Counter> FORM = RowForm.of(
+    static final RowCodec<Counter> FORM = RowCodec.of(
             (counter, out) -> {
                 out.string(counter.name);
                 out.uint64(counter.value);

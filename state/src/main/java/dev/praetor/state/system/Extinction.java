@@ -1,12 +1,12 @@
 package dev.praetor.state.system;
 
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 
 /** Records that a subject was deleted. Its mark can be reaped once the floor is raised to cover it. */
 public record Extinction(@Unsigned long index, MarkKind kind, String name) {
 
-    static final RowForm<Extinction> FORM = RowForm.of(
+    static final RowCodec<Extinction> FORM = RowCodec.of(
             (extinction, out) -> {
                 out.uint64(extinction.index);
                 out.string(extinction.kind.letter());

@@ -1,7 +1,7 @@
 package dev.praetor.state.system;
 
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.state.table.RowForm;
+import dev.praetor.state.table.RowCodec;
 
 /**
  * The index at which the result of one kind of query about one subject last changed.
@@ -10,7 +10,7 @@ import dev.praetor.state.table.RowForm;
  */
 public record Mark(MarkKind kind, String name, @Unsigned long index) {
 
-    static final RowForm<Mark> FORM = RowForm.of(
+    static final RowCodec<Mark> FORM = RowCodec.of(
             (mark, out) -> {
                 out.string(mark.kind.letter());
                 out.string(mark.name);

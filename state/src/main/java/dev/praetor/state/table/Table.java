@@ -12,7 +12,7 @@ public final class Table<R> {
 
     private final int position;
     private final String name;
-    private final RowForm<R> form;
+    private final RowCodec<R> form;
     private final Function<R, byte[]> key;
     private final ToLongFunction<R> measure;
     private final List<Index<R>> indexes = new ArrayList<>();
@@ -23,7 +23,7 @@ public final class Table<R> {
      * @param form the row encoding in Raft snapshots
      * @param measure a row's modify index, which {@link dev.praetor.state.tree.OrderedTree#mark} aggregates
      */
-    public Table(int position, String name, RowForm<R> form, Function<R, byte[]> key, ToLongFunction<R> measure) {
+    public Table(int position, String name, RowCodec<R> form, Function<R, byte[]> key, ToLongFunction<R> measure) {
         this.position = position;
         this.name = name;
         this.form = form;
@@ -47,7 +47,7 @@ public final class Table<R> {
     }
 
     /** Returns the row encoding in Raft snapshots. */
-    public RowForm<R> form() {
+    public RowCodec<R> form() {
         return form;
     }
 

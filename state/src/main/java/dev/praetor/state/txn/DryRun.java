@@ -6,7 +6,7 @@ import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnServiceOp;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class DryRun {
         }
         try {
             new WriteOperations(copy()).run(write, new TxnResults());
-        } catch (Refusal refusal) {
+        } catch (CommandRejectedException refusal) {
             // The state machine reports it, together with the errors of the other operations.
         }
     }

@@ -8,7 +8,7 @@ interface Operation {
     /**
      * Runs the operation and adds any results.
      *
-     * @throws dev.praetor.state.command.Refusal if it fails
+     * @throws dev.praetor.state.command.CommandRejectedException if it fails
      */
     void run(TxnOp operation, TxnResults results);
 }

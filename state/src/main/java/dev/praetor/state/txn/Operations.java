@@ -3,7 +3,7 @@ package dev.praetor.state.txn;
 import dev.praetor.model.txn.TxnError;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnResponse;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ final class Operations {
         for (TxnOp operation : operations == null ? List.<TxnOp>of() : operations) {
             try {
                 runner.run(operation, results);
-            } catch (Refusal refusal) {
+            } catch (CommandRejectedException refusal) {
                 errors.add(new TxnError(position, refusal.text()));
             }
             position++;

@@ -10,7 +10,7 @@ import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnResult;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.kv.KeyRange;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.table.StateReader;
@@ -68,7 +68,7 @@ final class ReadOperations {
             }
             case "check-not-exists" -> {
                 if (present != null) {
-                    throw new Refusal("key " + quoted(requested.key()) + " exists");
+                    throw new CommandRejectedException("key " + quoted(requested.key()) + " exists");
                 }
             }
             default -> {
@@ -80,15 +80,16 @@ final class ReadOperations {
 
     private static DirEntry require(@Nullable DirEntry present, String prefix, Bytes key) {
         if (present == null) {
-            throw new Refusal(prefix + "key " + quoted(key) + " doesn't exist");
+            throw new CommandRejectedException(prefix + "key " + quoted(key) + " doesn't exist");
         }
         return present;
     }
 
     private static void requireSession(DirEntry present, DirEntry requested) {
         if (!present.session().equals(requested.session())) {
-            throw new Refusal("failed session check for key " + quoted(requested.key()) + ", current session "
-                    + GoQuote.quote(present.session()) + " != " + GoQuote.quote(requested.session()));
+            throw new CommandRejectedException(
+                    "failed session check for key " + quoted(requested.key()) + ", current session "
+                            + GoQuote.quote(present.session()) + " != " + GoQuote.quote(requested.session()));
         }
     }
 
@@ -96,8 +97,9 @@ final class ReadOperations {
         long current = present.raftIndex().modifyIndex();
         long expected = requested.raftIndex().modifyIndex();
         if (current != expected) {
-            throw new Refusal("failed index check for key " + quoted(requested.key()) + ", current modify index "
-                    + Long.toUnsignedString(current) + " != " + Long.toUnsignedString(expected));
+            throw new CommandRejectedException(
+                    "failed index check for key " + quoted(requested.key()) + ", current modify index "
+                            + Long.toUnsignedString(current) + " != " + Long.toUnsignedString(expected));
         }
     }
 
@@ -107,7 +109,7 @@ final class ReadOperations {
                 ? CatalogReads.node(state, requested.node())
                 : CatalogReads.nodeById(state, requested.id());
         if (present == null) {
-            throw new Refusal("node " + GoQuote.quote(requested.node()) + " doesn't exist");
+            throw new CommandRejectedException("node " + GoQuote.quote(requested.node()) + " doesn't exist");
         }
         return present;
     }
@@ -115,7 +117,8 @@ final class ReadOperations {
     ServiceInstance service(String node, String id) {
         ServiceInstance present = CatalogReads.service(state, node, id);
         if (present == null) {
-            throw new Refusal("service " + GoQuote.quote(id) + " on node " + GoQuote.quote(node) + " doesn't exist");
+            throw new CommandRejectedException(
+                    "service " + GoQuote.quote(id) + " on node " + GoQuote.quote(node) + " doesn't exist");
         }
         return present;
     }
@@ -124,7 +127,7 @@ final class ReadOperations {
         requireId(requested, "failed check lookup");
         HealthCheck present = CatalogReads.check(state, requested.node(), requested.checkId());
         if (present == null) {
-            throw new Refusal("check " + GoQuote.quote(requested.checkId()) + " on node "
+            throw new CommandRejectedException("check " + GoQuote.quote(requested.checkId()) + " on node "
                     + GoQuote.quote(requested.node()) + " doesn't exist");
         }
         return present;
@@ -133,7 +136,7 @@ final class ReadOperations {
     /** Requires a node name and check ID. The message matches that of a lookup in Consul's store. */
     static void requireId(HealthCheck requested, String lookup) {
         if (requested.node().isEmpty() || requested.checkId().isEmpty()) {
-            throw new Refusal(lookup + ": index error: object is missing a value for this index");
+            throw new CommandRejectedException(lookup + ": index error: object is missing a value for this index");
         }
     }
 

@@ -2,7 +2,7 @@ package dev.praetor.state.txn;
 
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnResponse;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.StateReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ public final class ReadTransaction {
         ReadOperations reads = new ReadOperations(state);
         return Operations.run(operations, (operation, results) -> {
             if (!reads.run(operation, results)) {
-                throw new Refusal("not a read: " + operation);
+                throw new CommandRejectedException("not a read: " + operation);
             }
         });
     }

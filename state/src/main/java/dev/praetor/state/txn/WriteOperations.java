@@ -18,7 +18,7 @@ import dev.praetor.state.catalog.CheckStore;
 import dev.praetor.state.catalog.NodeStore;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.catalog.ServiceStore;
-import dev.praetor.state.command.Refusal;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.kv.KeyStore;
 import dev.praetor.state.session.SessionStore;
 import dev.praetor.state.table.Transaction;
@@ -98,7 +98,7 @@ final class WriteOperations implements Operation {
                         "failed to delete key " + key + ", index is stale");
                 return null;
             }
-            default -> throw new Refusal("unknown KV operation: " + operation.verb());
+            default -> throw new CommandRejectedException("unknown KV operation: " + operation.verb());
         }
         DirEntry written = keys.get(entry.key());
         return written == null ? null : ReadOperations.withoutValue(written);
@@ -127,7 +127,7 @@ final class WriteOperations implements Operation {
                 nodes.delete(node.node());
                 return null;
             }
-            default -> throw new Refusal("unknown node operation: " + operation.verb());
+            default -> throw new CommandRejectedException("unknown node operation: " + operation.verb());
         }
         return ReadOperations.of(reads.node(node));
     }
@@ -159,7 +159,7 @@ final class WriteOperations implements Operation {
                 services.delete(node, service.id());
                 return null;
             }
-            default -> throw new Refusal("unknown service operation: " + operation.verb());
+            default -> throw new CommandRejectedException("unknown service operation: " + operation.verb());
         }
         return ReadOperations.of(reads.service(node, service.id()));
     }
@@ -193,21 +193,21 @@ final class WriteOperations implements Operation {
                 checks.delete(check.node(), check.checkId());
                 return null;
             }
-            default -> throw new Refusal("unknown check operation: " + operation.verb());
+            default -> throw new CommandRejectedException("unknown check operation: " + operation.verb());
         }
         return ReadOperations.of(reads.check(check));
     }
 
     private void session(TxnSessionOp operation) {
         if (!operation.verb().equals("delete")) {
-            throw new Refusal("unknown session operation: " + operation.verb());
+            throw new CommandRejectedException("unknown session operation: " + operation.verb());
         }
         new SessionStore(transaction).destroy(operation.session().id());
     }
 
     private static void require(boolean done, String problem) {
         if (!done) {
-            throw new Refusal(problem);
+            throw new CommandRejectedException(problem);
         }
     }
 

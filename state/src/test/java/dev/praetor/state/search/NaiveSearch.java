@@ -36,7 +36,7 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
                 .toList();
     }
 
-    private record Match(Fit fit, String name) {}
+    private record Match(MatchQuality fit, String name) {}
 
     private List<Match> matches(String name, String... texts) {
         return Stream.of(texts)
@@ -129,18 +129,18 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
     }
 
     /** Returns the quality of the match, or {@code null} if there is none. */
-    static @Nullable Fit fit(String text, String whole) {
+    static @Nullable MatchQuality fit(String text, String whole) {
         String lower = lower(text);
         String in = lower(whole);
         if (in.startsWith(lower)) {
-            return in.equals(lower) ? Fit.EQUAL : Fit.BEGINNING;
+            return in.equals(lower) ? MatchQuality.EQUAL : MatchQuality.BEGINNING;
         }
-        Fit fit = null;
+        MatchQuality fit = null;
         for (int place = in.indexOf(lower); place >= 0; place = in.indexOf(lower, place + 1)) {
             if (!Character.isLetterOrDigit(in.charAt(place - 1))) {
-                return Fit.WORD;
+                return MatchQuality.WORD;
             }
-            fit = Fit.INSIDE;
+            fit = MatchQuality.INSIDE;
         }
         return fit;
     }

@@ -83,8 +83,8 @@ class SearchTest {
                 .append("\" }\n");
     }
 
-    private static Question question(String text, int limit, String after) {
-        return Question.of(text, List.of(), limit, after);
+    private static SearchQuery question(String text, int limit, String after) {
+        return SearchQuery.of(text, List.of(), limit, after);
     }
 
     private static String told(SearchMatch match) {
@@ -134,7 +134,7 @@ class SearchTest {
                     found.addAll(told(part));
                     searched += part.answer().searched();
                     next = part.answer().next();
-                    checkVisible(Stretch.parse(next), rights);
+                    checkVisible(ScanRange.parse(next), rights);
                 } while (!next.isEmpty());
                 assertThat(found)
                         .as("seed %d round %d: %s, %d at a time", seed, round, text, limit)
@@ -148,9 +148,9 @@ class SearchTest {
     }
 
     /** Clients can decode the cursor, so it must not reveal hidden names. */
-    private static void checkVisible(Stretch stretch, Authorizer rights) {
-        Place place = stretch.from();
-        if (place.kind() == Kind.KEY || place.kind() == Kind.VALUE) {
+    private static void checkVisible(ScanRange stretch, Authorizer rights) {
+        ScanPosition place = stretch.from();
+        if (place.kind() == SearchCategory.KEY || place.kind() == SearchCategory.VALUE) {
             String key = new String(place.row().array(), 1, place.row().length() - 1, StandardCharsets.UTF_8);
             assertThat(rights.allows(Resource.KEY, Access.READ, key)).as(key).isTrue();
         }
@@ -177,10 +177,11 @@ class SearchTest {
     @Test
     void parsesOrRejectsCorruptCursors() {
         byte[] whole = Base64.getUrlDecoder()
-                .decode(new Stretch(
-                                new Place(Kind.KEY, Bytes.of("abc")),
-                                new Place(Kind.VALUE, Bytes.of("abc")),
-                                new Stretch.Ranked(Fit.WORD, new Place(Kind.KEY, Bytes.of("abc"))))
+                .decode(new ScanRange(
+                                new ScanPosition(SearchCategory.KEY, Bytes.of("abc")),
+                                new ScanPosition(SearchCategory.VALUE, Bytes.of("abc")),
+                                new ScanRange.Ranked(
+                                        MatchQuality.WORD, new ScanPosition(SearchCategory.KEY, Bytes.of("abc"))))
                         .text());
         for (int round = 0; round < 20_000; round++) {
             byte[] damaged = whole.clone();
@@ -189,11 +190,11 @@ class SearchTest {
             }
             String text = Base64.getUrlEncoder().encodeToString(damaged);
             try {
-                assertThat(Stretch.parse(text)).isNotNull();
+                assertThat(ScanRange.parse(text)).isNotNull();
             } catch (IllegalArgumentException refused) {
                 assertThat(refused).hasMessageContaining(text);
             }
         }
-        assertThatThrownBy(() -> Stretch.parse("€")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> ScanRange.parse("€")).isInstanceOf(IllegalArgumentException.class);
     }
 }

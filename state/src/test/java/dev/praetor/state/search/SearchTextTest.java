@@ -34,7 +34,7 @@ class SearchTextTest {
     @Test
     void ignoresCaseOnlyForAscii() {
         assertThat(new SearchText("É").fit("é")).isNull();
-        assertThat(new SearchText("É").fit("CAFÉ")).isEqualTo(Fit.INSIDE);
+        assertThat(new SearchText("É").fit("CAFÉ")).isEqualTo(MatchQuality.INSIDE);
     }
 
     private static String text(Random random, int length) {

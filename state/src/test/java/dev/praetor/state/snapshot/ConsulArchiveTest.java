@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.model.config.ArchivedEntry;
+import dev.praetor.model.config.ConfigEntrySnapshotFormat;
 import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.request.RestoreRequest;
@@ -358,7 +358,7 @@ class ConsulArchiveTest {
             String type = RecordType.of(record[0] & 0xff).shownName();
             Object value = new MsgpackReader(record, 1, record.length).any();
             String text = type.equals("ConfigEntry")
-                    ? ArchivedEntry.read(new MsgpackReader(record, 1, record.length))
+                    ? ConfigEntrySnapshotFormat.read(new MsgpackReader(record, 1, record.length))
                             .toString()
                     : value instanceof String ? HexFormat.of().formatHex(record) : withoutOffsets(value);
             records.computeIfAbsent(type, _ -> new ArrayList<>()).add(text);

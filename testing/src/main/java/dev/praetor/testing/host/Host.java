@@ -21,6 +21,6 @@ public interface Host extends AutoCloseable {
 
     /** Returns an in-process host if this JVM is recent enough, and a subprocess host otherwise. */
     static Host open() {
-        return Runtime.version().feature() >= JAVA ? new SameJvm() : new OwnProcess(JavaHome.find());
+        return Runtime.version().feature() >= JAVA ? new InProcessHost() : new SubprocessHost(JavaHome.find());
     }
 }

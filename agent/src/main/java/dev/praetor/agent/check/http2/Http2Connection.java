@@ -53,7 +53,7 @@ public final class Http2Connection {
     }
 
     /** Sends a request and waits for the complete response. */
-    public Answer ask(List<Header> headers, byte[] body) throws IOException {
+    public Http2Response ask(List<Header> headers, byte[] body) throws IOException {
         ByteArrayOutputStream message = greeting();
         write(message, new Frame(Frame.HEADERS, Frame.END_OF_HEADERS, STREAM, HeaderBlocks.encode(headers)));
         write(message, new Frame(Frame.DATA, Frame.END_OF_STREAM, STREAM, body));
@@ -70,7 +70,7 @@ public final class Http2Connection {
                 throw new IOException("stream terminated by RST_STREAM with error code: " + number(frame.payload(), 0));
             }
             if (frame.type() <= Frame.HEADERS && frame.has(Frame.END_OF_STREAM)) {
-                return new Answer(responseHeaders, content.toByteArray());
+                return new Http2Response(responseHeaders, content.toByteArray());
             }
         }
     }

@@ -214,6 +214,6 @@ final class Evaluator {
     }
 
     private TemplateException error(int position, String part, String message) {
-        return Faults.execution(template, position, part, message);
+        return TemplateErrors.execution(template, position, part, message);
     }
 }

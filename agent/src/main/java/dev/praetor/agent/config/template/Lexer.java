@@ -50,12 +50,12 @@ final class Lexer {
     private boolean comment() throws TemplateException {
         int end = template.indexOf("*/", at);
         if (end < 0) {
-            throw Faults.syntax(template, at, "unclosed comment");
+            throw TemplateErrors.syntax(template, at, "unclosed comment");
         }
         at = end + 2;
         boolean trims = closesTrimmed();
         if (!trims && !template.startsWith(CLOSE, at)) {
-            throw Faults.syntax(template, at, "comment ends before closing delimiter");
+            throw TemplateErrors.syntax(template, at, "comment ends before closing delimiter");
         }
         at = template.indexOf(CLOSE, at) + 2;
         return trims;
@@ -79,7 +79,7 @@ final class Lexer {
                 return false;
             }
             if (at >= template.length()) {
-                throw Faults.syntax(template, open, "unclosed action");
+                throw TemplateErrors.syntax(template, open, "unclosed action");
             }
             token(apart);
         }
@@ -103,7 +103,7 @@ final class Lexer {
         } else {
             String word = word(at);
             if (word.isEmpty()) {
-                throw Faults.syntax(template, at, "unexpected \"" + first + "\" in operand");
+                throw TemplateErrors.syntax(template, at, "unexpected \"" + first + "\" in operand");
             }
             add(Kind.WORD, word, apart);
         }
@@ -119,7 +119,7 @@ final class Lexer {
             end += escape ? 2 : 1;
         }
         if (end >= template.length() || template.charAt(end) != quote) {
-            throw Faults.syntax(
+            throw TemplateErrors.syntax(
                     template, at, quote == '"' ? "unterminated quoted string" : "unterminated raw quoted string");
         }
         return template.substring(at, end + 1);

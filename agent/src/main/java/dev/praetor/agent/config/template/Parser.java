@@ -271,6 +271,6 @@ final class Parser {
     }
 
     private TemplateException syntaxError(String message) {
-        return Faults.syntax(template, Math.min(peek().position(), template.length()), message);
+        return TemplateErrors.syntax(template, Math.min(peek().position(), template.length()), message);
     }
 }

@@ -2,7 +2,7 @@ package dev.praetor.agent.dns.answer;
 
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.message.DnsName;
-import dev.praetor.agent.dns.message.Question;
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResourceRecord;
 import dev.praetor.agent.dns.message.ResponseCodes;
@@ -31,7 +31,8 @@ public final class ApexAnswers {
      * @param domain the domain as spelled in the query
      * @param servers in order of preference
      */
-    public Draft answer(Question question, DnsName domain, List<CheckServiceNode> servers) throws UnwritableException {
+    public Draft answer(DnsQuestion question, DnsName domain, List<CheckServiceNode> servers)
+            throws UnwritableException {
         Draft draft = Draft.of(ResponseCodes.NO_ERROR);
         if (question.type() == RecordTypes.SOA) {
             draft.answers().add(zone.soa(question.name()));
@@ -42,7 +43,8 @@ public final class ApexAnswers {
             if (node == null || !isHostName(node.node()) || place.size() == MAXIMUM_SERVERS) {
                 continue;
             }
-            DnsName name = Names.node(node.node().toLowerCase(Locale.ROOT), node.datacenter(), domain.toLowerCase());
+            DnsName name =
+                    RecordNames.node(node.node().toLowerCase(Locale.ROOT), node.datacenter(), domain.toLowerCase());
             place.add(ResourceRecord.pointer(domain, RecordTypes.NS, settings.nodeTtl(), name));
             byte[] ip = Ip.parse(Addresses.of(node, RecordTypes.ANY));
             if (ip != null) {

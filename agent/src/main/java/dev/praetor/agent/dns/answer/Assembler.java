@@ -1,10 +1,10 @@
 package dev.praetor.agent.dns.answer;
 
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.Flags;
 import dev.praetor.agent.dns.message.MessageWriter;
 import dev.praetor.agent.dns.message.Query;
 import dev.praetor.agent.dns.message.QueryParser;
-import dev.praetor.agent.dns.message.Question;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResponseCodes;
 import java.util.Arrays;
@@ -190,7 +190,7 @@ public final class Assembler {
     /** Writes the question and the first {@code count} answers, and records their offsets. */
     private int answers(Template template, Query query, int count) {
         template.copy(QueryParser.HEADER, template.questionEnd(), out, QueryParser.HEADER);
-        Question question = query.question();
+        DnsQuestion question = query.question();
         word(template.questionEnd() - 4, question.type());
         word(template.questionEnd() - 2, question.recordClass());
         int end = template.questionEnd();
@@ -276,7 +276,7 @@ public final class Assembler {
         int echoed = refused.flags() & (0xFFFF ^ (Flags.AUTHORITATIVE | Flags.RESERVED | Flags.RESPONSE_CODE));
         word(2, Flags.RESPONSE | echoed | refused.responseCode());
         Arrays.fill(out, 4, QueryParser.HEADER, (byte) 0);
-        Question question = refused.question();
+        DnsQuestion question = refused.question();
         if (question == null) {
             return QueryParser.HEADER;
         }

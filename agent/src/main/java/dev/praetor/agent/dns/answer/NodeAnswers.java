@@ -2,7 +2,7 @@ package dev.praetor.agent.dns.answer;
 
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.message.DnsName;
-import dev.praetor.agent.dns.message.Question;
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResourceRecord;
 import dev.praetor.agent.dns.message.ResponseCodes;
@@ -40,7 +40,7 @@ public final class NodeAnswers {
      *
      * @param node {@code null} if the node does not exist
      */
-    public Draft answer(Question question, @Nullable Node node) throws UnwritableException {
+    public Draft answer(DnsQuestion question, @Nullable Node node) throws UnwritableException {
         if (node == null) {
             return zone.absent(question.name());
         }
@@ -59,10 +59,10 @@ public final class NodeAnswers {
         return draft;
     }
 
-    private void addAddress(Draft draft, Question question, String address) throws UnwritableException {
+    private void addAddress(Draft draft, DnsQuestion question, String address) throws UnwritableException {
         byte[] ip = Ip.parse(address);
         if (ip == null) {
-            DnsName host = Names.host(address);
+            DnsName host = RecordNames.host(address);
             draft.answers().add(ResourceRecord.pointer(question.name(), RecordTypes.CNAME, settings.nodeTtl(), host));
             draft.aliases().add(new Draft.Alias(host, draft.answers(), Draft.Alias.AS_FOUND));
             return;
@@ -78,7 +78,7 @@ public final class NodeAnswers {
      *
      * @param domain the domain as spelled in the query; the labels before it are lowercased
      */
-    public Draft answer(Question question, DnsName domain, byte[] address) {
+    public Draft answer(DnsQuestion question, DnsName domain, byte[] address) {
         Draft draft = Draft.of(ResponseCodes.NO_ERROR);
         DnsName owner = question.name().toLowerCase().withSuffix(domain);
         ResourceRecord record = ResourceRecord.address(owner, settings.nodeTtl(), address);

@@ -2,7 +2,7 @@ package dev.praetor.agent.dns.answer;
 
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.message.DnsName;
-import dev.praetor.agent.dns.message.Question;
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResourceRecord;
 import dev.praetor.agent.dns.message.ResponseCodes;
@@ -76,23 +76,24 @@ public final class ReverseAnswers {
     }
 
     /** Answers with a node's name. */
-    public Draft node(Question question, Node node) throws UnwritableException {
+    public Draft node(DnsQuestion question, Node node) throws UnwritableException {
         return named(
                 question,
-                Names.node(node.node(), node.datacenter(), settings.domain().toLowerCase()));
+                RecordNames.node(
+                        node.node(), node.datacenter(), settings.domain().toLowerCase()));
     }
 
     /** Answers with a service's name. */
-    public Draft service(Question question, ServiceNode instance) throws UnwritableException {
+    public Draft service(DnsQuestion question, ServiceNode instance) throws UnwritableException {
         return named(
                 question,
-                Names.service(
+                RecordNames.service(
                         instance.serviceName(),
                         instance.datacenter(),
                         settings.domain().toLowerCase()));
     }
 
-    private Draft named(Question question, DnsName name) {
+    private Draft named(DnsQuestion question, DnsName name) {
         Draft draft = Draft.of(ResponseCodes.NO_ERROR);
         draft.answers().add(ResourceRecord.pointer(question.name(), RecordTypes.PTR, 0, name));
         addAuthority(draft, question);
@@ -100,14 +101,14 @@ public final class ReverseAnswers {
     }
 
     /** Answers that no node or service has the address. */
-    public Draft absent(Question question) {
+    public Draft absent(DnsQuestion question) {
         Draft draft = Draft.of(ResponseCodes.NAME_ERROR);
         draft.authority().add(zone.soa());
         addAuthority(draft, question);
         return draft;
     }
 
-    private void addAuthority(Draft draft, Question question) {
+    private void addAuthority(Draft draft, DnsQuestion question) {
         if (question.type() == RecordTypes.SOA) {
             draft.authority().add(zone.soa());
         }

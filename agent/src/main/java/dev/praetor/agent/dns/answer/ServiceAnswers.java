@@ -3,7 +3,7 @@ package dev.praetor.agent.dns.answer;
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.message.Data;
 import dev.praetor.agent.dns.message.DnsName;
-import dev.praetor.agent.dns.message.Question;
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResourceRecord;
 import dev.praetor.agent.dns.message.UnwritableException;
@@ -48,7 +48,7 @@ public final class ServiceAnswers {
      * @throws UnwritableException if a record cannot be encoded, in which case no response is sent
      */
     public Draft answer(
-            Question question,
+            DnsQuestion question,
             DnsName domain,
             Lookup.Service lookup,
             List<CheckServiceNode> instances,
@@ -62,7 +62,8 @@ public final class ServiceAnswers {
      *
      * @throws UnwritableException if a record cannot be encoded
      */
-    public Draft answer(Question question, DnsName domain, PreparedQueryExecuteResponse found, RandomGenerator random)
+    public Draft answer(
+            DnsQuestion question, DnsName domain, PreparedQueryExecuteResponse found, RandomGenerator random)
             throws UnwritableException {
         List<CheckServiceNode> instances = found.nodes() == null ? List.of() : found.nodes();
         return answer(question, domain, ttl(found), instances, random);
@@ -73,7 +74,8 @@ public final class ServiceAnswers {
      *
      * @throws UnwritableException if a record cannot be encoded
      */
-    public Draft ordered(Question question, DnsName domain, PreparedQueryExecuteResponse found, RandomGenerator random)
+    public Draft ordered(
+            DnsQuestion question, DnsName domain, PreparedQueryExecuteResponse found, RandomGenerator random)
             throws UnwritableException {
         Draft draft = answer(question, domain, found, random).ordered();
         int most = question.type() == RecordTypes.SRV ? 0 : settings.addressLimit();
@@ -95,7 +97,7 @@ public final class ServiceAnswers {
     }
 
     private Draft answer(
-            Question question, DnsName domain, int ttl, List<CheckServiceNode> instances, RandomGenerator random)
+            DnsQuestion question, DnsName domain, int ttl, List<CheckServiceNode> instances, RandomGenerator random)
             throws UnwritableException {
         if (instances.isEmpty()) {
             return zone.absent(question.name());
@@ -105,7 +107,7 @@ public final class ServiceAnswers {
                 : addresses(question, ttl, instances, random);
     }
 
-    private Draft addresses(Question question, int ttl, List<CheckServiceNode> instances, RandomGenerator random)
+    private Draft addresses(DnsQuestion question, int ttl, List<CheckServiceNode> instances, RandomGenerator random)
             throws UnwritableException {
         Draft draft = Draft.inAnyOrder();
         Set<ByteBuffer> seen = new HashSet<>();
@@ -123,12 +125,12 @@ public final class ServiceAnswers {
         if (draft.answers().isEmpty()) {
             return hosts.isEmpty()
                     ? zone.empty(question.name())
-                    : alias(question, ttl, Names.host(hosts.get(random.nextInt(hosts.size()))));
+                    : alias(question, ttl, RecordNames.host(hosts.get(random.nextInt(hosts.size()))));
         }
         return draft;
     }
 
-    private static Draft alias(Question question, int ttl, DnsName host) {
+    private static Draft alias(DnsQuestion question, int ttl, DnsName host) {
         Draft draft = Draft.of(0);
         draft.answers().add(ResourceRecord.pointer(question.name(), RecordTypes.CNAME, ttl, host));
         draft.aliases().add(new Draft.Alias(host, draft.answers(), ttl));
@@ -144,7 +146,7 @@ public final class ServiceAnswers {
         };
     }
 
-    private Draft targets(Question question, DnsName domain, int ttl, List<CheckServiceNode> instances)
+    private Draft targets(DnsQuestion question, DnsName domain, int ttl, List<CheckServiceNode> instances)
             throws UnwritableException {
         Draft draft = Draft.inAnyOrder();
         Set<String> seen = new HashSet<>();
@@ -158,15 +160,15 @@ public final class ServiceAnswers {
             if (!seen.add(node.node() + '\n' + address + '\n' + port)) {
                 continue;
             }
-            DnsName nodeName = Names.node(node.node(), node.datacenter(), domain);
+            DnsName nodeName = RecordNames.node(node.node(), node.datacenter(), domain);
             byte[] ip = Ip.parse(address);
             DnsName target;
             if (ip == null) {
-                target = Names.host(address);
+                target = RecordNames.host(address);
                 draft.aliases().add(new Draft.Alias(target, draft.additional(), ttl));
             } else {
                 boolean atNode = own == null && address.equals(node.address());
-                target = atNode ? nodeName : Names.address(ip, node.datacenter(), domain);
+                target = atNode ? nodeName : RecordNames.address(ip, node.datacenter(), domain);
                 draft.additional().add(ResourceRecord.address(target, ttl, ip));
             }
             draft.answers()

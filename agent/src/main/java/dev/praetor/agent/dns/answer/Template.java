@@ -1,10 +1,10 @@
 package dev.praetor.agent.dns.answer;
 
 import dev.praetor.agent.dns.message.Data;
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.MessageWriter;
 import dev.praetor.agent.dns.message.Query;
 import dev.praetor.agent.dns.message.QueryParser;
-import dev.praetor.agent.dns.message.Question;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResourceRecord;
 import dev.praetor.agent.dns.message.UnwritableException;
@@ -226,7 +226,7 @@ public final class Template {
      *
      * @throws UnwritableException if a record cannot be encoded, in which case no response is sent
      */
-    public static Template of(Question question, Draft draft, boolean compress) throws UnwritableException {
+    public static Template of(DnsQuestion question, Draft draft, boolean compress) throws UnwritableException {
         MessageWriter writer = new MessageWriter(compress);
         for (int at = 0; at < QueryParser.HEADER; at += 2) {
             writer.word(0);

@@ -2,7 +2,7 @@ package dev.praetor.agent.dns.edge;
 
 import dev.praetor.agent.dns.answer.Draft;
 import dev.praetor.agent.dns.message.DnsName;
-import dev.praetor.agent.dns.message.Question;
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResourceRecord;
 import dev.praetor.agent.dns.message.UnwritableException;
@@ -45,7 +45,7 @@ final class Aliases {
     }
 
     /** Builds a response and resolves its aliases. Fails if a record cannot be encoded. */
-    Reply<Draft> resolve(Question question, Resolved.Again again, int depth) {
+    Reply<Draft> resolve(DnsQuestion question, Resolved.Again again, int depth) {
         Draft draft;
         try {
             draft = again.draft();
@@ -55,7 +55,7 @@ final class Aliases {
         return complete(draft, question, 0, depth);
     }
 
-    private Reply<Draft> complete(Draft draft, Question question, int next, int depth) {
+    private Reply<Draft> complete(Draft draft, DnsQuestion question, int next, int depth) {
         if (next >= Math.min(draft.aliases().size(), MAX_ALIASES)) {
             return Reply.of(draft);
         }
@@ -72,7 +72,7 @@ final class Aliases {
         });
     }
 
-    private Reply<List<ResourceRecord>> records(Draft.Alias alias, Question question, int depth) {
+    private Reply<List<ResourceRecord>> records(Draft.Alias alias, DnsQuestion question, int depth) {
         DnsName domain = resolver.domainOf(alias.name());
         if (domain == null) {
             // Query AAAA records for AAAA queries and A records otherwise. Consul always queries A records.

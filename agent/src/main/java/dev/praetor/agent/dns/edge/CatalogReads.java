@@ -1,11 +1,11 @@
 package dev.praetor.agent.dns.edge;
 
 import dev.praetor.agent.cache.AgentCache;
+import dev.praetor.agent.cache.CacheRequest;
 import dev.praetor.agent.cache.Cached;
-import dev.praetor.agent.cache.Question;
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.answer.Lookup;
-import dev.praetor.agent.wan.WideAddresses;
+import dev.praetor.agent.wan.WanAddresses;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.CheckServiceNode;
@@ -27,13 +27,13 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySource;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.QueryMethods;
 import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -86,7 +86,7 @@ final class CatalogReads {
     }
 
     /** Returns the service instances that pass the health filter. */
-    Reply<Answer<IndexedCheckServiceNodes>> service(Lookup.Service lookup) {
+    Reply<RpcResponse<IndexedCheckServiceNodes>> service(Lookup.Service lookup) {
         boolean tagged = !lookup.tag().isEmpty();
         return read(
                         Methods.HEALTH_SERVICE_NODES,
@@ -102,7 +102,7 @@ final class CatalogReads {
                         IndexedCheckServiceNodes::meta)
                 .map(answer -> usesLanAddresses(lookup.datacenter())
                         ? answer
-                        : new Answer<>(
+                        : new RpcResponse<>(
                                 new IndexedCheckServiceNodes(
                                         withWanAddresses(answer.value().nodes()),
                                         answer.value().meta()),
@@ -115,13 +115,11 @@ final class CatalogReads {
     }
 
     private static @Nullable List<CheckServiceNode> withWanAddresses(@Nullable List<CheckServiceNode> nodes) {
-        return nodes == null
-                ? null
-                : nodes.stream().map(WideAddresses::forNames).toList();
+        return nodes == null ? null : nodes.stream().map(WanAddresses::forNames).toList();
     }
 
     /** Looks up a node by name or ID. */
-    Reply<Answer<IndexedNodeServices>> node(Lookup.Node lookup) {
+    Reply<RpcResponse<IndexedNodeServices>> node(Lookup.Node lookup) {
         return read(
                         Methods.CATALOG_NODE_SERVICES,
                         with -> new NodeSpecificRequest(lookup.datacenter(), lookup.nameOrId(), "", false, with),
@@ -129,14 +127,14 @@ final class CatalogReads {
                 .map(answer -> usesLanAddresses(lookup.datacenter()) ? answer : withWanAddresses(answer));
     }
 
-    private static Answer<IndexedNodeServices> withWanAddresses(Answer<IndexedNodeServices> answer) {
+    private static RpcResponse<IndexedNodeServices> withWanAddresses(RpcResponse<IndexedNodeServices> answer) {
         NodeServices found = answer.value().nodeServices();
         if (found == null || found.node() == null) {
             return answer;
         }
-        return new Answer<>(
+        return new RpcResponse<>(
                 new IndexedNodeServices(
-                        new NodeServices(WideAddresses.forNames(found.node()), found.services()),
+                        new NodeServices(WanAddresses.forNames(found.node()), found.services()),
                         answer.value().meta()),
                 Encodings.NONE);
     }
@@ -146,7 +144,7 @@ final class CatalogReads {
      *
      * @param client the client's address, for queries that sort by proximity
      */
-    Reply<Answer<PreparedQueryExecuteResponse>> query(Lookup.Prepared lookup, String client) {
+    Reply<RpcResponse<PreparedQueryExecuteResponse>> query(Lookup.Prepared lookup, String client) {
         Function<QueryOptions, PreparedQueryExecuteRequest> request = with -> new PreparedQueryExecuteRequest(
                 lookup.datacenter(),
                 lookup.idOrName(),
@@ -156,16 +154,20 @@ final class CatalogReads {
                 new QuerySource(settings.datacenter(), "", nodeName, "", false, ""),
                 with);
         QueryOptions options = options();
-        Reply<Answer<PreparedQueryExecuteResponse>> reply = options.useCache()
+        Reply<RpcResponse<PreparedQueryExecuteResponse>> reply = options.useCache()
                 ? cache.read(
-                                new Question<>(
-                                        QueryMethods.EXECUTE, request, _ -> 0, Question.Kind.SIMPLE, options.token()),
+                                new CacheRequest<>(
+                                        QueryMethods.EXECUTE,
+                                        request,
+                                        _ -> 0,
+                                        CacheRequest.Kind.SIMPLE,
+                                        options.token()),
                                 options)
                         .map(Cached::answer)
                 : read(QueryMethods.EXECUTE, request, PreparedQueryExecuteResponse::meta);
         return reply.map(answer -> usesLanAddresses(answer.value().datacenter())
                 ? answer
-                : new Answer<>(
+                : new RpcResponse<>(
                         PreparedQueryExecuteResponseBuilder.from(answer.value())
                                 .nodes(withWanAddresses(answer.value().nodes()))
                                 .build(),
@@ -175,16 +177,16 @@ final class CatalogReads {
     /** Lists all known datacenters. */
     Reply<List<String>> datacenters() {
         return router.call(Methods.CATALOG_LIST_DATACENTERS, new DatacentersRequest(options()), Caller.SELF)
-                .map(Answer::value);
+                .map(RpcResponse::value);
     }
 
     /** Lists the nodes in a datacenter. */
-    Reply<Answer<IndexedNodes>> nodes(String datacenter) {
+    Reply<RpcResponse<IndexedNodes>> nodes(String datacenter) {
         return read(Methods.CATALOG_LIST_NODES, with -> datacenterRequest(datacenter, with), IndexedNodes::meta);
     }
 
     /** Lists the services in a datacenter, with their tags. */
-    Reply<Answer<IndexedServices>> services(String datacenter) {
+    Reply<RpcResponse<IndexedServices>> services(String datacenter) {
         return read(Methods.CATALOG_LIST_SERVICES, with -> datacenterRequest(datacenter, with), IndexedServices::meta);
     }
 
@@ -194,7 +196,7 @@ final class CatalogReads {
     }
 
     /** Lists the instances that have the given service address. */
-    Reply<Answer<IndexedServiceNodes>> servicesAt(String address) {
+    Reply<RpcResponse<IndexedServiceNodes>> servicesAt(String address) {
         return read(
                 Methods.CATALOG_SERVICE_NODES,
                 with -> new ServiceSpecificRequestBuilder()
@@ -216,22 +218,22 @@ final class CatalogReads {
         return last;
     }
 
-    private <Q, R> Reply<Answer<R>> read(
+    private <Q, R> Reply<RpcResponse<R>> read(
             Method<Q, R> method, Function<QueryOptions, Q> request, Function<R, QueryMeta> meta) {
         QueryOptions options = options();
         if (options.useCache()) {
-            Question<Q, R> question = Question.refreshed(
+            CacheRequest<Q, R> question = CacheRequest.refreshed(
                     method, request, reply -> meta.apply(reply).index(), "dns");
             return cache.read(question, options).map(Cached::answer);
         }
-        Reply<Answer<R>> reply = router.call(method, request.apply(options), Caller.SELF);
+        Reply<RpcResponse<R>> reply = router.call(method, request.apply(options), Caller.SELF);
         return options.allowStale()
                 ? reply.then(answer -> enforceMaxStale(method, request, answer, meta.apply(answer.value())))
                 : reply;
     }
 
-    private <Q, R> Reply<Answer<R>> enforceMaxStale(
-            Method<Q, R> method, Function<QueryOptions, Q> request, Answer<R> answer, QueryMeta meta) {
+    private <Q, R> Reply<RpcResponse<R>> enforceMaxStale(
+            Method<Q, R> method, Function<QueryOptions, Q> request, RpcResponse<R> answer, QueryMeta meta) {
         if (meta.lastContact().compareTo(settings.staleness().maximum()) > 0) {
             return router.call(
                     method,

@@ -153,8 +153,8 @@ final class DnsListener implements AutoCloseable {
         Bootstrap bootstrap = datagrams(shared).group(group).handler(new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                AskedAddresses asked = everywhere
-                        ? new AskedAddresses(channel.eventLoop(), own -> open(channel.eventLoop(), own))
+                PerAddressSockets asked = everywhere
+                        ? new PerAddressSockets(channel.eventLoop(), own -> open(channel.eventLoop(), own))
                         : null;
                 answer(channel, asked, ipv6);
             }
@@ -189,7 +189,7 @@ final class DnsListener implements AutoCloseable {
         return bound;
     }
 
-    private void answer(Channel channel, @Nullable AskedAddresses asked, @Nullable Ipv6Sockets ipv6) {
+    private void answer(Channel channel, @Nullable PerAddressSockets asked, @Nullable Ipv6Sockets ipv6) {
         Responder responder = responders.get(channel.eventLoop());
         if (responder != null) {
             channel.pipeline().addLast(new UdpQueries(responder, asked, ipv6));

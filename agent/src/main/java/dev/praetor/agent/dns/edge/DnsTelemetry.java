@@ -1,7 +1,7 @@
 package dev.praetor.agent.dns.edge;
 
 import dev.praetor.agent.dns.answer.ReverseAnswers;
-import dev.praetor.agent.dns.message.Question;
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
@@ -41,7 +41,7 @@ final class DnsTelemetry {
         return metrics.sample("dns.query", node, new Label("type", type));
     }
 
-    void answered(Question question, long nanoseconds) {
+    void answered(DnsQuestion question, long nanoseconds) {
         double milliseconds = nanoseconds / 1e6;
         sampleOf(question.type()).add(milliseconds);
         (ReverseAnswers.isReverse(question.name()) ? reverses : domains).add(milliseconds);

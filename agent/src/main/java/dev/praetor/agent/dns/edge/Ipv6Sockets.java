@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * UDP sockets for each IPv6 address of the host, next to a wildcard socket. A response must come from the address that
- * was queried, but Netty reports a datagram's destination only for IPv4 (see {@link AskedAddresses}). So IPv6 addresses
+ * was queried, but Netty reports a datagram's destination only for IPv4 (see {@link PerAddressSockets}). So IPv6 addresses
  * are bound in advance. An IPv6 query that still reaches the wildcard socket points to a new address and triggers a
  * rescan. Thread-safe.
  */
@@ -90,7 +90,7 @@ final class Ipv6Sockets {
         Map<String, List<ChannelFuture>> previous = new HashMap<>(sockets);
         sockets.clear();
         for (InetAddress address :
-                addresses.get().stream().limit(AskedAddresses.MOST).toList()) {
+                addresses.get().stream().limit(PerAddressSockets.MOST).toList()) {
             sockets.computeIfAbsent(address.getHostAddress(), text -> {
                 List<ChannelFuture> bound = previous.remove(text);
                 return bound == null ? opener.apply(new InetSocketAddress(address, port)) : bound;

@@ -4,9 +4,9 @@ import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.answer.Draft;
 import dev.praetor.agent.dns.answer.Template;
 import dev.praetor.agent.dns.message.DnsName;
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.Flags;
 import dev.praetor.agent.dns.message.Query;
-import dev.praetor.agent.dns.message.Question;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResourceRecord;
 import dev.praetor.agent.dns.message.ResponseCodes;
@@ -71,7 +71,7 @@ final class Recursors {
         return reply;
     }
 
-    private Reply<Resolved> own(Question question, int responseCode) {
+    private Reply<Resolved> own(DnsQuestion question, int responseCode) {
         Resolved.Again again = () -> Draft.foreign(responseCode);
         try {
             return Reply.of(new Resolved.Ours(Template.of(question, again.draft(), settings.compress()), again));
@@ -85,7 +85,7 @@ final class Recursors {
         if (!any()) {
             return Reply.of(List.of());
         }
-        Question question = new Question(name, type, RecordTypes.CLASS_IN);
+        DnsQuestion question = new DnsQuestion(name, type, RecordTypes.CLASS_IN);
         PendingReply<List<ResourceRecord>> reply = new PendingReply<>();
         ask(new Query(0, Flags.RECURSION_DESIRED, question, null), false).whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<byte[]>(byte[] message)) {
@@ -141,7 +141,7 @@ final class Recursors {
         return reply;
     }
 
-    private static boolean isUsable(byte[] answer, int id, Question question) {
+    private static boolean isUsable(byte[] answer, int id, DnsQuestion question) {
         int code = ResponseReader.responseCode(answer, id, question);
         return code == ResponseCodes.NO_ERROR || code == ResponseCodes.NAME_ERROR;
     }

@@ -1,6 +1,6 @@
 package dev.praetor.agent.dns.edge;
 
-import dev.praetor.agent.acl.AclRefusal;
+import dev.praetor.agent.acl.AclDenial;
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.answer.ApexAnswers;
 import dev.praetor.agent.dns.answer.Draft;
@@ -13,8 +13,8 @@ import dev.praetor.agent.dns.answer.ServiceAnswers;
 import dev.praetor.agent.dns.answer.Template;
 import dev.praetor.agent.dns.answer.Zone;
 import dev.praetor.agent.dns.message.DnsName;
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.Query;
-import dev.praetor.agent.dns.message.Question;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResponseCodes;
 import dev.praetor.agent.dns.message.UnwritableException;
@@ -25,9 +25,9 @@ import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.server.endpoint.query.Resolution;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.route.Encodings;
+import dev.praetor.server.route.RpcResponse;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -88,7 +88,7 @@ final class Resolver {
      * error if the catalog cannot be read.
      */
     Reply<Resolved> resolve(Query query, boolean tcp, InetAddress client) {
-        Question question = query.question();
+        DnsQuestion question = query.question();
         if (ReverseAnswers.isReverse(question.name())) {
             return reverse(query, tcp);
         }
@@ -97,7 +97,7 @@ final class Resolver {
     }
 
     private Reply<Resolved> ours(Query query, DnsName domain, InetAddress client) {
-        Question question = query.question();
+        DnsQuestion question = query.question();
         if (question.type() == RecordTypes.AXFR) {
             return uncached(question, () -> Draft.of(ResponseCodes.NOT_IMPLEMENTED));
         }
@@ -127,7 +127,7 @@ final class Resolver {
     }
 
     /** Returns NXDOMAIN for an unknown datacenter, but not for an unreachable one. */
-    private Reply<Resolved> orAbsent(Question question, Reply<Resolved> answer) {
+    private Reply<Resolved> orAbsent(DnsQuestion question, Reply<Resolved> answer) {
         return orAbsent(answer, () -> uncached(question, () -> zone.absent(question.name())));
     }
 
@@ -144,14 +144,14 @@ final class Resolver {
         return message.contains(DatacenterCalls.NO_PATH) || message.equals(Resolution.NOT_FOUND);
     }
 
-    private Reply<Resolved> service(Question question, DnsName domain, Lookup.Service lookup) {
+    private Reply<Resolved> service(DnsQuestion question, DnsName domain, Lookup.Service lookup) {
         return reads.service(lookup).then(answer -> {
             List<CheckServiceNode> nodesOf = answer.value().nodes();
             List<CheckServiceNode> instances = nodesOf == null ? List.of() : nodesOf;
-            if (instances.isEmpty() && NamesBelow.mayExist(lookup)) {
+            if (instances.isEmpty() && EmptyNonTerminals.mayExist(lookup)) {
                 return reads.services(lookup.datacenter())
-                        .then(all ->
-                                absentOrEmpty(question, all.encodings(), () -> NamesBelow.exist(lookup, all.value())));
+                        .then(all -> absentOrEmpty(
+                                question, all.encodings(), () -> EmptyNonTerminals.exist(lookup, all.value())));
             }
             return cached(
                     question,
@@ -160,12 +160,13 @@ final class Resolver {
         });
     }
 
-    private Reply<Resolved> prepared(Question question, DnsName domain, Lookup.Prepared lookup, String client) {
+    private Reply<Resolved> prepared(DnsQuestion question, DnsName domain, Lookup.Prepared lookup, String client) {
         return reads.query(lookup, client).then(answer -> found(question, domain, answer));
     }
 
     /** Answers with a prepared query's results. If their order is random, one cached response serves all clients. */
-    private Reply<Resolved> found(Question question, DnsName domain, Answer<PreparedQueryExecuteResponse> answer) {
+    private Reply<Resolved> found(
+            DnsQuestion question, DnsName domain, RpcResponse<PreparedQueryExecuteResponse> answer) {
         PreparedQueryExecuteResponse found = answer.value();
         boolean isOrdered = answer.encodings().equals(Encodings.NONE);
         boolean isFound = found.nodes() != null && !found.nodes().isEmpty();
@@ -179,7 +180,8 @@ final class Resolver {
     }
 
     /** Returns the records for a prepared query's results, in their original order. */
-    private Reply<Draft> execute(Question question, DnsName domain, Lookup.Prepared lookup, String client, int depth) {
+    private Reply<Draft> execute(
+            DnsQuestion question, DnsName domain, Lookup.Prepared lookup, String client, int depth) {
         return reads.query(lookup, client)
                 .then(answer -> aliases.resolve(
                         question, () -> services.ordered(question, domain, answer.value(), random), depth));
@@ -191,7 +193,7 @@ final class Resolver {
         return Ip.text(subnet == null ? client.getAddress() : subnet);
     }
 
-    private Reply<Resolved> node(Question question, Lookup.Node lookup) {
+    private Reply<Resolved> node(DnsQuestion question, Lookup.Node lookup) {
         if (!NodeAnswers.isKnown(question.type())) {
             return uncached(question, () -> Draft.of(ResponseCodes.NO_ERROR));
         }
@@ -203,34 +205,34 @@ final class Resolver {
             Node node = found == null ? null : found.node();
             if (node == null) {
                 return reads.nodes(lookup.datacenter())
-                        .then(all ->
-                                absentOrEmpty(question, all.encodings(), () -> NamesBelow.exist(lookup, all.value())));
+                        .then(all -> absentOrEmpty(
+                                question, all.encodings(), () -> EmptyNonTerminals.exist(lookup, all.value())));
             }
             return cached(question, answer.encodings(), () -> nodes.answer(question, node));
         });
     }
 
     /** Answers for a name without records: NODATA if there are names below it, otherwise NXDOMAIN. */
-    private Reply<Resolved> absentOrEmpty(Question question, Encodings encodings, BooleanSupplier namesBelow) {
+    private Reply<Resolved> absentOrEmpty(DnsQuestion question, Encodings encodings, BooleanSupplier namesBelow) {
         return cached(
                 question,
                 encodings,
                 () -> namesBelow.getAsBoolean() ? zone.empty(question.name()) : zone.absent(question.name()));
     }
 
-    private Reply<Resolved> apex(Question question, DnsName domain) {
+    private Reply<Resolved> apex(DnsQuestion question, DnsName domain) {
         Lookup.Service servers = new Lookup.Service("consul", "", settings.datacenter(), false, true);
         return reads.service(servers)
                 .map(answer -> {
                     List<CheckServiceNode> found = answer.value().nodes();
                     return found == null ? List.<CheckServiceNode>of() : found;
                 })
-                .otherwise(cause -> AclRefusal.of(cause) == null ? Reply.failed(cause) : Reply.of(List.of()))
+                .otherwise(cause -> AclDenial.of(cause) == null ? Reply.failed(cause) : Reply.of(List.of()))
                 .then(found -> cached(question, Encodings.NONE, () -> apexes.answer(question, domain, found)));
     }
 
     private Reply<Resolved> reverse(Query query, boolean tcp) {
-        Question question = query.question();
+        DnsQuestion question = query.question();
         String address = ReverseAnswers.address(question.name());
         if (address == null) {
             return noReverseMatch(query, tcp);
@@ -243,7 +245,7 @@ final class Resolver {
                             ? reverseService(query, tcp, address)
                             : uncached(question, () -> reverses.node(question, node));
                 })
-                .otherwise(cause -> AclRefusal.of(cause) == null ? Reply.failed(cause) : noReverseMatch(query, tcp));
+                .otherwise(cause -> AclDenial.of(cause) == null ? Reply.failed(cause) : noReverseMatch(query, tcp));
     }
 
     private Reply<Resolved> reverseService(Query query, boolean tcp, String address) {
@@ -262,7 +264,7 @@ final class Resolver {
     }
 
     /** Builds an uncached response that has no aliases to resolve. */
-    private Reply<Resolved> uncached(Question question, Resolved.Again again) {
+    private Reply<Resolved> uncached(DnsQuestion question, Resolved.Again again) {
         try {
             return Reply.of(new Resolved.Ours(Template.of(question, again.draft(), settings.compress()), again));
         } catch (UnwritableException e) {
@@ -274,14 +276,15 @@ final class Resolver {
      * Caches the response with the catalog result, unless the query name has uppercase letters, which the records must
      * echo.
      */
-    private Reply<Resolved> cached(Question question, Encodings encodings, Resolved.Again again) {
+    private Reply<Resolved> cached(DnsQuestion question, Encodings encodings, Resolved.Again again) {
         return cached(question, encodings, "", again);
     }
 
-    /** @param ttl see {@link AnswerForm} */
-    private Reply<Resolved> cached(Question question, Encodings encodings, String ttl, Resolved.Again again) {
+    /** @param ttl see {@link ResponseCacheKey} */
+    private Reply<Resolved> cached(DnsQuestion question, Encodings encodings, String ttl, Resolved.Again again) {
         if (question.name().isLowerCase()) {
-            AnswerForm form = new AnswerForm(generation, question.name(), cacheKeyType(question.type()), ttl);
+            ResponseCacheKey form =
+                    new ResponseCacheKey(generation, question.name(), cacheKeyType(question.type()), ttl);
             byte[] bytes = encodings.get(form, () -> encode(question, again));
             if (bytes.length == 0) {
                 return Reply.failed(new UnwritableException(String.valueOf(question.name())));
@@ -293,7 +296,7 @@ final class Resolver {
         return aliases.resolve(question, again, 0).then(draft -> uncached(question, () -> draft));
     }
 
-    private byte[] encode(Question question, Resolved.Again again) {
+    private byte[] encode(DnsQuestion question, Resolved.Again again) {
         try {
             Draft draft = again.draft();
             return aliases.concerns(draft)
@@ -323,7 +326,7 @@ final class Resolver {
     }
 
     private Reply<Draft> known(DnsName name, DnsName domain, int depth) {
-        Question question = new Question(name, RecordTypes.ANY, RecordTypes.CLASS_IN);
+        DnsQuestion question = new DnsQuestion(name, RecordTypes.ANY, RecordTypes.CLASS_IN);
         return switch (lookups.parse(name.labelsAbove(domain), RecordTypes.ANY)) {
             case Lookup.Service lookup ->
                 reads.service(lookup).then(answer -> {

@@ -20,7 +20,7 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
 
     private final Responder responder;
-    private final @Nullable AskedAddresses asked;
+    private final @Nullable PerAddressSockets asked;
     private final @Nullable Ipv6Sockets ipv6;
     private final byte[] packet = new byte[DnsListener.LONGEST_DATAGRAM];
     private boolean reading;
@@ -29,7 +29,7 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
      * @param asked the per-address sockets, if this is a wildcard socket
      * @param ipv6 the per-address sockets for IPv6
      */
-    UdpQueries(Responder responder, @Nullable AskedAddresses asked, @Nullable Ipv6Sockets ipv6) {
+    UdpQueries(Responder responder, @Nullable PerAddressSockets asked, @Nullable Ipv6Sockets ipv6) {
         this.ipv6 = ipv6;
         this.responder = responder;
         this.asked = asked;

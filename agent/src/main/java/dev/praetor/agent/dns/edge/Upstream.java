@@ -1,6 +1,6 @@
 package dev.praetor.agent.dns.edge;
 
-import dev.praetor.agent.dns.message.Question;
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.ResponseReader;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -42,7 +42,7 @@ final class Upstream {
 
     /** Returns the response that matches the question and ID, ignoring other messages. Fails on timeout. */
     Reply<byte[]> ask(
-            InetSocketAddress server, byte[] message, boolean tcp, Duration timeout, Question question, int id) {
+            InetSocketAddress server, byte[] message, boolean tcp, Duration timeout, DnsQuestion question, int id) {
         PendingReply<byte[]> reply = new PendingReply<>();
         Bootstrap bootstrap = new Bootstrap()
                 .group(group)
@@ -98,11 +98,11 @@ final class Upstream {
     private static final class Conversation extends ChannelInitializer<Channel> {
 
         private final PendingReply<byte[]> reply;
-        private final Question question;
+        private final DnsQuestion question;
         private final int id;
         private final boolean tcp;
 
-        private Conversation(PendingReply<byte[]> reply, Question question, int id, boolean tcp) {
+        private Conversation(PendingReply<byte[]> reply, DnsQuestion question, int id, boolean tcp) {
             this.reply = reply;
             this.question = question;
             this.id = id;

@@ -1,10 +1,10 @@
 package dev.praetor.agent.dns.edge;
 
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.Flags;
 import dev.praetor.agent.dns.message.MessageWriter;
 import dev.praetor.agent.dns.message.Query;
 import dev.praetor.agent.dns.message.QueryParser;
-import dev.praetor.agent.dns.message.Question;
 import dev.praetor.agent.dns.message.RecordTypes;
 import java.util.Arrays;
 
@@ -52,7 +52,7 @@ final class UpstreamMessages {
     static byte[] answer(byte[] message, Query query, int limit) {
         byte[] answer = message.clone();
         if (message.length > limit) {
-            Question question = query.question();
+            DnsQuestion question = query.question();
             MessageWriter writer = new MessageWriter(false);
             writer.opaque(Arrays.copyOf(message, QueryParser.HEADER));
             writer.question(question);

@@ -76,7 +76,7 @@ public final class MessageWriter {
         }
     }
 
-    public void question(Question question) {
+    public void question(DnsQuestion question) {
         name(question.name(), true);
         word(question.type());
         word(question.recordClass());

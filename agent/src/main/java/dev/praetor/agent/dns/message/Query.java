@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param edns the EDNS data, or {@code null}
  */
 public record Query(
-        int id, int flags, Question question, @Nullable Edns edns) {
+        int id, int flags, DnsQuestion question, @Nullable Edns edns) {
 
     /** The offsets of the source and scope prefix lengths in the client subnet option. */
     private static final int SOURCE = 2;

@@ -27,7 +27,7 @@ public final class QueryParser {
      * @param question echoed if it could be parsed
      */
     public record Refused(
-            int id, int flags, int responseCode, @Nullable Question question) implements Result {}
+            int id, int flags, int responseCode, @Nullable DnsQuestion question) implements Result {}
 
     /** A packet that gets no response, because it is too short or is itself a response. */
     public record Ignored() implements Result {}
@@ -61,7 +61,7 @@ public final class QueryParser {
         int at = names.next();
         int type = at + 2 <= length ? word(packet, at) : 0;
         int recordClass = at + 4 <= length ? word(packet, at + 2) : 0;
-        Question question = new Question(name, type, recordClass);
+        DnsQuestion question = new DnsQuestion(name, type, recordClass);
         int records = word(packet, 6) + word(packet, 8) + word(packet, 10);
         return records == 0
                 ? new Understood(new Query(id, flags, question, null))

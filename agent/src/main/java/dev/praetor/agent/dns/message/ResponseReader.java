@@ -14,7 +14,7 @@ public final class ResponseReader {
     private ResponseReader() {}
 
     /** Returns the response code, or -1 if the message is not a response to this question and ID. */
-    public static int responseCode(byte[] message, int id, Question question) {
+    public static int responseCode(byte[] message, int id, DnsQuestion question) {
         if (message.length < QueryParser.HEADER || word(message, 0) != id) {
             return -1;
         }

@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler;
 
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.http.handler.catalog.CatalogEndpoints;
 import dev.praetor.agent.http.handler.config.ConfigEndpoints;
@@ -21,7 +21,7 @@ import dev.praetor.agent.http.handler.txn.TransactionEndpoint;
 public final class ServerEndpoints {
     private ServerEndpoints() {}
 
-    public static void register(Routes routes, Api api, Guard guard) {
+    public static void register(Routes routes, Api api, AclGuard guard) {
         KvEndpoint.register(routes, api);
         SessionEndpoints.register(routes, api);
         QueryEndpoints.register(routes, api);

@@ -22,22 +22,23 @@ final class BuiltInSite implements Site {
     private static final Pattern HASHED =
             Pattern.compile("assets/.*-(?=[a-z_-]*[A-Z0-9])[A-Za-z0-9_-]{8}\\.[a-z0-9.]+");
 
-    private final Map<String, Found> files = new HashMap<>();
-    private final Found document;
+    private final Map<String, UiLookup> files = new HashMap<>();
+    private final UiLookup document;
 
     /**
      * @param built the built files by name
      */
-    BuiltInSite(Map<String, byte[]> built, Document settings) {
+    BuiltInSite(Map<String, byte[]> built, IndexHtml settings) {
         built.forEach(this::add);
         add(DOCUMENT, settings.filled(built.getOrDefault(DOCUMENT, new byte[0])));
-        document = files.getOrDefault(DOCUMENT, Found.NOTHING);
+        document = files.getOrDefault(DOCUMENT, UiLookup.NOTHING);
     }
 
     private void add(String name, byte[] bytes) {
         files.put(
                 name,
-                new Found.Whole(PageFile.of(name, bytes), HASHED.matcher(name).matches()));
+                new UiLookup.Whole(
+                        PageFile.of(name, bytes), HASHED.matcher(name).matches()));
     }
 
     @Override
@@ -46,8 +47,8 @@ final class BuiltInSite implements Site {
     }
 
     @Override
-    public Found find(PageAddress address) {
-        return files.getOrDefault(address.name(), address.isAsset() ? Found.NOTHING : document);
+    public UiLookup find(PageAddress address) {
+        return files.getOrDefault(address.name(), address.isAsset() ? UiLookup.NOTHING : document);
     }
 
     @Override

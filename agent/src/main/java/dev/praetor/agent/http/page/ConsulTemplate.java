@@ -70,7 +70,7 @@ final class ConsulTemplate {
         if (name == null) {
             return "";
         }
-        return Document.asBytes(String.valueOf(name.isEmpty() ? item : values.getOrDefault(name, "")));
+        return IndexHtml.asBytes(String.valueOf(name.isEmpty() ? item : values.getOrDefault(name, "")));
     }
 
     private static boolean isThere(@Nullable Object value) {

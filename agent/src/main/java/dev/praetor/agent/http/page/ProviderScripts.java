@@ -39,9 +39,9 @@ final class ProviderScripts implements Site {
     }
 
     @Override
-    public Found find(PageAddress address) {
+    public UiLookup find(PageAddress address) {
         if (files.isEmpty()) {
-            return new Found.Nothing("No provider JS files configured");
+            return new UiLookup.Nothing("No provider JS files configured");
         }
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
         for (String file : files) {
@@ -58,7 +58,7 @@ final class ProviderScripts implements Site {
                 throw new HttpError(500, "Internal Server Error\n");
             }
         }
-        return new Found.Whole(made(joined.toByteArray()), false);
+        return new UiLookup.Whole(made(joined.toByteArray()), false);
     }
 
     private PageFile made(byte[] bytes) {

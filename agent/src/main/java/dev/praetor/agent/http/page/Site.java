@@ -22,7 +22,7 @@ interface Site {
      * Returns the file at a path, or index.html if there is none, because the UI does its own routing. Blocks unless
      * the site is in memory.
      */
-    Found find(PageAddress address) throws IOException;
+    UiLookup find(PageAddress address) throws IOException;
 
     /** Returns the headers of every response, unless the configuration overrides them. */
     List<Header> headers();

@@ -22,7 +22,6 @@ import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Method;
@@ -30,6 +29,7 @@ import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.QueryMethods;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FixedCatalog implements Router {
 
-    private final ConcurrentMap<String, Answer<IndexedCheckServiceNodes>> services = new ConcurrentHashMap<>();
-    private final ConcurrentMap<String, Answer<IndexedNodeServices>> nodes = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, RpcResponse<IndexedCheckServiceNodes>> services = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, RpcResponse<IndexedNodeServices>> nodes = new ConcurrentHashMap<>();
     private final Map<String, List<String>> tags = new ConcurrentHashMap<>();
     private final Map<String, Prepared> queries = new ConcurrentHashMap<>();
     private final List<Runnable> held = new ArrayList<>();
@@ -73,7 +73,7 @@ final class FixedCatalog implements Router {
                 });
     }
 
-    private static List<CheckServiceNode> instances(Answer<IndexedCheckServiceNodes> answer) {
+    private static List<CheckServiceNode> instances(RpcResponse<IndexedCheckServiceNodes> answer) {
         List<CheckServiceNode> nodes = answer.value().nodes();
         return nodes == null ? List.of() : nodes;
     }
@@ -129,7 +129,7 @@ final class FixedCatalog implements Router {
     }
 
     @Override
-    public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         if (failing) {
             return Reply.failed(new RpcException("No cluster leader"));
         }
@@ -139,59 +139,59 @@ final class FixedCatalog implements Router {
         if (request instanceof PreparedQueryExecuteRequest execute && !queries.containsKey(execute.queryIdOrName())) {
             return Reply.failed(new RpcException("Query not found"));
         }
-        Reply<Answer<R>> reply = Reply.of(answer(method, request));
+        Reply<RpcResponse<R>> reply = Reply.of(answer(method, request));
         synchronized (this) {
             if (!holding) {
                 return reply;
             }
-            PendingReply<Answer<R>> pending = new PendingReply<>();
+            PendingReply<RpcResponse<R>> pending = new PendingReply<>();
             held.add(() -> reply.whenDone(pending::complete));
             return pending;
         }
     }
 
     @SuppressWarnings("unchecked") // the method says which type its reply has
-    private <Q, R> Answer<R> answer(Method<Q, R> method, Q request) {
+    private <Q, R> RpcResponse<R> answer(Method<Q, R> method, Q request) {
         if (method.equals(Methods.HEALTH_SERVICE_NODES)) {
             String name = ((ServiceSpecificRequest) request).serviceName();
-            return (Answer<R>) services.getOrDefault(name, kept(new IndexedCheckServiceNodes(List.of(), meta())));
+            return (RpcResponse<R>) services.getOrDefault(name, kept(new IndexedCheckServiceNodes(List.of(), meta())));
         }
         if (method.equals(QueryMethods.EXECUTE)) {
             Prepared query =
                     Objects.requireNonNull(queries.get(((PreparedQueryExecuteRequest) request).queryIdOrName()));
-            Answer<IndexedCheckServiceNodes> found = Objects.requireNonNull(services.get(query.service()));
+            RpcResponse<IndexedCheckServiceNodes> found = Objects.requireNonNull(services.get(query.service()));
             PreparedQueryExecuteResponse answer = new PreparedQueryExecuteResponseBuilder()
                     .service(query.service())
                     .nodes(found.value().nodes())
                     .dns(new QueryDNSOptions(query.ttl()))
                     .datacenter("dc1")
                     .build();
-            return (Answer<R>) new Answer<>(answer, found.encodings());
+            return (RpcResponse<R>) new RpcResponse<>(answer, found.encodings());
         }
         if (method.equals(Methods.CATALOG_NODE_SERVICES)) {
             String name = ((NodeSpecificRequest) request).node();
-            return (Answer<R>) nodes.getOrDefault(name, kept(new IndexedNodeServices(null, meta())));
+            return (RpcResponse<R>) nodes.getOrDefault(name, kept(new IndexedNodeServices(null, meta())));
         }
         if (method.equals(Methods.CATALOG_LIST_NODES)) {
             List<Node> all = new ArrayList<>();
             nodes.values().forEach(answer -> all.add(nodeOf(answer)));
-            return (Answer<R>) kept(new IndexedNodes(all, meta()));
+            return (RpcResponse<R>) kept(new IndexedNodes(all, meta()));
         }
         if (method.equals(Methods.CATALOG_LIST_SERVICES)) {
             Map<String, List<String>> all = new TreeMap<>();
             services.keySet().forEach(name -> all.put(name, tags.getOrDefault(name, List.of())));
-            return (Answer<R>) kept(new IndexedServices(all, meta()));
+            return (RpcResponse<R>) kept(new IndexedServices(all, meta()));
         }
         if (method.equals(Methods.CATALOG_SERVICE_NODES)) {
-            return (Answer<R>) kept(new IndexedServiceNodes(List.of(), meta()));
+            return (RpcResponse<R>) kept(new IndexedServiceNodes(List.of(), meta()));
         }
         if (method.equals(Methods.CATALOG_LIST_DATACENTERS)) {
-            return (Answer<R>) new Answer<>(List.of("dc1"), Encodings.NONE);
+            return (RpcResponse<R>) new RpcResponse<>(List.of("dc1"), Encodings.NONE);
         }
         throw new IllegalArgumentException(method.name());
     }
 
-    private static @Nullable Node nodeOf(Answer<IndexedNodeServices> answer) {
+    private static @Nullable Node nodeOf(RpcResponse<IndexedNodeServices> answer) {
         NodeServices found = answer.value().nodeServices();
         return found == null ? null : found.node();
     }
@@ -200,12 +200,12 @@ final class FixedCatalog implements Router {
         return new QueryMetaBuilder().index(1).build();
     }
 
-    private static <R> Answer<R> kept(R value) {
+    private static <R> RpcResponse<R> kept(R value) {
         ConcurrentMap<Object, byte[]> forms = new ConcurrentHashMap<>();
         Encodings encodings = (form, encoder) -> {
             byte[] bytes = forms.get(form);
             return bytes == null ? forms.computeIfAbsent(form, unseen -> encoder.get()) : bytes;
         };
-        return new Answer<>(value, encodings);
+        return new RpcResponse<>(value, encodings);
     }
 }

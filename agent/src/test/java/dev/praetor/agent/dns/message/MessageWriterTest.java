@@ -22,7 +22,7 @@ final class MessageWriterTest {
         for (int word : new int[] {7, 0x8400, 1, answers, 0, 0}) {
             writer.word(word);
         }
-        writer.question(new Question(name("web.service.consul"), RecordTypes.SRV, RecordTypes.CLASS_IN));
+        writer.question(new DnsQuestion(name("web.service.consul"), RecordTypes.SRV, RecordTypes.CLASS_IN));
         return writer;
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class ResponseReaderTest {
 
     private static final DnsName NAME = Objects.requireNonNull(DnsName.parse("www.example.org"));
-    private static final Question QUESTION = new Question(NAME, RecordTypes.A, RecordTypes.CLASS_IN);
+    private static final DnsQuestion QUESTION = new DnsQuestion(NAME, RecordTypes.A, RecordTypes.CLASS_IN);
 
     private static byte[] answer() throws UnwritableException {
         MessageWriter writer = new MessageWriter(true);
@@ -37,7 +37,7 @@ final class ResponseReaderTest {
     void rejectsAMismatchedIdOrQuestion() throws Exception {
         byte[] answer = answer();
         assertThat(ResponseReader.responseCode(answer, 98, QUESTION)).isEqualTo(-1);
-        Question other = new Question(NAME, RecordTypes.AAAA, RecordTypes.CLASS_IN);
+        DnsQuestion other = new DnsQuestion(NAME, RecordTypes.AAAA, RecordTypes.CLASS_IN);
         assertThat(ResponseReader.responseCode(answer, 99, other)).isEqualTo(-1);
     }
 

@@ -2,10 +2,10 @@ package dev.praetor.agent.http.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.acl.LocalRights;
+import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cache.AgentCache;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.HttpServer;
 import dev.praetor.agent.http.HttpSettings;
 import dev.praetor.agent.http.LiveSettings;
@@ -14,11 +14,11 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -49,7 +49,7 @@ class EndpointParametersTest {
     /** A router that reaches no server. */
     private record NoPath() implements Router {
         @Override
-        public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             return Reply.failed(new RpcException(PASSED));
         }
     }
@@ -63,7 +63,7 @@ class EndpointParametersTest {
         ServerEndpoints.register(
                 routes,
                 new Api(router, cache, settings, "dc1", "here", () -> ""),
-                new Guard(LocalRights.OFF, _ -> "", "here"));
+                new AclGuard(LocalPermissions.OFF, _ -> "", "here"));
         server = new HttpServer(routes, settings);
         address = server.bind(new InetSocketAddress("127.0.0.1", 0));
     }

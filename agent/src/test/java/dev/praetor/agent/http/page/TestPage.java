@@ -55,7 +55,7 @@ final class TestPage implements AutoCloseable {
                 null);
         Routes routes = new Routes();
         LiveSettings live = new LiveSettings(settings);
-        WebPage.register(routes, started, () -> started.ui().reloadedTo(current.ui()), live, blocking);
+        WebUi.register(routes, started, () -> started.ui().reloadedTo(current.ui()), live, blocking);
         server = new HttpServer(routes, live);
         address = server.bind(new InetSocketAddress("127.0.0.1", 0));
     }

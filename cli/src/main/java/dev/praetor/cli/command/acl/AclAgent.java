@@ -1,9 +1,9 @@
 package dev.praetor.cli.command.acl;
 
 import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.format.Fields;
@@ -42,7 +42,7 @@ public final class AclAgent {
     /** Reads an object, or returns null if it does not exist. */
     public @Nullable Map<String, @Nullable Object> find(Target target, String failure) throws AclFailure {
         try {
-            HttpAnswer response = client.get(requests.place(target, terminal));
+            AgentResponse response = client.get(requests.place(target, terminal));
             return response.status() == NOT_FOUND ? null : Fields.object(response.json());
         } catch (ClientException e) {
             throw failed(failure, e);

@@ -14,7 +14,7 @@ public final class AclBootstrapCommand implements Command {
 
     private final FlagSet own = new FlagSet();
     private final AclOutput output = new AclOutput(own);
-    private final AclSteps steps = new AclSteps(own, 0);
+    private final AclCommandRunner steps = new AclCommandRunner(own, 0);
     private String secret = "";
 
     @Override

@@ -40,13 +40,13 @@ public final class AclListCommand implements Command {
     private final AclView view;
     private final FlagSet own = new FlagSet();
     private final AclOutput output;
-    private final AclSteps steps;
+    private final AclCommandRunner steps;
 
     public AclListCommand(Listed listed, AclView view) {
         this.listed = listed;
         this.view = view;
         output = new AclOutput(own, listed.metadata);
-        steps = new AclSteps(own);
+        steps = new AclCommandRunner(own);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.praetor.cli.command.acl;
 
-import dev.praetor.cli.format.JsonForm;
+import dev.praetor.cli.format.JsonLayout;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 public interface AclView {
 
     /** The fields to print with {@code -format=json}. */
-    JsonForm form();
+    JsonLayout form();
 
     /** The JSON fields of a list element. */
-    default JsonForm formInList() {
+    default JsonLayout formInList() {
         return form();
     }
 

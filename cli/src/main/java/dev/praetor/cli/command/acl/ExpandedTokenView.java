@@ -2,7 +2,7 @@ package dev.praetor.cli.command.acl;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.JsonForm;
+import dev.praetor.cli.format.JsonLayout;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExpandedTokenView implements AclView {
 
-    private static final JsonForm FORM = JsonForm.ofTexts()
+    private static final JsonLayout FORM = JsonLayout.ofTexts()
             .list("ExpandedPolicies", new PolicyView().form())
             .list("ExpandedRoles", new RoleView().form())
             .with(null, "NamespaceDefaultPolicyIDs", "NamespaceDefaultRoleIDs")
@@ -19,7 +19,7 @@ public final class ExpandedTokenView implements AclView {
             .and(TokenView.FORM);
 
     @Override
-    public JsonForm form() {
+    public JsonLayout form() {
         return FORM;
     }
 

@@ -1,7 +1,7 @@
 package dev.praetor.cli.command.acl;
 
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.JsonForm;
+import dev.praetor.cli.format.JsonLayout;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
 /** Formats the grants of a token or role: policies, roles, identities and templated policies. */
 public final class Grants {
 
-    private static final JsonForm LINK = JsonForm.ofTexts("ID", "Name");
+    private static final JsonLayout LINK = JsonLayout.ofTexts("ID", "Name");
 
     /** The grant fields in a role's JSON output. */
-    public static final JsonForm OF_ROLE = JsonForm.ofTexts()
+    public static final JsonLayout OF_ROLE = JsonLayout.ofTexts()
             .optional("Policies", LINK)
-            .optional("ServiceIdentities", JsonForm.ofTexts("ServiceName").optional("Datacenters"))
-            .optional("NodeIdentities", JsonForm.ofTexts("NodeName", "Datacenter"))
+            .optional("ServiceIdentities", JsonLayout.ofTexts("ServiceName").optional("Datacenters"))
+            .optional("NodeIdentities", JsonLayout.ofTexts("NodeName", "Datacenter"))
             .optional(
                     "TemplatedPolicies",
-                    JsonForm.ofTexts("TemplateName")
-                            .optional("TemplateVariables", JsonForm.ofTexts("Name"))
+                    JsonLayout.ofTexts("TemplateName")
+                            .optional("TemplateVariables", JsonLayout.ofTexts("Name"))
                             .optional("Datacenters"));
 
     /** The grant fields in a token's JSON output. */
-    public static final JsonForm OF_TOKEN = JsonForm.ofTexts()
+    public static final JsonLayout OF_TOKEN = JsonLayout.ofTexts()
             .optional("Policies", LINK)
             .optional("Roles", LINK)
             .and(OF_ROLE);
@@ -86,7 +86,7 @@ public final class Grants {
     /** Returns a templated policy's {@code Name} variable, or an empty string. */
     static String templateVariable(Map<String, @Nullable Object> policy) {
         Map<String, @Nullable Object> variables = Fields.object(policy.get("TemplateVariables"));
-        return Fields.text(JsonForm.ofTexts("Name").of(variables), "Name");
+        return Fields.text(JsonLayout.ofTexts("Name").of(variables), "Name");
     }
 
     private static String datacenters(Map<String, @Nullable Object> object) {

@@ -1,7 +1,7 @@
 package dev.praetor.cli.command.acl;
 
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.JsonForm;
+import dev.praetor.cli.format.JsonLayout;
 import dev.praetor.cli.format.LabelledLines;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
 /** Formats policies. Lists omit the rules. */
 public final class PolicyView implements AclView {
 
-    private static final JsonForm START = JsonForm.ofTexts("ID", "Name", "Description");
-    private static final JsonForm END =
-            JsonForm.ofTexts().with(null, "Datacenters", "Hash").with(0, "CreateIndex", "ModifyIndex");
+    private static final JsonLayout START = JsonLayout.ofTexts("ID", "Name", "Description");
+    private static final JsonLayout END =
+            JsonLayout.ofTexts().with(null, "Datacenters", "Hash").with(0, "CreateIndex", "ModifyIndex");
 
     @Override
-    public JsonForm form() {
+    public JsonLayout form() {
         return START.with("", "Rules").and(END);
     }
 
     @Override
-    public JsonForm formInList() {
+    public JsonLayout formInList() {
         return START.and(END);
     }
 

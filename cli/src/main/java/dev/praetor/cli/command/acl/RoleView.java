@@ -1,7 +1,7 @@
 package dev.praetor.cli.command.acl;
 
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.JsonForm;
+import dev.praetor.cli.format.JsonLayout;
 import dev.praetor.cli.format.LabelledLines;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 public final class RoleView implements AclView {
 
     @Override
-    public JsonForm form() {
-        return JsonForm.ofTexts("ID", "Name", "Description")
+    public JsonLayout form() {
+        return JsonLayout.ofTexts("ID", "Name", "Description")
                 .and(Grants.OF_ROLE)
                 .with(null, "Hash")
                 .with(0, "CreateIndex", "ModifyIndex");

@@ -2,7 +2,7 @@ package dev.praetor.cli.command.acl;
 
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.GoTimeText;
-import dev.praetor.cli.format.JsonForm;
+import dev.praetor.cli.format.JsonLayout;
 import dev.praetor.cli.format.LabelledLines;
 import java.time.ZoneId;
 import java.util.Map;
@@ -13,7 +13,7 @@ public final class TokenView implements AclView {
 
     private static final String NO_TIME = "0001-01-01T00:00:00Z";
 
-    static final JsonForm FORM = JsonForm.ofTexts()
+    static final JsonLayout FORM = JsonLayout.ofTexts()
             .with(0, "CreateIndex", "ModifyIndex")
             .with("", "AccessorID", "SecretID", "Description")
             .and(Grants.OF_TOKEN)
@@ -23,7 +23,7 @@ public final class TokenView implements AclView {
             .optional("Hash");
 
     @Override
-    public JsonForm form() {
+    public JsonLayout form() {
         return FORM;
     }
 

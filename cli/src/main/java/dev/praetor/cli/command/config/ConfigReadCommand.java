@@ -43,7 +43,7 @@ public final class ConfigReadCommand implements Command {
             }
             Object entry =
                     client.get(requests.read("/v1/config/" + path, terminal)).json();
-            byte[] text = IndentedJson.write(ShownEntry.of(Fields.object(entry)), "    ");
+            byte[] text = IndentedJson.write(ConfigEntryLayout.of(Fields.object(entry)), "    ");
             terminal.out().println(new String(text, StandardCharsets.UTF_8));
             return 0;
         } catch (ClientException e) {

@@ -8,7 +8,7 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
-import dev.praetor.model.config.EntryForm;
+import dev.praetor.model.config.AnyEntryCodec;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;
@@ -53,7 +53,7 @@ public final class ConfigWriteCommand implements Command {
             target.with("cas", Long.toUnsignedString(modifyIndex.get()));
         }
         try {
-            boolean written = client.put(target, JsonWriter.encode(entry, EntryForm.INSTANCE))
+            boolean written = client.put(target, JsonWriter.encode(entry, AnyEntryCodec.INSTANCE))
                     .requireSuccess()
                     .text()
                     .contains("true");

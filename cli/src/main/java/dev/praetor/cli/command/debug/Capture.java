@@ -1,9 +1,9 @@
 package dev.praetor.cli.command.debug;
 
 import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.format.IndentedJson;
 import java.io.IOException;
@@ -40,14 +40,14 @@ final class Capture {
 
     private final CapturePlan plan;
     private final ConsulClient agent;
-    private final CaptureFolder folder;
+    private final CaptureDirectory folder;
     private final Terminal terminal;
-    private final Pace pace;
+    private final CaptureClock pace;
     private final List<CompletableFuture<String>> streams = new ArrayList<>();
     private final List<CompletableFuture<String>> profiles = new ArrayList<>();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
 
-    Capture(CapturePlan plan, ConsulClient agent, CaptureFolder folder, Terminal terminal, Pace pace) {
+    Capture(CapturePlan plan, ConsulClient agent, CaptureDirectory folder, Terminal terminal, CaptureClock pace) {
         this.plan = plan;
         this.agent = agent;
         this.folder = folder;
@@ -179,7 +179,7 @@ final class Capture {
 
     private String fetch(String name, String path, String file) {
         try {
-            HttpAnswer response = agent.get(target("/debug/pprof/" + path)).requireSuccess();
+            AgentResponse response = agent.get(target("/debug/pprof/" + path)).requireSuccess();
             folder.write(file, response.body());
             return "";
         } catch (ClientException | IOException e) {
@@ -192,7 +192,8 @@ final class Capture {
         try {
             Object configuration =
                     agent.get(target("/v1/operator/raft/configuration")).json();
-            folder.write("listpeers.json", Peers.table(configuration).strip().getBytes(StandardCharsets.UTF_8));
+            folder.write(
+                    "listpeers.json", RaftPeerTable.table(configuration).strip().getBytes(StandardCharsets.UTF_8));
         } catch (ClientException e) {
             terminal.error()
                     .println(
@@ -217,10 +218,10 @@ final class Capture {
     /** Appends to a file in the capture directory. */
     private static final class AppendingStream extends OutputStream {
 
-        private final CaptureFolder folder;
+        private final CaptureDirectory folder;
         private final String file;
 
-        AppendingStream(CaptureFolder folder, String file) {
+        AppendingStream(CaptureDirectory folder, String file) {
             this.folder = folder;
             this.file = file;
         }

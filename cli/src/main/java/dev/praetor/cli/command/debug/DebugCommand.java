@@ -5,8 +5,8 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagException;
 import dev.praetor.cli.flag.FlagSet;
@@ -45,13 +45,13 @@ public final class DebugCommand implements Command {
     private final Setting<String> since =
             own.string("since", "", "Not supported. Consul delegates this flag to hcdiag.");
     private final ClientFlags client = new ClientFlags();
-    private final Pace pace;
+    private final CaptureClock pace;
 
     public DebugCommand() {
-        this(Pace.REAL);
+        this(CaptureClock.REAL);
     }
 
-    DebugCommand(Pace pace) {
+    DebugCommand(CaptureClock pace) {
         this.pace = pace;
     }
 
@@ -70,7 +70,7 @@ public final class DebugCommand implements Command {
             terminal.error().println("==> debug: Too many arguments provided, expected 0");
             return 1;
         }
-        ConsulClient agent = Preparation.connect(client, terminal);
+        ConsulClient agent = CommandSetup.connect(client, terminal);
         if (agent == null) {
             return 1;
         }
@@ -97,7 +97,7 @@ public final class DebugCommand implements Command {
     private void collect(CapturePlan plan, ConsulClient agent, Path directory, Path result, Terminal terminal)
             throws IOException {
         CompletableFuture<String> interruption = Interruption.of(terminal);
-        CaptureFolder folder = new CaptureFolder(directory);
+        CaptureDirectory folder = new CaptureDirectory(directory);
         Capture capture = new Capture(plan, agent, folder, terminal, pace);
         capture.writeStatic();
         String failure = plan.takesTime() ? capture.writeDynamic(interruption) : "";

@@ -5,8 +5,8 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.AgentName;
@@ -53,7 +53,8 @@ public final class ExecCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = Preparation.parse(arguments, own.and(client.flags()).and(scope.servers()), terminal);
+        List<String> rest =
+                CommandSetup.parse(arguments, own.and(client.flags()).and(scope.servers()), terminal);
         if (rest == null) {
             return 1;
         }
@@ -73,7 +74,7 @@ public final class ExecCommand implements Command {
             terminal.error().println(misuse);
             return 1;
         }
-        ConsulClient agent = Preparation.connect(client, terminal);
+        ConsulClient agent = CommandSetup.connect(client, terminal);
         if (agent == null) {
             return 1;
         }

@@ -1,8 +1,8 @@
 package dev.praetor.cli.command.exec;
 
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.format.GoPath;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class JobKeys {
         if (key.startsWith("/")) {
             throw new ClientException("Failed to create job file: Invalid key. Key must not begin with a '/': " + key);
         }
-        HttpAnswer response;
+        AgentResponse response;
         try {
             response = agent.put(target(key).with("acquire", session), spec.encode())
                     .requireSuccess();
@@ -59,7 +59,7 @@ final class JobKeys {
         if (!index.isEmpty()) {
             target.with("index", index);
         }
-        HttpAnswer response = agent.get(target);
+        AgentResponse response = agent.get(target);
         String next = response.headers().getOrDefault("x-consul-index", "");
         List<String> names = new ArrayList<>();
         if (response.status() != 404 && response.json() instanceof List<?> keys) {
@@ -75,7 +75,7 @@ final class JobKeys {
 
     /** Reads the raw value of a key. */
     String read(String name) throws ClientException {
-        HttpAnswer response = agent.get(target(path(name)).with("raw", ""));
+        AgentResponse response = agent.get(target(path(name)).with("raw", ""));
         if (response.status() == 404) {
             throw new ClientException("<nil>");
         }

@@ -2,9 +2,9 @@ package dev.praetor.cli.command.intention;
 
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
@@ -45,8 +45,8 @@ public final class IntentionCreateCommand implements Command {
         List<Intention> intentions;
         try {
             intentions = file.get()
-                    ? GivenIntentions.inFiles(rest, terminal.in())
-                    : List.of(GivenIntentions.between(rest, deny.get() ? Intention.DENY : Intention.ALLOW, meta.get()));
+                    ? IntentionInput.inFiles(rest, terminal.in())
+                    : List.of(IntentionInput.between(rest, deny.get() ? Intention.DENY : Intention.ALLOW, meta.get()));
         } catch (IOException wrong) {
             terminal.error().println("Error: " + wrong.getMessage());
             return 1;
@@ -65,7 +65,8 @@ public final class IntentionCreateCommand implements Command {
 
     private boolean create(ConsulClient client, Intention intention, Terminal terminal) {
         try {
-            HttpAnswer response = client.send("POST", requests.target(NamedIntention.ALL, terminal), body(intention));
+            AgentResponse response =
+                    client.send("POST", requests.target(IntentionSelector.ALL, terminal), body(intention));
             if (response.status() != 200 && response.text().contains(NO_IDS)) {
                 createByName(client, intention, terminal);
             } else {
@@ -82,8 +83,8 @@ public final class IntentionCreateCommand implements Command {
 
     /** Adds a source to a destination whose intentions have no IDs. That endpoint would replace an existing intention, so this checks first. */
     private void createByName(ConsulClient client, Intention intention, Terminal terminal) throws ClientException {
-        NamedIntention named = named(intention);
-        HttpAnswer existing = client.get(named.target(requests, terminal));
+        IntentionSelector named = named(intention);
+        AgentResponse existing = client.get(named.target(requests, terminal));
         if (existing.status() != 404) {
             existing.requireSuccess();
             throw new ClientException("an intention with " + named + " already exists; use -replace to replace it");
@@ -91,15 +92,15 @@ public final class IntentionCreateCommand implements Command {
         client.put(named.target(requests, terminal), body(intention)).requireSuccess();
     }
 
-    private static NamedIntention named(Intention intention) {
-        return new NamedIntention(List.of(IntentionText.source(intention), IntentionText.destination(intention)));
+    private static IntentionSelector named(Intention intention) {
+        return new IntentionSelector(List.of(IntentionText.source(intention), IntentionText.destination(intention)));
     }
 
     private boolean replace(ConsulClient client, Intention intention, Terminal terminal) {
-        NamedIntention named = named(intention);
+        IntentionSelector named = named(intention);
         Intention existing;
         try {
-            HttpAnswer response = client.get(named.target(requests, terminal));
+            AgentResponse response = client.get(named.target(requests, terminal));
             if (response.status() == 404) {
                 return create(client, intention, terminal);
             }
@@ -110,7 +111,7 @@ public final class IntentionCreateCommand implements Command {
             return false;
         }
         // Only intentions created through the legacy API have an ID.
-        NamedIntention place = existing.id().isEmpty() ? named : new NamedIntention(List.of(existing.id()));
+        IntentionSelector place = existing.id().isEmpty() ? named : new IntentionSelector(List.of(existing.id()));
         try {
             client.put(place.target(requests, terminal), body(intention)).requireSuccess();
             return true;

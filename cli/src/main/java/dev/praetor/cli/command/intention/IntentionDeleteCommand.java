@@ -15,7 +15,7 @@ public final class IntentionDeleteCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        NamedIntention named = NamedIntention.read(requests, arguments, terminal);
+        IntentionSelector named = IntentionSelector.read(requests, arguments, terminal);
         if (named == null) {
             return 1;
         }

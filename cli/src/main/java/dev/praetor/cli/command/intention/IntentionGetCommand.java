@@ -4,9 +4,9 @@ import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.GoTimeText;
@@ -29,7 +29,7 @@ public final class IntentionGetCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        NamedIntention named = NamedIntention.read(requests, arguments, terminal);
+        IntentionSelector named = IntentionSelector.read(requests, arguments, terminal);
         if (named == null) {
             return 1;
         }
@@ -37,9 +37,9 @@ public final class IntentionGetCommand implements Command {
         return client == null ? 1 : get(client, named, terminal);
     }
 
-    private int get(ConsulClient client, NamedIntention named, Terminal terminal) {
+    private int get(ConsulClient client, IntentionSelector named, Terminal terminal) {
         try {
-            HttpAnswer response = client.get(named.target(requests, terminal));
+            AgentResponse response = client.get(named.target(requests, terminal));
             if (response.status() == 404) {
                 terminal.error().println("Intention not found with " + named);
                 return 1;

@@ -31,7 +31,7 @@ public final class IntentionListCommand implements Command {
         List<Map<String, @Nullable Object>> intentions;
         try {
             intentions = Fields.objects(
-                    client.get(requests.target(NamedIntention.ALL, terminal)).json());
+                    client.get(requests.target(IntentionSelector.ALL, terminal)).json());
         } catch (ClientException e) {
             terminal.error().println("Failed to retrieve the intentions list: " + e.getMessage());
             return 1;

@@ -46,7 +46,7 @@ public final class IntentionMatchCommand implements Command {
     }
 
     private int match(ConsulClient client, String service, Terminal terminal) {
-        Target target = requests.target(NamedIntention.ALL + "/match", terminal)
+        Target target = requests.target(IntentionSelector.ALL + "/match", terminal)
                 .with("by", source.get() ? IntentionQueryMatch.SOURCE : IntentionQueryMatch.DESTINATION)
                 .with("name", service);
         Map<String, List<Intention>> matches;

@@ -1,7 +1,7 @@
 package dev.praetor.cli.command.intention;
 
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionCodec;
 import dev.praetor.model.wire.Codec;
@@ -15,12 +15,12 @@ final class IntentionText {
     private IntentionText() {}
 
     /** Decodes a response that contains one intention. */
-    static Intention one(HttpAnswer response) throws ClientException {
+    static Intention one(AgentResponse response) throws ClientException {
         return read(response, IntentionCodec.INSTANCE);
     }
 
     /** Decodes a response with the given codec, ignoring unknown fields. */
-    static <T> T read(HttpAnswer response, Codec<T> codec) throws ClientException {
+    static <T> T read(AgentResponse response, Codec<T> codec) throws ClientException {
         try {
             return JsonReader.decode(response.requireSuccess().body(), codec, JsonMode.LENIENT, codec.zero());
         } catch (JsonException malformed) {

@@ -3,9 +3,9 @@ package dev.praetor.cli.command.kv;
 import dev.praetor.base.go.GoBase64;
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
@@ -79,7 +79,7 @@ public final class KvGetCommand implements Command {
         if (!separator.get().isEmpty() && !recurse.get()) {
             target.with("separator", separator.get());
         }
-        HttpAnswer response = client.get(target);
+        AgentResponse response = client.get(target);
         if (response.status() == 404) {
             return 0;
         }

@@ -1,9 +1,9 @@
 package dev.praetor.cli.command.kv;
 
 import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
@@ -43,7 +43,7 @@ final class KvRequests {
 
     /** Reads entries. Returns an empty list if the key does not exist. */
     static List<Map<String, @Nullable Object>> entries(ConsulClient client, Target target) throws ClientException {
-        HttpAnswer response = client.get(target);
+        AgentResponse response = client.get(target);
         return response.status() == 404 ? List.of() : Fields.objects(response.json());
     }
 
@@ -55,7 +55,7 @@ final class KvRequests {
      *     that limits it
      */
     static boolean write(ConsulClient client, Target target, byte[] value, Terminal terminal) throws ClientException {
-        HttpAnswer response = client.put(target, value);
+        AgentResponse response = client.put(target, value);
         try {
             return response.requireSuccess().text().contains("true");
         } catch (ClientException e) {

@@ -3,7 +3,7 @@ package dev.praetor.cli.command.lock;
 import dev.praetor.base.go.GoExec;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.process.ChildProgram;
-import dev.praetor.cli.process.HandedSignals;
+import dev.praetor.cli.process.SignalForwarder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +24,8 @@ final class GuardedProgram {
 
     private final HeldLock lock;
     private final CompletableFuture<String> interruption;
-    private final HandedSignals signals;
-    private final LockSteps steps;
+    private final SignalForwarder signals;
+    private final LockProgress steps;
     private final Terminal terminal;
 
     /**
@@ -34,7 +34,7 @@ final class GuardedProgram {
      * @param interruption completes with the name of the signal that interrupted the command
      * @param signals the signals to forward to the running child
      */
-    GuardedProgram(HeldLock lock, CompletableFuture<String> interruption, HandedSignals signals, LockSteps steps) {
+    GuardedProgram(HeldLock lock, CompletableFuture<String> interruption, SignalForwarder signals, LockProgress steps) {
         this.lock = lock;
         this.interruption = interruption;
         this.signals = signals;

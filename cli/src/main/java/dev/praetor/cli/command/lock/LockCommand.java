@@ -4,8 +4,8 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.command.AgentName;
 import dev.praetor.cli.flag.FlagSet;
@@ -13,8 +13,8 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.GoPath;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.process.ChildProgram;
-import dev.praetor.cli.process.HandedSignals;
 import dev.praetor.cli.process.Interruption;
+import dev.praetor.cli.process.SignalForwarder;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +63,8 @@ public final class LockCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = Preparation.parse(arguments, own.and(client.flags()).and(scope.servers()), terminal);
+        List<String> rest =
+                CommandSetup.parse(arguments, own.and(client.flags()).and(scope.servers()), terminal);
         if (rest == null) {
             return 1;
         }
@@ -72,7 +73,7 @@ public final class LockCommand implements Command {
             terminal.error().println(misuse);
             return 1;
         }
-        ConsulClient agent = Preparation.connect(client, terminal);
+        ConsulClient agent = CommandSetup.connect(client, terminal);
         if (agent == null) {
             return 1;
         }
@@ -85,17 +86,17 @@ public final class LockCommand implements Command {
         return guard(
                 new LockStore(agent, target -> scope.place(target, terminal)),
                 rest,
-                new LockSteps(terminal, verbose.get()));
+                new LockProgress(terminal, verbose.get()));
     }
 
-    private int guard(LockStore store, List<String> rest, LockSteps steps) {
+    private int guard(LockStore store, List<String> rest, LockProgress steps) {
         List<String> child = rest.subList(1, rest.size());
         HeldLock lock = lock(store, rest.getFirst(), child, steps);
         if (lock == null) {
             return 1;
         }
         CompletableFuture<String> interruption = Interruption.of(steps.terminal());
-        HandedSignals signals = HandedSignals.of(steps.terminal(), interruption);
+        SignalForwarder signals = SignalForwarder.of(steps.terminal(), interruption);
         steps.say("Attempting lock acquisition");
         if (!acquire(lock, interruption, steps.terminal())) {
             return 1;
@@ -122,7 +123,7 @@ public final class LockCommand implements Command {
     }
 
     /** Creates the mutex or semaphore. Returns null after printing an error. */
-    private @Nullable HeldLock lock(LockStore store, String path, List<String> child, LockSteps steps) {
+    private @Nullable HeldLock lock(LockStore store, String path, List<String> child, LockProgress steps) {
         String prefix = path.startsWith("/") ? path.substring(1) : path;
         String session = name.get().isEmpty()
                 ? "Consul lock for '" + String.join(" ", child) + "' at '" + prefix + "'"
@@ -179,7 +180,7 @@ public final class LockCommand implements Command {
         }
     }
 
-    private static boolean cleanUp(HeldLock lock, LockSteps steps) {
+    private static boolean cleanUp(HeldLock lock, LockProgress steps) {
         try {
             lock.release();
         } catch (LockException e) {

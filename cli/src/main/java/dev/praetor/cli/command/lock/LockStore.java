@@ -1,8 +1,8 @@
 package dev.praetor.cli.command.lock;
 
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.RenewedSession;
 import dev.praetor.cli.format.Fields;
@@ -65,7 +65,7 @@ final class LockStore {
         if (waiting.consistent()) {
             target.with("consistent", "");
         }
-        HttpAnswer response = agent.get(place.apply(target));
+        AgentResponse response = agent.get(place.apply(target));
         String index = response.headers().getOrDefault("x-consul-index", "");
         if (response.status() == 404) {
             return new Reading(List.of(), index);
@@ -101,7 +101,7 @@ final class LockStore {
         agent.delete(place.apply(new Target("/v1/kv/" + key))).requireSuccess();
     }
 
-    private static boolean isTrue(HttpAnswer response) throws ClientException {
+    private static boolean isTrue(AgentResponse response) throws ClientException {
         return response.requireSuccess().text().contains("true");
     }
 

@@ -101,9 +101,9 @@ final class AwsFlags {
 
     /** Builds the bearer token. */
     String token(Terminal terminal) throws LoginException {
-        AwsKeys keys = keyId.get().isEmpty()
-                ? AwsKeys.ofSurroundings(terminal)
-                : new AwsKeys(keyId.get(), secretKey.get(), sessionToken.get());
+        AwsCredentials keys = keyId.get().isEmpty()
+                ? AwsCredentials.ofSurroundings(terminal)
+                : new AwsCredentials(keyId.get(), secretKey.get(), sessionToken.get());
         AwsRegion place = AwsRegion.of(region.get(), endpoint.get(), terminal);
         AwsSigner signer = new AwsSigner(keys, Instant.now());
         AwsBearerToken token = new AwsBearerToken(signer, place, serverId.get());

@@ -20,7 +20,7 @@ import javax.crypto.spec.SecretKeySpec;
  *
  * @param now the signing time; AWS accepts a request for a few minutes afterwards
  */
-record AwsSigner(AwsKeys keys, Instant now) {
+record AwsSigner(AwsCredentials keys, Instant now) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);

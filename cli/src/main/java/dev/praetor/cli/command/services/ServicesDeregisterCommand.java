@@ -67,7 +67,7 @@ public final class ServicesDeregisterCommand implements Command {
         Map<String, @Nullable Object> body = new TreeMap<>(Map.of("Node", node.get(), "ServiceID", id.get()));
         @Nullable Object response;
         try {
-            response = agent.put(requests.target("/v1/praetor/remove", terminal), Registration.json(body))
+            response = agent.put(requests.target("/v1/praetor/remove", terminal), ServiceRegistrationBody.json(body))
                     .json();
         } catch (ClientException e) {
             terminal.error()

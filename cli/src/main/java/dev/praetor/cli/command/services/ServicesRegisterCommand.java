@@ -67,9 +67,9 @@ public final class ServicesRegisterCommand implements Command {
         List<Body> bodies;
         try {
             bodies = described
-                    ? List.of(new Body(name.get(), Registration.json(fromFlags())))
+                    ? List.of(new Body(name.get(), ServiceRegistrationBody.json(fromFlags())))
                     : ServiceFiles.read(files, terminal).stream()
-                            .map(each -> new Body(ServiceFiles.text(each, "name"), Registration.body(each)))
+                            .map(each -> new Body(ServiceFiles.text(each, "name"), ServiceRegistrationBody.body(each)))
                             .toList();
         } catch (ConfigException e) {
             terminal.error().println("Error: " + e.text());

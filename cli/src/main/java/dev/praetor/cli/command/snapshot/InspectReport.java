@@ -14,9 +14,9 @@ final class InspectReport {
     private static final String[] UNITS = {"KB", "MB", "GB", "TB"};
 
     private final SnapshotMeta meta;
-    private final InspectedState state;
+    private final SnapshotStats state;
 
-    InspectReport(SnapshotMeta meta, InspectedState state) {
+    InspectReport(SnapshotMeta meta, SnapshotStats state) {
         this.meta = meta;
         this.state = state;
     }
@@ -42,10 +42,10 @@ final class InspectReport {
                 .append('\n');
     }
 
-    private static void table(StringBuilder out, String title, List<InspectedState.Row> rows, long total) {
+    private static void table(StringBuilder out, String title, List<SnapshotStats.Row> rows, long total) {
         int first = Math.max(title.length(), "Total".length());
         int second = "Count".length();
-        for (InspectedState.Row row : rows) {
+        for (SnapshotStats.Row row : rows) {
             first = Math.max(first, width(row.name().utf8()));
             second = Math.max(second, Long.toString(row.count()).length());
         }
@@ -54,7 +54,7 @@ final class InspectReport {
         out.append('\n');
         row(out, first, second, title, "Count", "Size");
         row(out, first, second, "----", "----", "----");
-        for (InspectedState.Row row : rows) {
+        for (SnapshotStats.Row row : rows) {
             row(out, first, second, row.name().utf8(), Long.toString(row.count()), size(row.sum()));
         }
         row(out, first, second, "----", "----", "----");
@@ -108,13 +108,13 @@ final class InspectReport {
         return out.append("\n}\n").toString();
     }
 
-    private static void rows(StringBuilder out, List<InspectedState.Row> rows, String none) {
+    private static void rows(StringBuilder out, List<SnapshotStats.Row> rows, String none) {
         if (rows.isEmpty()) {
             out.append(none);
             return;
         }
         String separator = "[";
-        for (InspectedState.Row row : rows) {
+        for (SnapshotStats.Row row : rows) {
             out.append(separator).append("\n      {\n         \"Name\": ");
             JsonWriter name = new JsonWriter();
             name.rawString(row.name());

@@ -23,10 +23,10 @@ public final class SnapshotDecodeCommand implements Command {
             return 1;
         }
         // The first pass verifies the snapshot and reads its metadata. The second prints the records.
-        StateReport<Terminal> verified = new StateReport<>(terminal);
-        StateReport<Terminal> printed = new StateReport<>(terminal);
-        try (InputStream first = ArchiveFile.open(file);
-                InputStream second = ArchiveFile.open(file)) {
+        SnapshotReadResult<Terminal> verified = new SnapshotReadResult<>(terminal);
+        SnapshotReadResult<Terminal> printed = new SnapshotReadResult<>(terminal);
+        try (InputStream first = SnapshotInputFile.open(file);
+                InputStream second = SnapshotInputFile.open(file)) {
             verified.read(first, (_, state) -> {});
             if (verified.problem().isEmpty()) {
                 line(terminal, "SnapshotHeader", JsonWriter.encode(verified.meta(), SnapshotMetaCodec.INSTANCE));

@@ -29,10 +29,10 @@ public final class SnapshotInspectCommand implements Command {
         if (file == null) {
             return 1;
         }
-        StateReport<InspectedState> read =
-                new StateReport<>(new InspectedState(details.get(), depth.get(), filter.get()));
-        try (InputStream archive = ArchiveFile.open(file)) {
-            read.read(archive, InspectedState::read);
+        SnapshotReadResult<SnapshotStats> read =
+                new SnapshotReadResult<>(new SnapshotStats(details.get(), depth.get(), filter.get()));
+        try (InputStream archive = SnapshotInputFile.open(file)) {
+            read.read(archive, SnapshotStats::read);
         } catch (IOException missing) {
             terminal.error().println("Error opening snapshot file: " + missing.getMessage());
             return 1;

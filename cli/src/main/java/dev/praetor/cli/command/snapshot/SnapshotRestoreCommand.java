@@ -26,7 +26,7 @@ public final class SnapshotRestoreCommand implements Command {
         if (client == null) {
             return 1;
         }
-        try (InputStream archive = ArchiveFile.open(file)) {
+        try (InputStream archive = SnapshotInputFile.open(file)) {
             client.put(requests.target(SnapshotSaveCommand.PATH, terminal), archive)
                     .requireSuccess();
             terminal.out().println("Restored snapshot");

@@ -67,7 +67,7 @@ public final class SnapshotSaveCommand implements Command {
                 return fail(terminal, "Error writing unverified snapshot file: " + notWritten.getMessage());
             }
             long index;
-            try (InputStream archive = ArchiveFile.open(unverified.finish())) {
+            try (InputStream archive = SnapshotInputFile.open(unverified.finish())) {
                 index = ArchiveReader.read(archive, state -> {}).meta().index();
             } catch (IOException damaged) {
                 return fail(terminal, "Error verifying snapshot file: " + damaged.getMessage());

@@ -1,12 +1,12 @@
 package dev.praetor.cli.command.tls;
 
-import dev.praetor.base.tls.Authority;
+import dev.praetor.base.tls.CertificateAuthority;
 import dev.praetor.base.tls.CertificateContentBuilder;
 import dev.praetor.base.tls.PemText;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
-import dev.praetor.cli.client.Preparation;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
@@ -49,7 +49,7 @@ public final class TlsCaCreateCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (Preparation.parseInsistently(arguments, own, terminal) == null) {
+        if (CommandSetup.parseInsistently(arguments, own, terminal) == null) {
             return 1;
         }
         String certificateFile = domain.get() + "-agent-ca.pem";
@@ -60,7 +60,7 @@ public final class TlsCaCreateCommand implements Command {
                 return 1;
             }
         }
-        KeyPair keys = Authority.newKeys();
+        KeyPair keys = CertificateAuthority.newKeys();
         X509Certificate certificate;
         try {
             certificate = sign(keys);
@@ -81,7 +81,7 @@ public final class TlsCaCreateCommand implements Command {
     }
 
     private X509Certificate sign(KeyPair keys) throws TlsException {
-        BigInteger serial = Authority.newSerial();
+        BigInteger serial = CertificateAuthority.newSerial();
         String called = commonName.get().isEmpty() ? "Consul Agent CA " + serial : commonName.get();
         X500Principal name = new X500Principal("CN=" + Rdn.escapeValue(called) + ",O=Praetor");
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -96,7 +96,7 @@ public final class TlsCaCreateCommand implements Command {
             domains.get().stream().filter(each -> !each.isEmpty()).forEach(content::permittedDomain);
             content.permittedDomain(domain.get()).permittedDomain("localhost");
         }
-        return Authority.of(name, keys).sign(content.build(), serial, keys.getPublic());
+        return CertificateAuthority.of(name, keys).sign(content.build(), serial, keys.getPublic());
     }
 
     private static String escaped(String text) {

@@ -1,15 +1,15 @@
 package dev.praetor.cli.command.tls;
 
 import dev.praetor.base.go.GoAddress;
-import dev.praetor.base.tls.Authority;
-import dev.praetor.base.tls.AuthorityFiles;
+import dev.praetor.base.tls.CaFiles;
+import dev.praetor.base.tls.CertificateAuthority;
 import dev.praetor.base.tls.CertificateContent;
 import dev.praetor.base.tls.CertificateContentBuilder;
 import dev.praetor.base.tls.PemText;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
-import dev.praetor.cli.client.Preparation;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
@@ -53,7 +53,7 @@ public final class TlsCertCreateCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (Preparation.parseInsistently(arguments, own, terminal) == null) {
+        if (CommandSetup.parseInsistently(arguments, own, terminal) == null) {
             return 1;
         }
         CertificateKind kind = kind();
@@ -103,12 +103,12 @@ public final class TlsCertCreateCommand implements Command {
                 """);
         }
         terminal.out().println("==> Using " + certificates + " and " + key);
-        AuthorityFiles files = AuthorityFiles.of(certificateBytes, keyBytes);
-        KeyPair keys = Authority.newKeys();
+        CaFiles files = CaFiles.of(certificateBytes, keyBytes);
+        KeyPair keys = CertificateAuthority.newKeys();
         CertificateContent content = content(kind);
         X509Certificate certificate;
         try {
-            certificate = files.authority().sign(content, Authority.newSerial(), keys.getPublic());
+            certificate = files.authority().sign(content, CertificateAuthority.newSerial(), keys.getPublic());
         } catch (TlsException e) {
             throw new TlsException("failed to create certificate: " + e.getMessage(), e);
         }
@@ -134,7 +134,7 @@ public final class TlsCertCreateCommand implements Command {
 
     private static byte[] read(String file, String context) throws TlsException {
         try {
-            return AuthorityFiles.read(file);
+            return CaFiles.read(file);
         } catch (TlsException e) {
             throw new TlsException(context + e.getMessage(), e);
         }

@@ -1,13 +1,13 @@
 package dev.praetor.cli.command.watch;
 
-import dev.praetor.agent.watch.WatchAnswer;
 import dev.praetor.agent.watch.WatchPlan;
-import dev.praetor.agent.watch.WatchQuestion;
+import dev.praetor.agent.watch.WatchQuery;
+import dev.praetor.agent.watch.WatchResponse;
 import dev.praetor.agent.watch.WatchSource;
 import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.HttpAnswer;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import java.io.IOException;
@@ -16,16 +16,16 @@ import java.io.IOException;
 record ClientSource(ConsulClient agent, ScopeFlags scope, Terminal terminal) implements WatchSource {
 
     @Override
-    public WatchAnswer ask(WatchPlan plan, String last) throws IOException {
-        WatchQuestion question = plan.question();
+    public WatchResponse ask(WatchPlan plan, String last) throws IOException {
+        WatchQuery question = plan.question();
         Target target = new Target(question.path());
         question.parameters().forEach(each -> target.add(each.name(), each.value()));
         if (!last.isEmpty()) {
             target.with("index", last);
         }
         try {
-            HttpAnswer response = agent.get(scope.scope(target, terminal));
-            return new WatchAnswer(
+            AgentResponse response = agent.get(scope.scope(target, terminal));
+            return new WatchResponse(
                     response.status(), response.headers().getOrDefault("x-consul-index", ""), "", response.body());
         } catch (ClientException e) {
             throw new IOException(e.getMessage(), e);

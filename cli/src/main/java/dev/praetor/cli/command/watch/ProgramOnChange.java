@@ -3,7 +3,7 @@ package dev.praetor.cli.command.watch;
 import dev.praetor.base.go.GoExec;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.process.ChildProgram;
-import dev.praetor.cli.process.HandedSignals;
+import dev.praetor.cli.process.SignalForwarder;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -15,9 +15,9 @@ final class ProgramOnChange implements WatchSubscriber {
     private final Terminal terminal;
     private final List<String> arguments;
     private final boolean shell;
-    private final HandedSignals signals;
+    private final SignalForwarder signals;
 
-    ProgramOnChange(Terminal terminal, List<String> arguments, boolean shell, HandedSignals signals) {
+    ProgramOnChange(Terminal terminal, List<String> arguments, boolean shell, SignalForwarder signals) {
         this.terminal = terminal;
         this.arguments = arguments;
         this.shell = shell;

@@ -7,15 +7,15 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.Preparation;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
-import dev.praetor.cli.process.HandedSignals;
 import dev.praetor.cli.process.Interruption;
+import dev.praetor.cli.process.SignalForwarder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 public final class WatchCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final WatchSubject subject = new WatchSubject(own);
+    private final WatchFlags subject = new WatchFlags(own);
     private final Setting<Boolean> shell =
             own.bool("shell", true, "Runs the handler through the shell named by SHELL, or /bin/sh if it is not set.");
     private final ClientFlags client = new ClientFlags();
@@ -32,7 +32,7 @@ public final class WatchCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> child =
-                Preparation.parse(arguments, own.and(client.flags()).and(scope.servers()), terminal);
+                CommandSetup.parse(arguments, own.and(client.flags()).and(scope.servers()), terminal);
         if (child == null) {
             return 1;
         }
@@ -56,7 +56,7 @@ public final class WatchCommand implements Command {
             return 1;
         }
         CompletableFuture<String> interruption = Interruption.of(terminal);
-        HandedSignals signals = HandedSignals.of(terminal, interruption);
+        SignalForwarder signals = SignalForwarder.of(terminal, interruption);
         WatchSubscriber subscriber = child.isEmpty()
                 ? new PrintedResult(terminal)
                 : new ProgramOnChange(terminal, child, shell.get(), signals);

@@ -44,7 +44,7 @@ class DebugCommandTest {
     private Path directory;
 
     /** A clock that skips pauses instantly but still waits for the fake agent's responses. */
-    private static final class FakeClock implements Pace {
+    private static final class FakeClock implements CaptureClock {
 
         private Instant now = Instant.parse("2026-01-02T03:04:05Z");
 

@@ -45,7 +45,7 @@ class AwsBearerTokenTest {
     @Test
     void signsGetCallerIdentity() throws LoginException {
         String token = new AwsBearerToken(
-                        new AwsSigner(new AwsKeys("AKIAX", "sec", ""), Instant.parse("2026-12-23T16:27:34Z")),
+                        new AwsSigner(new AwsCredentials("AKIAX", "sec", ""), Instant.parse("2026-12-23T16:27:34Z")),
                         AwsRegion.of("us-east-1", "", terminal()),
                         "")
                 .sign();
@@ -63,7 +63,7 @@ class AwsBearerTokenTest {
     @Test
     void signsWithASessionTokenServerIdAndCustomEndpoint() throws LoginException {
         String token = new AwsBearerToken(
-                        new AwsSigner(new AwsKeys("AKIAX", "sec", "tok"), Instant.parse("2026-12-23T16:27:35Z")),
+                        new AwsSigner(new AwsCredentials("AKIAX", "sec", "tok"), Instant.parse("2026-12-23T16:27:35Z")),
                         AwsRegion.of("us-east-1", "http://127.0.0.1:1/x", terminal()),
                         "srv")
                 .sign();
@@ -83,7 +83,7 @@ class AwsBearerTokenTest {
                 + " 854548e5b8706f79159e1aa9367df87d9a5b243ab0b926115ff3fdd1cb6f45fd"
     })
     void signsTheRequestForTheUserOrRoleToo(String arn, String body, String signature) throws LoginException {
-        AwsSigner signer = new AwsSigner(new AwsKeys("AKIAX", "sec", ""), Instant.parse("2026-12-23T18:38:07Z"));
+        AwsSigner signer = new AwsSigner(new AwsCredentials("AKIAX", "sec", ""), Instant.parse("2026-12-23T18:38:07Z"));
         AwsRegion region = AwsRegion.of("eu-west-1", "http://127.0.0.1:8500", terminal());
         String headers =
                 part(new AwsBearerToken(signer, region, "srv").signWith(AwsEntity.of(arn)), "iam_request_headers");
@@ -115,7 +115,7 @@ class AwsBearerTokenTest {
 
     @Test
     void signsHeadersWithRunsOfSpacesCollapsed() {
-        AwsSigner signer = new AwsSigner(new AwsKeys("AKIAX", "sec", ""), Instant.EPOCH);
+        AwsSigner signer = new AwsSigner(new AwsCredentials("AKIAX", "sec", ""), Instant.EPOCH);
         URI url = URI.create("http://127.0.0.1:1/");
 
         assertThat(signer.headers(url, "sts", "r", "", Map.of("X-Id", "a  \t b")))
@@ -150,18 +150,18 @@ class AwsBearerTokenTest {
         String home = "HOME=" + directory;
         Terminal work = terminal("AWS_CONFIG_FILE=" + config, "AWS_PROFILE=work");
 
-        assertThat(AwsKeys.ofSurroundings(terminal(home))).isEqualTo(new AwsKeys("d", "d#s", ""));
+        assertThat(AwsCredentials.ofSurroundings(terminal(home))).isEqualTo(new AwsCredentials("d", "d#s", ""));
         assertThat(AwsRegion.of("", "", terminal(home)).name()).isEqualTo("eu-west-1");
         assertThat(AwsRegion.of("", "", terminal(home, "AWS_REGION=us-east-2")).name())
                 .isEqualTo("us-east-2");
-        assertThat(AwsKeys.ofSurroundings(work)).isEqualTo(new AwsKeys("w", "ws", ""));
+        assertThat(AwsCredentials.ofSurroundings(work)).isEqualTo(new AwsCredentials("w", "ws", ""));
         assertThat(AwsRegion.of("", "", work).name()).isEqualTo("eu-north-1");
     }
 
     @Test
     void findsKeysInTheEnvironmentAndInTheFile() throws LoginException, IOException {
-        assertThat(AwsKeys.ofSurroundings(terminal("AWS_ACCESS_KEY_ID=i", "AWS_SECRET_ACCESS_KEY=s")))
-                .isEqualTo(new AwsKeys("i", "s", ""));
+        assertThat(AwsCredentials.ofSurroundings(terminal("AWS_ACCESS_KEY_ID=i", "AWS_SECRET_ACCESS_KEY=s")))
+                .isEqualTo(new AwsCredentials("i", "s", ""));
         Path file = Files.writeString(directory.resolve("credentials"), """
             [default]
             aws_access_key_id = d
@@ -173,12 +173,12 @@ class AwsBearerTokenTest {
             aws_session_token = t
             """);
         String named = "AWS_SHARED_CREDENTIALS_FILE=" + file;
-        assertThat(AwsKeys.ofSurroundings(terminal(named))).isEqualTo(new AwsKeys("d", "ds", ""));
-        assertThat(AwsKeys.ofSurroundings(terminal(named, "AWS_PROFILE=work")))
-                .isEqualTo(new AwsKeys("w", "ws==", "t"));
-        assertThatThrownBy(() -> AwsKeys.ofSurroundings(terminal(named, "AWS_PROFILE=none")))
+        assertThat(AwsCredentials.ofSurroundings(terminal(named))).isEqualTo(new AwsCredentials("d", "ds", ""));
+        assertThat(AwsCredentials.ofSurroundings(terminal(named, "AWS_PROFILE=work")))
+                .isEqualTo(new AwsCredentials("w", "ws==", "t"));
+        assertThatThrownBy(() -> AwsCredentials.ofSurroundings(terminal(named, "AWS_PROFILE=none")))
                 .hasMessageContaining("no AWS credentials")
                 .hasMessageNotContaining("ds");
-        assertThat(new AwsKeys("id", "sec", "tok")).hasToString("keys of id");
+        assertThat(new AwsCredentials("id", "sec", "tok")).hasToString("keys of id");
     }
 }

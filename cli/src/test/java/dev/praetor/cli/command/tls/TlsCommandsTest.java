@@ -2,7 +2,7 @@ package dev.praetor.cli.command.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.base.tls.Authorities;
+import dev.praetor.base.tls.CaCertificates;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.cli.fixture.Run;
@@ -38,7 +38,7 @@ class TlsCommandsTest {
     }
 
     private X509Certificate certificate(String name) throws TlsException {
-        return Authorities.in(path(name)).getFirst();
+        return CaCertificates.in(path(name)).getFirst();
     }
 
     /** Creates a CA for the domain {@code <directory>/consul}, which puts its files in the directory. */

@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class FrameReader extends ByteToMessageDecoder {
 
-    private int maximum = Greeting.MAXIMUM_FRAME;
+    private int maximum = HandshakeRequest.MAXIMUM_FRAME;
     private boolean greeted;
 
     /** Switches to normal frames after the handshake. */

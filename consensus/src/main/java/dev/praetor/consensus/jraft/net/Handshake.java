@@ -11,16 +11,17 @@ import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
  */
 record Handshake(String memberId, String datacenter, ClusterIdentity cluster) {
 
-    Greeting greeting(String to, Lane lane) {
-        return new Greeting(Greeting.VERSION, lane, cluster.claim(), datacenter, memberId, to);
+    HandshakeRequest greeting(String to, Lane lane) {
+        return new HandshakeRequest(HandshakeRequest.VERSION, lane, cluster.claim(), datacenter, memberId, to);
     }
 
-    Welcome answer(Greeting greeting) {
-        return new Welcome(refusal(greeting), Greeting.VERSION, cluster.claim(), datacenter, memberId);
+    HandshakeResponse answer(HandshakeRequest greeting) {
+        return new HandshakeResponse(
+                refusal(greeting), HandshakeRequest.VERSION, cluster.claim(), datacenter, memberId);
     }
 
-    private String refusal(Greeting greeting) {
-        if (greeting.version() != Greeting.VERSION) {
+    private String refusal(HandshakeRequest greeting) {
+        if (greeting.version() != HandshakeRequest.VERSION) {
             return otherVersion(greeting.version());
         }
         if (!greeting.to().equals(memberId)) {
@@ -30,11 +31,11 @@ record Handshake(String memberId, String datacenter, ClusterIdentity cluster) {
     }
 
     /** Returns the reason to reject the peer that sent this response, or an empty string to accept it. */
-    String refusal(Welcome welcome, String expectedId) {
+    String refusal(HandshakeResponse welcome, String expectedId) {
         if (!welcome.refusal().isEmpty()) {
             return "rejected by peer: " + welcome.refusal();
         }
-        if (welcome.version() != Greeting.VERSION) {
+        if (welcome.version() != HandshakeRequest.VERSION) {
             return otherVersion(welcome.version());
         }
         if (!welcome.id().equals(expectedId)) {
@@ -56,6 +57,6 @@ record Handshake(String memberId, String datacenter, ClusterIdentity cluster) {
     }
 
     private static String otherVersion(int version) {
-        return "version " + version + " of the protocol between servers is not " + Greeting.VERSION;
+        return "version " + version + " of the protocol between servers is not " + HandshakeRequest.VERSION;
     }
 }

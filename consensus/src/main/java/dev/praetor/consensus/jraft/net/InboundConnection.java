@@ -32,7 +32,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
     private final Handshake handshake;
     private final RaftTransport.Handler handler;
     private final Function<Lane, EventLoop> loops;
-    private final Refusals refusals;
+    private final RejectionLog refusals;
     private final Queue<Frame> responses = new ConcurrentLinkedQueue<>();
     private final SerialLoop writing;
     private String from = "";
@@ -43,7 +43,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
             Handshake handshake,
             RaftTransport.Handler handler,
             Function<Lane, EventLoop> loops,
-            Refusals refusals) {
+            RejectionLog refusals) {
         this.channel = channel;
         this.reader = reader;
         this.handshake = handshake;
@@ -73,14 +73,14 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         try {
-            greet(Greeting.read((ByteBuf) message));
+            greet(HandshakeRequest.read((ByteBuf) message));
         } finally {
             ReferenceCountUtil.release(message);
         }
     }
 
-    private void greet(Greeting greeting) {
-        Welcome welcome = handshake.answer(greeting);
+    private void greet(HandshakeRequest greeting) {
+        HandshakeResponse welcome = handshake.answer(greeting);
         ByteBuf out = Frames.greeting(channel.alloc(), welcome::write);
         if (!welcome.refusal().isEmpty()) {
             refusals.log(channel, "from " + greeting.from(), welcome.refusal());

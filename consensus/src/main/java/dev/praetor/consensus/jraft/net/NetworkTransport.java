@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Carries one member's Raft messages over connections between server ports. Each direction has one connection for
  * control messages and one for data, on separate event loops, so that heartbeats and elections never queue behind data.
  *
- * <p>After the first byte 0x01, a connection starts with a {@link Greeting} and a {@link Welcome}, followed by
+ * <p>After the first byte 0x01, a connection starts with a {@link HandshakeRequest} and a {@link HandshakeResponse}, followed by
  * {@link Frames}. Members of another cluster or datacenter are rejected and logged.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing
@@ -40,7 +40,7 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
     private final RaftDialer dialer;
     private final EventLoopGroup controlLoop = loop("raft-control");
     private final EventLoopGroup dataLoop = loop("raft-data");
-    private final Refusals refusals = new Refusals();
+    private final RejectionLog refusals = new RejectionLog();
     private final Map<String, OutboundLane> control = new ConcurrentHashMap<>();
     private final Map<String, OutboundLane> data = new ConcurrentHashMap<>();
 

@@ -19,13 +19,18 @@ final class OutboundConnection extends ChannelInboundHandlerAdapter {
     private final Handshake handshake;
     private final String memberId;
     private final Lane lane;
-    private final Refusals refusals;
+    private final RejectionLog refusals;
     private final OutboundLane owner;
     private final FrameReader reader = new FrameReader();
     private boolean greeted;
 
     OutboundConnection(
-            Channel channel, Handshake handshake, String memberId, Lane lane, Refusals refusals, OutboundLane owner) {
+            Channel channel,
+            Handshake handshake,
+            String memberId,
+            Lane lane,
+            RejectionLog refusals,
+            OutboundLane owner) {
         this.channel = channel;
         this.handshake = handshake;
         this.memberId = memberId;
@@ -44,7 +49,7 @@ final class OutboundConnection extends ChannelInboundHandlerAdapter {
 
     void greet() {
         channel.pipeline().addLast(reader, this);
-        Greeting greeting = handshake.greeting(memberId, lane);
+        HandshakeRequest greeting = handshake.greeting(memberId, lane);
         ByteBuf out = Frames.greeting(channel.alloc(), greeting::write);
         channel.writeAndFlush(out, channel.voidPromise());
         if (!channel.isActive()) {
@@ -59,13 +64,13 @@ final class OutboundConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         try {
-            welcomed(Welcome.read((ByteBuf) message));
+            welcomed(HandshakeResponse.read((ByteBuf) message));
         } finally {
             ReferenceCountUtil.release(message);
         }
     }
 
-    private void welcomed(Welcome welcome) {
+    private void welcomed(HandshakeResponse welcome) {
         String refusal = handshake.refusal(welcome, memberId);
         if (!refusal.isEmpty()) {
             refusals.log(channel, "to " + memberId, refusal);

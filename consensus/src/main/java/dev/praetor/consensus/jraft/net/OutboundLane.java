@@ -43,7 +43,7 @@ final class OutboundLane {
     private final Handshake handshake;
     private final AddressBook addresses;
     private final RaftDialer dialer;
-    private final Refusals refusals;
+    private final RejectionLog refusals;
 
     private final Queue<Request> incoming = new ConcurrentLinkedQueue<>();
     private final SerialLoop sending;
@@ -70,7 +70,7 @@ final class OutboundLane {
             Handshake handshake,
             AddressBook addresses,
             RaftDialer dialer,
-            Refusals refusals) {
+            RejectionLog refusals) {
         this.memberId = memberId;
         this.lane = lane;
         this.loop = loop;

@@ -113,7 +113,7 @@ public final class LeadershipCheck {
 
         private boolean agrees(byte[] response) {
             try {
-                return ResponseForm.decode(RaftMessage.HEARTBEAT, response) instanceof AppendEntriesResponse answer
+                return ResponseEncoding.decode(RaftMessage.HEARTBEAT, response) instanceof AppendEntriesResponse answer
                         && answer.getTerm() <= term;
             } catch (InvalidProtocolBufferException damaged) {
                 return false;

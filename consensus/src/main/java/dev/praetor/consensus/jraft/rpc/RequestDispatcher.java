@@ -70,7 +70,7 @@ public final class RequestDispatcher implements RaftTransport.Handler {
 
         @Override
         public void sendResponse(Object response) {
-            answer.accept(ResponseForm.encode((Message) response));
+            answer.accept(ResponseEncoding.encode((Message) response));
         }
 
         /** Used only by JRaft's own AppendEntries processor, which is not installed. */

@@ -145,7 +145,7 @@ final class TransportClient implements RpcClient {
 
     private static void complete(InvokeCallback callback, RaftMessage kind, byte[] response) {
         try {
-            run(callback, ResponseForm.decode(kind, response), null);
+            run(callback, ResponseEncoding.decode(kind, response), null);
         } catch (InvalidProtocolBufferException damaged) {
             run(callback, null, new RemotingException("malformed response to " + kind, damaged));
         }

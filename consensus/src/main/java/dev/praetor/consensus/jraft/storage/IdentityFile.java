@@ -62,7 +62,7 @@ public final class IdentityFile {
     /** Writes the cluster ID and syncs it to disk. */
     public void save(String name) {
         try {
-            WholeFile.replace(file, name + "\n");
+            AtomicFile.replace(file, name + "\n");
         } catch (IOException cause) {
             fatal.fatal("cannot write the cluster ID to " + file + ": " + cause.getMessage(), cause);
         }

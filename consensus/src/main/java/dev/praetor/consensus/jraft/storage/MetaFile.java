@@ -73,7 +73,7 @@ public final class MetaFile implements RaftMetaStorage {
         String voteLine = "voted_for=" + (votedFor.isEmpty() ? "" : votedFor.toString());
         String text = termLine + "\n" + voteLine + "\n" + checksum(termLine, voteLine) + "\n";
         try {
-            WholeFile.replace(file, text);
+            AtomicFile.replace(file, text);
             return true;
         } catch (IOException cause) {
             fatal.fatal("cannot write the Raft term and vote to " + file + ": " + cause.getMessage(), cause);

@@ -248,7 +248,7 @@ class NetworkTransportTest {
     private static byte[] greeting(int version) {
         ByteBuf out = Unpooled.buffer();
         out.writeInt(0);
-        new Greeting(version, Lane.DATA, new ClusterIdentity.Claim(CLUSTER, List.of()), "dc1", "stranger", "b")
+        new HandshakeRequest(version, Lane.DATA, new ClusterIdentity.Claim(CLUSTER, List.of()), "dc1", "stranger", "b")
                 .write(out);
         out.setInt(0, out.writerIndex() - Frames.LENGTH);
         byte[] bytes = new byte[out.readableBytes()];
@@ -256,8 +256,8 @@ class NetworkTransportTest {
         return bytes;
     }
 
-    private static Welcome welcome(DataInputStream in) throws IOException {
-        return Welcome.read(Unpooled.wrappedBuffer(in.readNBytes(in.readInt())));
+    private static HandshakeResponse welcome(DataInputStream in) throws IOException {
+        return HandshakeResponse.read(Unpooled.wrappedBuffer(in.readNBytes(in.readInt())));
     }
 
     @Test

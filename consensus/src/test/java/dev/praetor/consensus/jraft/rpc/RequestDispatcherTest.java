@@ -19,7 +19,7 @@ final class RequestDispatcherTest {
         // No JRaft node is running, so the dispatcher must respond itself.
         new RequestDispatcher(() -> 8).handle("leader", RaftMessage.HEARTBEAT, question, answers::add);
         assertThat(answers).hasSize(1);
-        assertThat(ResponseForm.decode(RaftMessage.HEARTBEAT, answers.getFirst()))
+        assertThat(ResponseEncoding.decode(RaftMessage.HEARTBEAT, answers.getFirst()))
                 .isInstanceOfSatisfying(
                         AppendEntriesResponse.class,
                         answer -> assertThat(answer.getTerm()).isEqualTo(8));

@@ -68,7 +68,7 @@ public final class AccessExplainer {
         }
     }
 
-    public AccessExplanation explain(AccessQuestion check) {
+    public AccessExplanation explain(AccessCheck check) {
         boolean allowed = check.isAllowedBy(authorizer);
         EffectiveRule found = deciding(check, allowed);
         String missing = allowed ? "" : missing(check);
@@ -83,7 +83,7 @@ public final class AccessExplainer {
     }
 
     /** Returns the deciding rule, or {@code null} if no rule matches the name. */
-    private @Nullable EffectiveRule deciding(AccessQuestion check, boolean allowed) {
+    private @Nullable EffectiveRule deciding(AccessCheck check, boolean allowed) {
         Collection<EffectiveRule> own = rulesFor(check.resource());
         boolean likeOperator =
                 own.isEmpty() && (check.resource() == Resource.MESH || check.resource() == Resource.PEERING);
@@ -133,7 +133,7 @@ public final class AccessExplainer {
         return found.values();
     }
 
-    private String missing(AccessQuestion check) {
+    private String missing(AccessCheck check) {
         for (String candidate : RuleText.candidates(check)) {
             try {
                 if (check.isAllowedBy(with(RuleSet.parse(candidate)))) {

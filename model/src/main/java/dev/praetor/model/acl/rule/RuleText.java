@@ -55,7 +55,7 @@ final class RuleText {
     }
 
     /** Returns rules that might allow the access, narrowest first. For a key folder, the prefix rule comes first. */
-    static List<String> candidates(AccessQuestion check) {
+    static List<String> candidates(AccessCheck check) {
         String level = check.access().text();
         if (!hasNames(check.resource())) {
             return List.of(text(check.resource(), true, "", level, ""));

@@ -28,11 +28,11 @@ final class ApiGatewayRules {
 
     static APIGatewayConfigEntry checked(APIGatewayConfigEntry given) {
         APIGatewayConfigEntry entry = APIGatewayConfigEntryBuilder.from(given)
-                .listeners(Given.each(given.listeners(), ApiGatewayRules::normal))
+                .listeners(EntryValidation.each(given.listeners(), ApiGatewayRules::normal))
                 .build();
-        List<APIGatewayListener> listeners = Given.list(entry.listeners());
-        Given.requireNone(Given.metaFaults(entry.meta()));
-        Given.require(!listeners.isEmpty(), "api gateway must have at least one listener");
+        List<APIGatewayListener> listeners = EntryValidation.list(entry.listeners());
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.require(!listeners.isEmpty(), "api gateway must have at least one listener");
         requireNames(listeners);
         requirePorts(listeners);
         listeners.forEach(ApiGatewayRules::require);
@@ -44,7 +44,7 @@ final class ApiGatewayRules {
         return APIGatewayListenerBuilder.from(listener)
                 .protocol(listener.protocol().toLowerCase(Locale.ROOT))
                 .tls(new APIGatewayTLSConfiguration(
-                        Given.each(
+                        EntryValidation.each(
                                 tls.certificates(),
                                 certificate -> Routes.withKind(certificate, InlineCertificateConfigEntry.KIND)),
                         tls.maxVersion(),
@@ -57,11 +57,11 @@ final class ApiGatewayRules {
         Set<String> names = new HashSet<>();
         for (APIGatewayListener listener : listeners) {
             String name = listener.name();
-            Given.require(
+            EntryValidation.require(
                     !name.isEmpty() && name.chars().allMatch(ApiGatewayRules::isNameCharacter),
                     "listener name " + GoQuote.quote(name)
                             + " is invalid, must be at least 1 character and contain only letters, numbers, or dashes");
-            Given.require(names.add(name), "found multiple listeners with the name " + GoQuote.quote(name));
+            EntryValidation.require(names.add(name), "found multiple listeners with the name " + GoQuote.quote(name));
         }
     }
 
@@ -74,7 +74,7 @@ final class ApiGatewayRules {
         Map<Integer, APIGatewayListener> byPort = new HashMap<>();
         for (APIGatewayListener listener : listeners) {
             APIGatewayListener before = byPort.put(listener.port(), listener);
-            Given.require(
+            EntryValidation.require(
                     before == null
                             || before.hostname().equals(listener.hostname())
                                     && before.protocol().equals(listener.protocol()),
@@ -85,25 +85,26 @@ final class ApiGatewayRules {
 
     private static void require(APIGatewayListener listener) {
         boolean tcp = listener.protocol().equals("tcp");
-        Given.require(
+        EntryValidation.require(
                 tcp || listener.protocol().equals("http"),
                 "unsupported listener protocol " + GoQuote.quote(listener.protocol())
                         + ", must be one of 'tcp', or 'http'");
-        Given.require(!tcp || listener.hostname().isEmpty(), "hostname specification is not supported when using TCP");
-        Given.require(
+        EntryValidation.require(
+                !tcp || listener.hostname().isEmpty(), "hostname specification is not supported when using TCP");
+        EntryValidation.require(
                 listener.port() > 0 && listener.port() <= HIGHEST_PORT,
                 "listener port " + listener.port() + " not in the range 1-65535");
-        Given.require(
+        EntryValidation.require(
                 Hosts.hasStarOnlyInFront(listener.hostname()),
                 "host " + GoQuote.quote(listener.hostname())
                         + " is not valid, a wildcard specifier is only allowed as the left-most label");
         APIGatewayTLSConfiguration tls = listener.tls();
-        for (ResourceReference certificate : Given.list(tls.certificates())) {
-            Given.require(
+        for (ResourceReference certificate : EntryValidation.list(tls.certificates())) {
+            EntryValidation.require(
                     CERTIFICATES.contains(certificate.kind()),
                     "unsupported certificate kind: " + GoQuote.quote(certificate.kind())
                             + ", must be 'file-system-certificate' or 'inline-certificate'");
-            Given.require(!certificate.name().isEmpty(), "certificate reference must have a name");
+            EntryValidation.require(!certificate.name().isEmpty(), "certificate reference must have a name");
         }
         TlsRules.require(tls.minVersion(), tls.maxVersion(), tls.cipherSuites());
     }

@@ -16,9 +16,9 @@ final class CertificateRules {
     private CertificateRules() {}
 
     static InlineCertificateConfigEntry checked(InlineCertificateConfigEntry entry) {
-        Given.requireNone(Given.metaFaults(entry.meta()));
-        Given.require(PemText.isPem(entry.privateKey()), "failed to parse private key PEM");
-        Given.require(PemText.isPem(entry.certificate()), "failed to parse certificate PEM");
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.require(PemText.isPem(entry.privateKey()), "failed to parse private key PEM");
+        EntryValidation.require(PemText.isPem(entry.certificate()), "failed to parse certificate PEM");
         Identity identity;
         try {
             identity = Identity.of(
@@ -28,7 +28,7 @@ final class CertificateRules {
             String text = String.valueOf(wrong.getMessage());
             throw new EntryException(text.startsWith("x509: ") ? "failed to parse certificate: " + text : text);
         }
-        Given.require(
+        EntryValidation.require(
                 !(identity.key() instanceof RSAKey key) || key.getModulus().bitLength() >= SHORTEST_KEY,
                 "key length must be at least 2048 bits");
         return entry;
@@ -36,7 +36,7 @@ final class CertificateRules {
 
     /** The files are on the gateway hosts and need not exist yet. */
     static FileSystemCertificateConfigEntry checked(FileSystemCertificateConfigEntry entry) {
-        Given.requireNone(Given.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
         return entry;
     }
 }

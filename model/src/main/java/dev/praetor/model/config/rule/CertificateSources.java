@@ -28,26 +28,26 @@ final class CertificateSources {
         boolean portCluster = !port.clusterName().isEmpty();
         boolean portResource = !port.certResource().isEmpty();
         String place = "listener on port " + listener.port() + ")";
-        Given.require(
+        EntryValidation.require(
                 gatewayCluster || gateway.certResource().isEmpty(),
                 "TLS.SDS.ClusterName is required if CertResource is set");
-        Given.require(
+        EntryValidation.require(
                 !gatewayCluster || !gateway.certResource().isEmpty() || portResource,
                 "TLS.SDS.CertResource is required if ClusterName is set for gateway (" + place);
-        Given.require(
+        EntryValidation.require(
                 !portCluster || portResource,
                 "TLS.SDS.CertResource is required if ClusterName is set for listener (" + place);
-        Given.require(
+        EntryValidation.require(
                 !portResource || portCluster || gatewayCluster,
                 "TLS.SDS.ClusterName is required if CertResource is set (" + place);
         if (own.certResource().isEmpty()) {
             return;
         }
         String at = " (service " + GoQuote.quote(service.name()) + " on " + place;
-        Given.require(
-                !Given.list(service.hosts()).isEmpty(),
+        EntryValidation.require(
+                !EntryValidation.list(service.hosts()).isEmpty(),
                 "A service specifying TLS.SDS.CertResource must have at least one item in Hosts" + at);
-        Given.require(
+        EntryValidation.require(
                 !own.clusterName().isEmpty() || portCluster || gatewayCluster,
                 "TLS.SDS.ClusterName is required if CertResource is set" + at);
     }

@@ -31,7 +31,7 @@ public final class EntryRules {
      */
     public static ConfigEntry checked(ConfigEntry entry) {
         ConfigEntry checked = ofKind(entry);
-        Given.require(!checked.name().isEmpty(), "serviceName is required");
+        EntryValidation.require(!checked.name().isEmpty(), "serviceName is required");
         return checked;
     }
 

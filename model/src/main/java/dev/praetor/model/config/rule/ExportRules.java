@@ -11,11 +11,12 @@ final class ExportRules {
     private ExportRules() {}
 
     static ExportedServicesConfigEntry checked(ExportedServicesConfigEntry entry) {
-        Given.require(entry.name().equals("default"), "exported-services Name must be \"default\"");
-        Given.requireNone(Given.metaFaults(entry.meta()));
-        List<ExportedService> services = Given.list(entry.services());
+        EntryValidation.require(entry.name().equals("default"), "exported-services Name must be \"default\"");
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        List<ExportedService> services = EntryValidation.list(entry.services());
         for (int index = 0; index < services.size(); index++) {
-            List<ServiceConsumer> consumers = Given.list(services.get(index).consumers());
+            List<ServiceConsumer> consumers =
+                    EntryValidation.list(services.get(index).consumers());
             for (int place = 0; place < consumers.size(); place++) {
                 requireCommunity("Services[" + index + "].Consumers[" + place + "]: ", consumers.get(place));
             }
@@ -27,24 +28,26 @@ final class ExportRules {
     }
 
     private static void requireCommunity(String place, ServiceConsumer consumer) {
-        Given.require(
+        EntryValidation.require(
                 consumer.partition().isEmpty() || consumer.partition().equals("default"),
                 place + "partitions are an enterprise-only feature");
-        Given.require(consumer.samenessGroup().isEmpty(), place + "sameness-groups are an enterprise-only feature");
+        EntryValidation.require(
+                consumer.samenessGroup().isEmpty(), place + "sameness-groups are an enterprise-only feature");
     }
 
     private static void require(String place, ExportedService service) {
-        List<ServiceConsumer> consumers = Given.list(service.consumers());
-        Given.require(!service.name().isEmpty(), place + ": service name cannot be empty");
-        Given.require(!consumers.isEmpty(), place + ": must have at least one consumer");
+        List<ServiceConsumer> consumers = EntryValidation.list(service.consumers());
+        EntryValidation.require(!service.name().isEmpty(), place + ": service name cannot be empty");
+        EntryValidation.require(!consumers.isEmpty(), place + ": must have at least one consumer");
         for (int index = 0; index < consumers.size(); index++) {
             ServiceConsumer consumer = consumers.get(index);
             String at = place + ".Consumers[" + index + "]: ";
-            Given.require(
+            EntryValidation.require(
                     consumer.peer().isEmpty() || consumer.partition().isEmpty(),
                     at + "must define at most one of Peer, Partition, or SamenessGroup");
-            Given.require(
-                    !consumer.peer().equals(Given.ALL), at + "exporting to all peers (wildcard) is not supported");
+            EntryValidation.require(
+                    !consumer.peer().equals(EntryValidation.ALL),
+                    at + "exporting to all peers (wildcard) is not supported");
         }
     }
 }

@@ -26,7 +26,7 @@ final class ExtensionRules {
 
     static List<String> faults(@Nullable List<EnvoyExtension> extensions) {
         List<String> faults = new ArrayList<>();
-        List<EnvoyExtension> given = Given.list(extensions);
+        List<EnvoyExtension> given = EntryValidation.list(extensions);
         for (int index = 0; index < given.size(); index++) {
             String error = validate(given.get(index));
             if (!error.isEmpty()) {

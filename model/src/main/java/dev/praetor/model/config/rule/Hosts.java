@@ -10,6 +10,6 @@ final class Hosts {
     /** Returns whether the host has no wildcard, or only one that is the entire first label. */
     static boolean hasStarOnlyInFront(String host) {
         String rest = host.startsWith(ANY_LABEL) ? host.substring(ANY_LABEL.length()) : host;
-        return !rest.contains(Given.ALL);
+        return !rest.contains(EntryValidation.ALL);
     }
 }

@@ -20,7 +20,7 @@ final class HttpMethods {
     }
 
     static @Nullable List<String> normal(@Nullable List<String> methods) {
-        return Given.each(methods, method -> method.toUpperCase(Locale.ROOT));
+        return EntryValidation.each(methods, method -> method.toUpperCase(Locale.ROOT));
     }
 
     /**
@@ -28,22 +28,25 @@ final class HttpMethods {
      */
     static void require(String place, @Nullable List<String> methods) {
         Set<String> seen = new HashSet<>();
-        for (String method : Given.list(methods)) {
-            Given.require(isOne(method), place + "Methods contains an invalid method " + GoQuote.quote(method));
-            Given.require(seen.add(method), place + "Methods contains " + GoQuote.quote(method) + " more than once");
+        for (String method : EntryValidation.list(methods)) {
+            EntryValidation.require(
+                    isOne(method), place + "Methods contains an invalid method " + GoQuote.quote(method));
+            EntryValidation.require(
+                    seen.add(method), place + "Methods contains " + GoQuote.quote(method) + " more than once");
         }
     }
 
     /** Requires at most one of the three path matchers, and returns whether one is set. */
     static boolean requirePath(String place, String gap, String exact, String prefix, String regex) {
-        Given.require(
+        EntryValidation.require(
                 exact.isEmpty() || exact.startsWith("/"),
                 place + gap + "PathExact doesn't start with '/': " + GoQuote.quote(exact));
-        Given.require(
+        EntryValidation.require(
                 prefix.isEmpty() || prefix.startsWith("/"),
                 place + gap + "PathPrefix doesn't start with '/': " + GoQuote.quote(prefix));
-        int paths = Given.count(!exact.isEmpty(), !prefix.isEmpty(), !regex.isEmpty());
-        Given.require(paths <= 1, place + " should only contain at most one of PathExact, PathPrefix, or PathRegex");
+        int paths = EntryValidation.count(!exact.isEmpty(), !prefix.isEmpty(), !regex.isEmpty());
+        EntryValidation.require(
+                paths <= 1, place + " should only contain at most one of PathExact, PathPrefix, or PathRegex");
         return paths == 1;
     }
 }

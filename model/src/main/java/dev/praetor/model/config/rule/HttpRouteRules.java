@@ -25,18 +25,19 @@ final class HttpRouteRules {
     static HTTPRouteConfigEntry checked(HTTPRouteConfigEntry given) {
         HTTPRouteConfigEntry entry = HTTPRouteConfigEntryBuilder.from(given)
                 .parents(Routes.normalParents(given.parents()))
-                .rules(Given.each(given.rules(), HttpRouteRules::normal))
+                .rules(EntryValidation.each(given.rules(), HttpRouteRules::normal))
                 .build();
-        for (String host : Given.list(entry.hostnames())) {
+        for (String host : EntryValidation.list(entry.hostnames())) {
             String shown = GoQuote.quote(host);
-            Given.require(Given.isDomainName(host), "host " + shown + " must be a valid DNS hostname");
-            Given.require(!host.contains(Given.ALL), "host " + shown + " must not be a wildcard");
+            EntryValidation.require(
+                    EntryValidation.isDomainName(host), "host " + shown + " must be a valid DNS hostname");
+            EntryValidation.require(!host.contains(EntryValidation.ALL), "host " + shown + " must not be a wildcard");
         }
         Routes.requireParents(entry.parents());
-        Given.requireNone(Given.metaFaults(entry.meta()));
-        List<HTTPRouteRule> rules = Given.list(entry.rules());
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        List<HTTPRouteRule> rules = EntryValidation.list(entry.rules());
         for (int index = 0; index < rules.size(); index++) {
-            List<HTTPMatch> matches = Given.list(rules.get(index).matches());
+            List<HTTPMatch> matches = EntryValidation.list(rules.get(index).matches());
             for (int place = 0; place < matches.size(); place++) {
                 require("Rule[" + index + "], Match[" + place + "], ", matches.get(place));
             }
@@ -48,8 +49,8 @@ final class HttpRouteRules {
         return new HTTPRouteRule(
                 rule.filters(),
                 rule.responseFilters(),
-                Given.each(rule.matches(), HttpRouteRules::normal),
-                Given.each(rule.services(), HttpRouteRules::normal));
+                EntryValidation.each(rule.matches(), HttpRouteRules::normal),
+                EntryValidation.each(rule.services(), HttpRouteRules::normal));
     }
 
     private static HTTPMatch normal(HTTPMatch match) {
@@ -63,29 +64,29 @@ final class HttpRouteRules {
     }
 
     private static void require(String place, HTTPMatch match) {
-        Given.require(
+        EntryValidation.require(
                 match.method().isEmpty() || HttpMethods.isOne(match.method()),
                 place + "Method contains an invalid method " + GoQuote.quote(match.method()));
-        List<HTTPQueryMatch> queries = Given.list(match.query());
+        List<HTTPQueryMatch> queries = EntryValidation.list(match.query());
         for (int index = 0; index < queries.size(); index++) {
             String at = place + "Query[" + index + "], ";
-            Given.require(!queries.get(index).name().isEmpty(), at + "missing required Name field");
-            Given.require(
+            EntryValidation.require(!queries.get(index).name().isEmpty(), at + "missing required Name field");
+            EntryValidation.require(
                     QUERIES.contains(queries.get(index).match()),
                     at + "match type should be one of present, exact, or regex");
         }
-        List<HTTPHeaderMatch> headers = Given.list(match.headers());
+        List<HTTPHeaderMatch> headers = EntryValidation.list(match.headers());
         for (int index = 0; index < headers.size(); index++) {
             String at = place + "Headers[" + index + "], ";
-            Given.require(!headers.get(index).name().isEmpty(), at + "missing required Name field");
-            Given.require(
+            EntryValidation.require(!headers.get(index).name().isEmpty(), at + "missing required Name field");
+            EntryValidation.require(
                     HEADERS.contains(headers.get(index).match()),
                     at + "match type should be one of present, exact, prefix, suffix, or regex");
         }
         HTTPPathMatch path = match.path();
-        Given.require(
+        EntryValidation.require(
                 PATHS.contains(path.match()), place + "Path, match type should be one of exact, prefix, or regex");
-        Given.require(
+        EntryValidation.require(
                 path.match().equals("regex") || path.value().startsWith("/"),
                 place + "Path, " + path.match() + " type match doesn't start with '/': " + GoQuote.quote(path.value()));
     }

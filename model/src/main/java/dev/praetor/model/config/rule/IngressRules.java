@@ -23,13 +23,14 @@ final class IngressRules {
 
     static IngressGatewayConfigEntry checked(IngressGatewayConfigEntry given) {
         IngressGatewayConfigEntry entry = IngressGatewayConfigEntryBuilder.from(given)
-                .listeners(Given.each(given.listeners(), IngressRules::normal))
+                .listeners(EntryValidation.each(given.listeners(), IngressRules::normal))
                 .build();
-        Given.requireNone(Given.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
         requireTls(entry.tls());
         Set<Integer> ports = new HashSet<>();
-        for (IngressListener listener : Given.list(entry.listeners())) {
-            Given.require(ports.add(listener.port()), "port " + listener.port() + " declared on two listeners");
+        for (IngressListener listener : EntryValidation.list(entry.listeners())) {
+            EntryValidation.require(
+                    ports.add(listener.port()), "port " + listener.port() + " declared on two listeners");
             require(entry, listener);
         }
         return entry;
@@ -48,12 +49,12 @@ final class IngressRules {
     private static void require(IngressGatewayConfigEntry entry, IngressListener listener) {
         String protocol = listener.protocol();
         String place = " (listener on port " + listener.port() + ")";
-        List<IngressService> services = Given.list(listener.services());
-        Given.require(
+        List<IngressService> services = EntryValidation.list(listener.services());
+        EntryValidation.require(
                 protocol.equals(TCP) || Protocols.isHttp(protocol),
                 "protocol must be 'tcp', 'http', 'http2', or 'grpc'. '" + protocol + "' is an unsupported protocol");
-        Given.require(!services.isEmpty(), "No service declared for listener with port " + listener.port());
-        Given.require(
+        EntryValidation.require(!services.isEmpty(), "No service declared for listener with port " + listener.port());
+        EntryValidation.require(
                 services.size() == 1 || Protocols.isHttp(protocol),
                 "Multiple services per listener are only supported for L7 protocols, 'http', 'grpc' and 'http2'"
                         + place);
@@ -66,11 +67,11 @@ final class IngressRules {
             requireHeaders("request", service.requestHeaders(), service, listener);
             requireHeaders("response", service.responseHeaders(), service, listener);
             requireName(service, protocol, place);
-            Given.require(
+            EntryValidation.require(
                     names.add(service.name()), "Service " + service.name() + " cannot be added multiple times" + place);
             CertificateSources.require(entry.tls(), listener, service);
-            for (String host : Given.list(service.hosts())) {
-                Given.require(hosts.add(host), "Hosts must be unique within a specific listener" + place);
+            for (String host : EntryValidation.list(service.hosts())) {
+                EntryValidation.require(hosts.add(host), "Hosts must be unique within a specific listener" + place);
                 requireHost(host, entry.tls().enabled());
             }
         }
@@ -78,7 +79,7 @@ final class IngressRules {
 
     private static void requireHeaders(
             String kind, @Nullable HTTPHeaderModifiers headers, IngressService service, IngressListener listener) {
-        Given.require(
+        EntryValidation.require(
                 headers == null
                         || Protocols.isHttp(listener.protocol())
                         || headers.add() == null && headers.set() == null && headers.remove() == null,
@@ -87,27 +88,28 @@ final class IngressRules {
     }
 
     private static void requireName(IngressService service, String protocol, String place) {
-        boolean all = service.name().equals(Given.ALL);
-        boolean hostless = Given.list(service.hosts()).isEmpty();
+        boolean all = service.name().equals(EntryValidation.ALL);
+        boolean hostless = EntryValidation.list(service.hosts()).isEmpty();
         if (protocol.equals(TCP)) {
-            Given.require(!all, "Wildcard service name is only valid for protocol = 'http'" + place);
-            Given.require(hostless, "Associating hosts to a service is not supported for the tcp protocol" + place);
+            EntryValidation.require(!all, "Wildcard service name is only valid for protocol = 'http'" + place);
+            EntryValidation.require(
+                    hostless, "Associating hosts to a service is not supported for the tcp protocol" + place);
         }
-        Given.require(!service.name().isEmpty(), "Service name cannot be blank" + place);
-        Given.require(!all || hostless, "Associating hosts to a wildcard service is not supported" + place);
+        EntryValidation.require(!service.name().isEmpty(), "Service name cannot be blank" + place);
+        EntryValidation.require(!all || hostless, "Associating hosts to a wildcard service is not supported" + place);
     }
 
     private static void requireHost(String host, boolean tls) {
-        if (host.equals(Given.ALL)) {
-            Given.require(
+        if (host.equals(EntryValidation.ALL)) {
+            EntryValidation.require(
                     !tls,
                     "Host '*' is not allowed when TLS is enabled, all hosts must be valid DNS records to add as a"
                             + " DNSSAN");
             return;
         }
         String shown = GoQuote.quote(host);
-        Given.require(Given.isDomainName(host), "Host " + shown + " must be a valid DNS hostname");
-        Given.require(
+        EntryValidation.require(EntryValidation.isDomainName(host), "Host " + shown + " must be a valid DNS hostname");
+        EntryValidation.require(
                 Hosts.hasStarOnlyInFront(host),
                 "Host " + shown + " is not valid, a wildcard specifier is only allowed as the leftmost label");
     }

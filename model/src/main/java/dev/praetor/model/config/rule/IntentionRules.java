@@ -30,23 +30,23 @@ final class IntentionRules {
      *     and metadata
      */
     static ServiceIntentionsConfigEntry checked(ServiceIntentionsConfigEntry given, boolean withIds) {
-        Given.require(!given.name().isEmpty(), "Name is required");
+        EntryValidation.require(!given.name().isEmpty(), "Name is required");
         requireName("", given.name());
         requireProviders(given.jwt());
-        Given.requireNone(Given.metaFaults(given.meta()));
-        List<SourceIntention> sources = Given.list(given.sources()).stream()
+        EntryValidation.requireNone(EntryValidation.metaFaults(given.meta()));
+        List<SourceIntention> sources = EntryValidation.list(given.sources()).stream()
                 .map(source -> normal(source, given.name()))
                 .map(source -> withIds ? source : withoutId(source))
                 .sorted(Comparator.comparingInt(SourceIntention::precedence).reversed())
                 .toList();
-        Given.require(!sources.isEmpty(), "At least one source is required");
+        EntryValidation.require(!sources.isEmpty(), "At least one source is required");
         Set<List<String>> seen = new HashSet<>();
         for (int index = 0; index < sources.size(); index++) {
             SourceIntention source = sources.get(index);
             String place = "Sources[" + index + "]";
-            require(place, source, given.name().equals(Given.ALL), withIds);
+            require(place, source, given.name().equals(EntryValidation.ALL), withIds);
             String peer = source.peer().isEmpty() ? "" : "peer(" + GoQuote.quote(source.peer()) + ") ";
-            Given.require(
+            EntryValidation.require(
                     seen.add(List.of(source.peer(), source.name())),
                     place + " defines " + peer + GoQuote.quote(source.name()) + " more than once");
         }
@@ -54,11 +54,11 @@ final class IntentionRules {
     }
 
     private static SourceIntention normal(SourceIntention source, String destination) {
-        int highest = destination.equals(Given.ALL) ? TO_ALL : EXACT;
+        int highest = destination.equals(EntryValidation.ALL) ? TO_ALL : EXACT;
         return SourceIntentionBuilder.from(source)
                 .type(source.type().isEmpty() ? Intention.CONSUL : source.type())
-                .precedence(source.name().equals(Given.ALL) ? highest - 1 : highest)
-                .permissions(Given.each(source.permissions(), IntentionRules::normal))
+                .precedence(source.name().equals(EntryValidation.ALL) ? highest - 1 : highest)
+                .permissions(EntryValidation.each(source.permissions(), IntentionRules::normal))
                 .build();
     }
 
@@ -86,14 +86,14 @@ final class IntentionRules {
     }
 
     private static void requireName(String place, String name) {
-        Given.require(
-                name.equals(Given.ALL) || !name.contains(Given.ALL),
+        EntryValidation.require(
+                name.equals(EntryValidation.ALL) || !name.contains(EntryValidation.ALL),
                 place + "Name: wildcard character '*' cannot be used with partial values");
     }
 
     private static void requireProviders(@Nullable IntentionJWTRequirement tokens) {
         if (tokens != null) {
-            Given.requireNone(Given.list(tokens.providers()).stream()
+            EntryValidation.requireNone(EntryValidation.list(tokens.providers()).stream()
                     .filter(provider -> provider.name().isEmpty())
                     .map(_ -> "JWT provider name is required")
                     .toList());
@@ -101,27 +101,30 @@ final class IntentionRules {
     }
 
     private static void require(String place, SourceIntention source, boolean toAll, boolean withIds) {
-        List<IntentionPermission> permissions = Given.list(source.permissions());
-        Given.require(!source.name().isEmpty(), place + ".Name is required");
-        Given.require(
+        List<IntentionPermission> permissions = EntryValidation.list(source.permissions());
+        EntryValidation.require(!source.name().isEmpty(), place + ".Name is required");
+        EntryValidation.require(
                 source.samenessGroup().isEmpty(),
                 place + ".SamenessGroup: Sameness groups are a Consul Enterprise feature. ");
         requireName(place + ".", source.name());
-        Given.require(!source.peer().contains(Given.ALL), place + ".Peer: cannot use wildcard '*' in peer");
-        Given.require(
-                Given.bytes(source.description()) <= Given.META_VALUE_BYTES,
-                place + ".Description exceeds maximum length " + Given.META_VALUE_BYTES);
-        Given.require(
+        EntryValidation.require(
+                !source.peer().contains(EntryValidation.ALL), place + ".Peer: cannot use wildcard '*' in peer");
+        EntryValidation.require(
+                EntryValidation.bytes(source.description()) <= EntryValidation.META_VALUE_BYTES,
+                place + ".Description exceeds maximum length " + EntryValidation.META_VALUE_BYTES);
+        EntryValidation.require(
                 withIds || source.legacyMeta() == null || source.legacyMeta().isEmpty(),
                 place + ".LegacyMeta must be omitted");
         if (permissions.isEmpty()) {
-            Given.require(ACTIONS.contains(source.action()), place + ".Action must be set to 'allow' or 'deny'");
+            EntryValidation.require(
+                    ACTIONS.contains(source.action()), place + ".Action must be set to 'allow' or 'deny'");
         } else {
-            Given.require(source.action().isEmpty(), place + ".Action must be omitted if Permissions are specified");
-            Given.require(
+            EntryValidation.require(
+                    source.action().isEmpty(), place + ".Action must be omitted if Permissions are specified");
+            EntryValidation.require(
                     !toAll, place + ".Permissions cannot be specified on intentions with wildcarded destinations");
         }
-        Given.require(source.type().equals(Intention.CONSUL), place + ".Type must be set to 'consul'");
+        EntryValidation.require(source.type().equals(Intention.CONSUL), place + ".Type must be set to 'consul'");
         for (int index = 0; index < permissions.size(); index++) {
             require(place + ".Permissions[" + index + "]", permissions.get(index));
         }
@@ -129,32 +132,37 @@ final class IntentionRules {
 
     private static void require(String place, IntentionPermission permission) {
         IntentionHTTPPermission http = permission.http();
-        Given.require(ACTIONS.contains(permission.action()), place + ".Action must be set to 'allow' or 'deny'");
+        EntryValidation.require(
+                ACTIONS.contains(permission.action()), place + ".Action must be set to 'allow' or 'deny'");
         if (http == null) {
             throw new EntryException(place + ".HTTP is required");
         }
         String at = place + ".HTTP";
         boolean path = HttpMethods.requirePath(at, ".", http.pathExact(), http.pathPrefix(), http.pathRegex());
-        List<IntentionHTTPHeaderPermission> headers = Given.list(http.header());
+        List<IntentionHTTPHeaderPermission> headers = EntryValidation.list(http.header());
         for (int index = 0; index < headers.size(); index++) {
             requireHeader(at + ".Header[" + index + "]", headers.get(index));
         }
         HttpMethods.require(at + ".", http.methods());
-        Given.require(path || !headers.isEmpty() || !Given.list(http.methods()).isEmpty(), at + " should not be empty");
+        EntryValidation.require(
+                path
+                        || !headers.isEmpty()
+                        || !EntryValidation.list(http.methods()).isEmpty(),
+                at + " should not be empty");
         requireProviders(permission.jwt());
     }
 
     private static void requireHeader(String place, IntentionHTTPHeaderPermission header) {
-        int texts = Given.count(
+        int texts = EntryValidation.count(
                 !header.exact().isEmpty(),
                 !header.prefix().isEmpty(),
                 !header.suffix().isEmpty(),
                 !header.contains().isEmpty());
-        Given.require(!header.name().isEmpty(), place + " missing required Name field");
-        Given.require(
-                texts + Given.count(header.present(), !header.regex().isEmpty()) == 1,
+        EntryValidation.require(!header.name().isEmpty(), place + " missing required Name field");
+        EntryValidation.require(
+                texts + EntryValidation.count(header.present(), !header.regex().isEmpty()) == 1,
                 place + " should only contain one of Present, Exact, Prefix, Suffix, Contains, or Regex");
-        Given.require(
+        EntryValidation.require(
                 !header.ignoreCase() || texts == 1,
                 place + " should set one of Exact, Prefix, Suffix, or Contains when using IgnoreCase");
     }

@@ -22,17 +22,17 @@ final class LoadBalancerRules {
     static void require(LoadBalancer balancer) {
         String policy = balancer.policy();
         String shown = GoQuote.quote(policy);
-        Given.require(POLICIES.contains(policy), "Bad LoadBalancer policy: " + shown + " is not supported");
-        Given.require(
+        EntryValidation.require(POLICIES.contains(policy), "Bad LoadBalancer policy: " + shown + " is not supported");
+        EntryValidation.require(
                 balancer.ringHashConfig() == null || policy.equals(RING),
                 "Bad LoadBalancer configuration. RingHashConfig specified for incompatible load balancing policy "
                         + shown);
-        Given.require(
+        EntryValidation.require(
                 balancer.leastRequestConfig() == null || policy.equals(LEAST),
                 "Bad LoadBalancer configuration. LeastRequestConfig specified for incompatible load balancing policy "
                         + shown);
-        List<HashPolicy> hashes = Given.list(balancer.hashPolicies());
-        Given.require(
+        List<HashPolicy> hashes = EntryValidation.list(balancer.hashPolicies());
+        EntryValidation.require(
                 hashes.isEmpty() || BY_HASH.contains(policy),
                 "Bad LoadBalancer configuration: HashPolicies specified for non-hash-based Policy: " + shown);
         for (int index = 0; index < hashes.size(); index++) {
@@ -45,17 +45,18 @@ final class LoadBalancerRules {
         String shown = GoQuote.quote(field);
         boolean none = field.isEmpty();
         boolean valueless = hash.fieldValue().isEmpty();
-        Given.require(none || FIELDS.contains(field), place + shown + " is not a supported field");
-        Given.require(
+        EntryValidation.require(none || FIELDS.contains(field), place + shown + " is not a supported field");
+        EntryValidation.require(
                 none || !hash.sourceIp(),
                 place + "A single hash policy cannot hash both a source address and a " + shown);
-        Given.require(valueless || !hash.sourceIp(), place + "A FieldValue cannot be specified when hashing SourceIP");
-        Given.require(none || !valueless, place + "Field " + shown + " was specified without a FieldValue");
-        Given.require(!none || valueless, place + "FieldValue requires a Field to apply to");
+        EntryValidation.require(
+                valueless || !hash.sourceIp(), place + "A FieldValue cannot be specified when hashing SourceIP");
+        EntryValidation.require(none || !valueless, place + "Field " + shown + " was specified without a FieldValue");
+        EntryValidation.require(!none || valueless, place + "FieldValue requires a Field to apply to");
         CookieConfig cookie = hash.cookieConfig();
         if (cookie != null) {
-            Given.require(field.equals(COOKIE), place + "cookie_config provided for " + shown);
-            Given.require(
+            EntryValidation.require(field.equals(COOKIE), place + "cookie_config provided for " + shown);
+            EntryValidation.require(
                     !cookie.session() || cookie.ttl().isZero(),
                     place + "a session cookie cannot have an associated TTL");
         }

@@ -22,7 +22,7 @@ final class MeshRules {
     private MeshRules() {}
 
     static MeshConfigEntry checked(MeshConfigEntry entry) {
-        Given.requireNone(Given.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
         if (entry.tls() != null) {
             requireTls("incoming", entry.tls().incoming());
             requireTls("outgoing", entry.tls().outgoing());
@@ -38,7 +38,7 @@ final class MeshRules {
     private static void requireTls(String direction, @Nullable MeshDirectionalTLSConfig tls) {
         if (tls != null) {
             String fault = TlsRules.fault(tls.tlsMinVersion(), tls.tlsMaxVersion(), tls.cipherSuites());
-            Given.require(fault.isEmpty(), "error in " + direction + " TLS configuration: " + fault);
+            EntryValidation.require(fault.isEmpty(), "error in " + direction + " TLS configuration: " + fault);
         }
     }
 
@@ -47,7 +47,7 @@ final class MeshRules {
     }
 
     private static void requireOneOf(List<String> actions, String field, String action) {
-        Given.require(
+        EntryValidation.require(
                 action.isEmpty() || actions.contains(action),
                 "error in HTTP incoming request normalization configuration: no matching " + field + " value found for "
                         + action + ", please specify one of " + actions);

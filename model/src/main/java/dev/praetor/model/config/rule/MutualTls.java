@@ -11,7 +11,7 @@ final class MutualTls {
     private MutualTls() {}
 
     static void requireMode(String mode) {
-        Given.require(
+        EntryValidation.require(
                 MODES.contains(mode),
                 "Invalid MutualTLSMode " + GoQuote.quote(mode)
                         + ". Must be one of \"\", \"strict\", or \"permissive\".");

@@ -28,14 +28,14 @@ final class ProviderRules {
     private ProviderRules() {}
 
     static JWTProviderConfigEntry checked(JWTProviderConfigEntry entry) {
-        Given.require(!entry.name().isEmpty(), "Name is required");
-        Given.requireNone(Given.metaFaults(entry.meta()));
+        EntryValidation.require(!entry.name().isEmpty(), "Name is required");
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
         JSONWebKeySet keys = entry.jsonWebKeySet();
         if (keys == null) {
             throw new EntryException("JSONWebKeySet is required");
         }
-        Given.require(
-                Given.count(keys.local() != null, keys.remote() != null) == 1,
+        EntryValidation.require(
+                EntryValidation.count(keys.local() != null, keys.remote() != null) == 1,
                 "must specify exactly one of Local or Remote JSON Web key set");
         if (keys.local() != null) {
             require(keys.local());
@@ -43,12 +43,12 @@ final class ProviderRules {
         if (keys.remote() != null) {
             require(keys.remote());
         }
-        List<String> errors = Given.list(entry.locations()).stream()
+        List<String> errors = EntryValidation.list(entry.locations()).stream()
                 .map(ProviderRules::error)
                 .filter(error -> !error.isEmpty())
                 .toList();
-        Given.requireNone(errors);
-        Given.require(
+        EntryValidation.requireNone(errors);
+        EntryValidation.require(
                 entry.forwarding() == null || !entry.forwarding().headerName().isEmpty(),
                 "Header name required for forwarding config");
         return entry.clockSkewSeconds() == 0
@@ -59,21 +59,22 @@ final class ProviderRules {
     }
 
     private static void require(LocalJWKS keys) {
-        Given.require(
-                Given.count(!keys.jwks().isEmpty(), !keys.filename().isEmpty()) == 1,
+        EntryValidation.require(
+                EntryValidation.count(!keys.jwks().isEmpty(), !keys.filename().isEmpty()) == 1,
                 "must specify exactly one of String or filename for local keyset");
-        Given.require(GoBase64.decode(keys.jwks()).error().isEmpty(), "JWKS must be valid base64 encoded string");
+        EntryValidation.require(
+                GoBase64.decode(keys.jwks()).error().isEmpty(), "JWKS must be valid base64 encoded string");
     }
 
     private static void require(RemoteJWKS keys) {
         String uri = keys.uri();
-        Given.require(!uri.isEmpty(), "Remote JWKS URI is required");
-        Given.require(
+        EntryValidation.require(!uri.isEmpty(), "Remote JWKS URI is required");
+        EntryValidation.require(
                 isUri(uri),
                 "Remote JWKS URI is invalid: parse " + GoQuote.quote(uri) + ": invalid URI for request, uri: " + uri);
         RetryPolicyBackOff wait =
                 keys.retryPolicy() == null ? null : keys.retryPolicy().retryPolicyBackOff();
-        Given.require(
+        EntryValidation.require(
                 wait == null
                         || wait.maxInterval().isZero()
                         || wait.baseInterval().compareTo(wait.maxInterval()) <= 0,
@@ -93,7 +94,7 @@ final class ProviderRules {
     }
 
     private static void require(JWKSCluster cluster) {
-        Given.require(
+        EntryValidation.require(
                 DISCOVERIES.contains(cluster.discoveryType()),
                 "unsupported jwks cluster discovery type: " + GoQuote.quote(cluster.discoveryType()));
         JWKSTLSCertificate tls = cluster.tlsCertificates();
@@ -101,16 +102,16 @@ final class ProviderRules {
             return;
         }
         JWKSTLSCertTrustedCA trustedCa = tls.trustedCa();
-        Given.require(
-                Given.count(tls.caCertificateProviderInstance() != null, trustedCa != null) == 1,
+        EntryValidation.require(
+                EntryValidation.count(tls.caCertificateProviderInstance() != null, trustedCa != null) == 1,
                 "must specify exactly one of: CaCertificateProviderInstance or TrustedCA for JKWS' TLSCertificates");
         if (trustedCa != null) {
-            int ways = Given.count(
+            int ways = EntryValidation.count(
                     !trustedCa.filename().isEmpty(),
                     !trustedCa.environmentVariable().isEmpty(),
                     !trustedCa.inlineString().isEmpty(),
                     trustedCa.inlineBytes() != null && trustedCa.inlineBytes().array().length > 0);
-            Given.require(
+            EntryValidation.require(
                     ways == 1,
                     "must specify exactly one of: Filename, EnvironmentVariable, InlineString or InlineBytes"
                             + " for JWKS' TrustedCA");
@@ -118,7 +119,8 @@ final class ProviderRules {
     }
 
     private static String error(JWTLocation location) {
-        if (Given.count(location.header() != null, location.queryParam() != null, location.cookie() != null) != 1) {
+        if (EntryValidation.count(location.header() != null, location.queryParam() != null, location.cookie() != null)
+                != 1) {
             return "must set exactly one of: JWT location header, query param or cookie";
         }
         if (location.header() != null && location.header().name().isEmpty()) {

@@ -25,12 +25,12 @@ final class ProxyDefaultsRules {
     private ProxyDefaultsRules() {}
 
     static ProxyConfigEntry checked(ProxyConfigEntry given) {
-        Given.require(
+        EntryValidation.require(
                 given.name().isEmpty() || given.name().equals(NAME),
                 "invalid name (" + GoQuote.quote(given.name()) + "), only \"global\" is supported");
         requireLogs(given.accessLogs());
-        Given.requireNone(Given.metaFaults(given.meta()));
-        Given.requireNone(ExtensionRules.faults(given.envoyExtensions()));
+        EntryValidation.requireNone(EntryValidation.metaFaults(given.meta()));
+        EntryValidation.requireNone(ExtensionRules.faults(given.envoyExtensions()));
         requireFailover(given.failoverPolicy());
         requireNoPriority(given.prioritizeByLocality());
         MutualTls.requireMode(given.mutualTlsMode());
@@ -39,12 +39,13 @@ final class ProxyDefaultsRules {
 
     private static void requireLogs(AccessLogsConfig logs) {
         boolean file = logs.type().equals(FILE);
-        Given.require(LOGS.contains(logs.type()), "invalid access log type: " + logs.type());
-        Given.require(!file || !logs.path().isEmpty(), "path must be specified when using file type access logs");
-        Given.require(
+        EntryValidation.require(LOGS.contains(logs.type()), "invalid access log type: " + logs.type());
+        EntryValidation.require(
+                !file || !logs.path().isEmpty(), "path must be specified when using file type access logs");
+        EntryValidation.require(
                 logs.jsonFormat().isEmpty() || logs.textFormat().isEmpty(),
                 "cannot specify both access log JSONFormat and TextFormat");
-        Given.require(file || logs.path().isEmpty(), "path is only valid for file type access logs");
+        EntryValidation.require(file || logs.path().isEmpty(), "path is only valid for file type access logs");
         if (!logs.jsonFormat().isEmpty()) {
             try {
                 JsonReader.decodeWhole(
@@ -56,13 +57,13 @@ final class ProxyDefaultsRules {
     }
 
     static void requireFailover(@Nullable ServiceResolverFailoverPolicy policy) {
-        Given.require(
+        EntryValidation.require(
                 policy == null || FAILOVERS.contains(policy.mode()),
                 "Failover-policy mode must be one of '', 'sequential', or 'order-by-locality'");
     }
 
     static void requireNoPriority(@Nullable ServiceResolverPrioritizeByLocality priority) {
-        Given.require(
+        EntryValidation.require(
                 priority == null || priority.mode().isEmpty(), "Prioritize-by-locality requires Consul Enterprise ");
     }
 }

@@ -34,11 +34,11 @@ final class ResolverRules {
     }
 
     private void require() {
-        Given.require(!entry.name().isEmpty(), "Name is required");
-        Given.requireNone(Given.metaFaults(entry.meta()));
+        EntryValidation.require(!entry.name().isEmpty(), "Name is required");
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
         sorted(entry.subsets()).forEach(ResolverRules::requireSubset);
         String defaultSubset = entry.defaultSubset();
-        Given.require(
+        EntryValidation.require(
                 defaultSubset.isEmpty() || isSubset(defaultSubset),
                 "DefaultSubset " + GoQuote.quote(defaultSubset) + " is not a valid subset");
         ProxyDefaultsRules.requireNoPriority(entry.prioritizeByLocality());
@@ -63,8 +63,8 @@ final class ResolverRules {
     }
 
     private static void requireSubset(String name, ServiceResolverSubset subset) {
-        Given.require(!name.isEmpty(), "Subset defined with empty name");
-        Given.require(
+        EntryValidation.require(!name.isEmpty(), "Subset defined with empty name");
+        EntryValidation.require(
                 isLabel(name),
                 "Subset " + GoQuote.quote(name)
                         + " is invalid: must be 63 characters or fewer, begin or end with lower case alphanumeric"
@@ -76,7 +76,7 @@ final class ResolverRules {
             Filter.compile(subset.filter(), CheckServiceNodeSelectors.ALL);
         } catch (FilterException e) {
             // Reject only syntax errors. The filter is evaluated later against instances, which may have other fields.
-            Given.require(
+            EntryValidation.require(
                     !e.isSyntax(),
                     "Filter for subset " + GoQuote.quote(name) + " is not a valid expression: " + e.text());
         }
@@ -94,18 +94,19 @@ final class ResolverRules {
         requireUnset("Redirect: ", "Partition", to.partition());
         requireUnset("Redirect: ", "Namespace", to.namespace());
         requireUnset("Redirect: ", "SamenessGroup", to.samenessGroup());
-        Given.require(!hasFailover, "Redirect and Failover cannot both be set");
+        EntryValidation.require(!hasFailover, "Redirect and Failover cannot both be set");
         boolean peer = !to.peer().isEmpty();
         boolean subset = !to.serviceSubset().isEmpty();
-        Given.require(
+        EntryValidation.require(
                 peer || subset || !to.service().isEmpty() || !to.datacenter().isEmpty(), "Redirect is empty");
-        Given.require(!peer || !subset, "Redirect.Peer cannot be set with Redirect.ServiceSubset");
-        Given.require(!peer || to.datacenter().isEmpty(), "Redirect.Peer cannot be set with Redirect.Datacenter");
+        EntryValidation.require(!peer || !subset, "Redirect.Peer cannot be set with Redirect.ServiceSubset");
+        EntryValidation.require(
+                !peer || to.datacenter().isEmpty(), "Redirect.Peer cannot be set with Redirect.Datacenter");
         if (to.service().isEmpty()) {
-            Given.require(!subset, "Redirect.ServiceSubset defined without Redirect.Service");
-            Given.require(!peer, "Redirect.Peer defined without Redirect.Service");
+            EntryValidation.require(!subset, "Redirect.ServiceSubset defined without Redirect.Service");
+            EntryValidation.require(!peer, "Redirect.Peer defined without Redirect.Service");
         } else if (subset && to.service().equals(entry.name())) {
-            Given.require(
+            EntryValidation.require(
                     isSubset(to.serviceSubset()),
                     "Redirect.ServiceSubset " + GoQuote.quote(to.serviceSubset()) + " is not a valid subset of "
                             + GoQuote.quote(entry.name()));
@@ -113,17 +114,18 @@ final class ResolverRules {
     }
 
     private static void requireUnset(String place, String field, String value) {
-        Given.require(value.isEmpty(), place + "Setting " + field + ENTERPRISE);
+        EntryValidation.require(value.isEmpty(), place + "Setting " + field + ENTERPRISE);
     }
 
     private void requireFailover(String subset, ServiceResolverFailover to) {
         String place = "Bad Failover[" + GoQuote.quote(subset) + "]";
-        List<ServiceResolverFailoverTarget> targets = Given.list(to.targets());
-        List<String> datacenters = Given.list(to.datacenters());
+        List<ServiceResolverFailoverTarget> targets = EntryValidation.list(to.targets());
+        List<String> datacenters = EntryValidation.list(to.datacenters());
         requireUnset(place + ": ", "Namespace", to.namespace());
         requireUnset(place + ": ", "SamenessGroup", to.samenessGroup());
-        Given.require(subset.equals(Given.ALL) || isSubset(subset), place + ": not a valid subset subset");
-        Given.require(
+        EntryValidation.require(
+                subset.equals(EntryValidation.ALL) || isSubset(subset), place + ": not a valid subset subset");
+        EntryValidation.require(
                 !to.service().isEmpty()
                         || !to.serviceSubset().isEmpty()
                         || !targets.isEmpty()
@@ -131,39 +133,43 @@ final class ResolverRules {
                 place
                         + ": one of Service, ServiceSubset, Namespace, Targets, SamenessGroup, or Datacenters is"
                         + " required");
-        Given.require(
+        EntryValidation.require(
                 to.policy() == null || to.policy().mode().isEmpty(),
                 place + ": Setting failover policies" + ENTERPRISE);
         requireOwnSubset(place + ": ", to.service(), to.serviceSubset(), to.service());
-        Given.require(targets.isEmpty() || datacenters.isEmpty(), place + ": Targets cannot be set with Datacenters");
-        Given.require(
+        EntryValidation.require(
+                targets.isEmpty() || datacenters.isEmpty(), place + ": Targets cannot be set with Datacenters");
+        EntryValidation.require(
                 targets.isEmpty() || to.serviceSubset().isEmpty(),
                 place + ": Targets cannot be set with ServiceSubset");
-        Given.require(targets.isEmpty() || to.service().isEmpty(), place + ": Targets cannot be set with Service");
+        EntryValidation.require(
+                targets.isEmpty() || to.service().isEmpty(), place + ": Targets cannot be set with Service");
         for (int index = 0; index < targets.size(); index++) {
             requireTarget(place + ".Targets[" + index + "]: ", targets.get(index));
         }
-        Given.require(!datacenters.contains(""), place + ".Datacenters: found empty datacenter");
+        EntryValidation.require(!datacenters.contains(""), place + ".Datacenters: found empty datacenter");
     }
 
     private void requireTarget(String place, ServiceResolverFailoverTarget target) {
         requireUnset(place, "Partition", target.partition());
         requireUnset(place, "Namespace", target.namespace());
         boolean peer = !target.peer().isEmpty();
-        Given.require(!peer || target.serviceSubset().isEmpty(), place + "Peer cannot be set with ServiceSubset");
-        Given.require(!peer || target.datacenter().isEmpty(), place + "Peer cannot be set with Datacenter");
+        EntryValidation.require(
+                !peer || target.serviceSubset().isEmpty(), place + "Peer cannot be set with ServiceSubset");
+        EntryValidation.require(!peer || target.datacenter().isEmpty(), place + "Peer cannot be set with Datacenter");
         requireOwnSubset(place, target.service(), target.serviceSubset(), entry.name());
     }
 
     private void requireOwnSubset(String place, String service, String subset, String shownService) {
         boolean own = service.isEmpty() || service.equals(entry.name());
-        Given.require(
+        EntryValidation.require(
                 subset.isEmpty() || !own || isSubset(subset),
                 place + "ServiceSubset " + GoQuote.quote(subset) + " is not a valid subset of "
                         + GoQuote.quote(shownService));
     }
 
     private static void requirePositive(String field, Duration timeout) {
-        Given.require(!timeout.isNegative(), "Bad " + field + " '" + GoDuration.format(timeout) + "', must be >= 0");
+        EntryValidation.require(
+                !timeout.isNegative(), "Bad " + field + " '" + GoDuration.format(timeout) + "', must be >= 0");
     }
 }

@@ -35,11 +35,11 @@ final class RouterRules {
 
     static ServiceRouterConfigEntry checked(ServiceRouterConfigEntry given) {
         ServiceRouterConfigEntry entry = ServiceRouterConfigEntryBuilder.from(given)
-                .routes(Given.each(given.routes(), RouterRules::normal))
+                .routes(EntryValidation.each(given.routes(), RouterRules::normal))
                 .build();
-        Given.require(!entry.name().isEmpty(), "Name is required");
-        Given.requireNone(Given.metaFaults(entry.meta()));
-        List<ServiceRoute> routes = Given.list(entry.routes());
+        EntryValidation.require(!entry.name().isEmpty(), "Name is required");
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        List<ServiceRoute> routes = EntryValidation.list(entry.routes());
         for (int index = 0; index < routes.size(); index++) {
             require("Route[" + index + "]", routes.get(index));
         }
@@ -67,19 +67,19 @@ final class RouterRules {
         if (http != null) {
             plainPath = HttpMethods.requirePath(place, " ", http.pathExact(), http.pathPrefix(), http.pathRegex())
                     && http.pathRegex().isEmpty();
-            requireHeaders(place, Given.list(http.header()));
-            requireParameters(place, Given.list(http.queryParam()));
+            requireHeaders(place, EntryValidation.list(http.header()));
+            requireParameters(place, EntryValidation.list(http.queryParam()));
             HttpMethods.require(place + " ", http.methods());
         }
         ServiceRouteDestination destination = route.destination();
         if (destination == null) {
             return;
         }
-        Given.require(
+        EntryValidation.require(
                 destination.prefixRewrite().isEmpty() || plainPath,
                 place + " cannot make use of PrefixRewrite without configuring either PathExact or PathPrefix");
-        for (String condition : Given.list(destination.retryOn())) {
-            Given.require(
+        for (String condition : EntryValidation.list(destination.retryOn())) {
+            EntryValidation.require(
                     RETRY_CONDITIONS.contains(condition),
                     place + " contains an invalid retry condition: " + GoQuote.quote(condition));
         }
@@ -89,14 +89,15 @@ final class RouterRules {
         for (int index = 0; index < headers.size(); index++) {
             ServiceRouteHTTPMatchHeader header = headers.get(index);
             String at = place + " Header[" + index + "]";
-            Given.require(!header.name().isEmpty(), at + " missing required Name field");
-            int parts = Given.count(
+            EntryValidation.require(!header.name().isEmpty(), at + " missing required Name field");
+            int parts = EntryValidation.count(
                     header.present(),
                     !header.exact().isEmpty(),
                     !header.prefix().isEmpty(),
                     !header.suffix().isEmpty(),
                     !header.regex().isEmpty());
-            Given.require(parts == 1, at + " should only contain one of Present, Exact, Prefix, Suffix, or Regex");
+            EntryValidation.require(
+                    parts == 1, at + " should only contain one of Present, Exact, Prefix, Suffix, or Regex");
         }
     }
 
@@ -104,12 +105,12 @@ final class RouterRules {
         for (int index = 0; index < parameters.size(); index++) {
             ServiceRouteHTTPMatchQueryParam parameter = parameters.get(index);
             String at = place + " QueryParam[" + index + "]";
-            Given.require(!parameter.name().isEmpty(), at + " missing required Name field");
-            int parts = Given.count(
+            EntryValidation.require(!parameter.name().isEmpty(), at + " missing required Name field");
+            int parts = EntryValidation.count(
                     parameter.present(),
                     !parameter.exact().isEmpty(),
                     !parameter.regex().isEmpty());
-            Given.require(parts == 1, at + " should only contain one of Present, Exact, or Regex");
+            EntryValidation.require(parts == 1, at + " should only contain one of Present, Exact, or Regex");
         }
     }
 }

@@ -21,16 +21,16 @@ final class Routes {
     }
 
     static @Nullable List<ResourceReference> normalParents(@Nullable List<ResourceReference> parents) {
-        return Given.each(parents, parent -> withKind(parent, APIGatewayConfigEntry.KIND));
+        return EntryValidation.each(parents, parent -> withKind(parent, APIGatewayConfigEntry.KIND));
     }
 
     static void requireParents(@Nullable List<ResourceReference> parents) {
         Set<ResourceReference> seen = new HashSet<>();
-        for (ResourceReference parent : Given.list(parents)) {
-            Given.require(
+        for (ResourceReference parent : EntryValidation.list(parents)) {
+            EntryValidation.require(
                     parent.kind().equals(APIGatewayConfigEntry.KIND),
                     "unsupported parent kind: " + GoQuote.quote(parent.kind()) + ", must be 'api-gateway'");
-            Given.require(seen.add(parent), "route parents must be unique");
+            EntryValidation.require(seen.add(parent), "route parents must be unique");
         }
     }
 }

@@ -32,17 +32,17 @@ final class ServiceDefaultsRules {
                 .protocol(given.protocol().toLowerCase(Locale.ROOT))
                 .upstreamConfig(normal(given.upstreamConfig()))
                 .build();
-        Given.require(!entry.name().isEmpty(), "Name is required");
-        Given.require(
-                !entry.name().equals(Given.ALL),
+        EntryValidation.require(!entry.name().isEmpty(), "Name is required");
+        EntryValidation.require(
+                !entry.name().equals(EntryValidation.ALL),
                 "service-defaults name must be the name of a service, and not a wildcard");
         MutualTls.requireMode(entry.mutualTlsMode());
-        Given.requireNone(errors(entry));
+        EntryValidation.requireNone(errors(entry));
         return entry;
     }
 
     private static List<String> errors(ServiceConfigEntry entry) {
-        List<String> errors = Given.metaFaults(entry.meta());
+        List<String> errors = EntryValidation.metaFaults(entry.meta());
         if (!PROTOCOLS.contains(entry.protocol())) {
             errors.add("invalid value for protocol: " + entry.protocol());
         }
@@ -72,7 +72,7 @@ final class ServiceDefaultsRules {
         }
         UpstreamConfig defaults = given.defaults();
         return new UpstreamConfiguration(
-                Given.each(given.overrides(), ServiceDefaultsRules::normal),
+                EntryValidation.each(given.overrides(), ServiceDefaultsRules::normal),
                 defaults == null ? null : normal(defaults));
     }
 
@@ -84,7 +84,7 @@ final class ServiceDefaultsRules {
     }
 
     private static void addUpstreamErrors(UpstreamConfiguration upstreams, List<String> errors) {
-        for (UpstreamConfig override : Given.list(upstreams.overrides())) {
+        for (UpstreamConfig override : EntryValidation.list(upstreams.overrides())) {
             String error = nameError(override);
             if (error.isEmpty()) {
                 error = settingsError(override);
@@ -107,7 +107,7 @@ final class ServiceDefaultsRules {
         if (override.name().isEmpty()) {
             return "Name is required";
         }
-        return override.name().equals(Given.ALL) ? "Wildcard name is not supported" : "";
+        return override.name().equals(EntryValidation.ALL) ? "Wildcard name is not supported" : "";
     }
 
     private static String settingsError(UpstreamConfig upstream) {
@@ -160,7 +160,7 @@ final class ServiceDefaultsRules {
     }
 
     private static void addDestinationErrors(DestinationConfig destination, List<String> errors) {
-        List<String> addresses = Given.list(destination.addresses());
+        List<String> addresses = EntryValidation.list(destination.addresses());
         if (addresses.isEmpty()) {
             errors.add("Destination must contain at least one valid address");
         }
@@ -169,7 +169,7 @@ final class ServiceDefaultsRules {
             if (!seen.add(address)) {
                 errors.add("Duplicate address '" + address + "' is not allowed");
             } else if (GoAddress.parse(address) == null
-                    && (address.contains(Given.ALL) || !Given.isDomainName(address))) {
+                    && (address.contains(EntryValidation.ALL) || !EntryValidation.isDomainName(address))) {
                 errors.add("Destination address '" + address + "' is invalid Could not validate address " + address
                         + " as an IP or Hostname");
             }

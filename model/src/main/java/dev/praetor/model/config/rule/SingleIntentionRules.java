@@ -18,26 +18,26 @@ public final class SingleIntentionRules {
         List<String> errors = new ArrayList<>();
         addNameErrors(errors, "SourceName", intention.sourceName());
         addNameErrors(errors, "DestinationName", intention.destinationName());
-        if (Given.bytes(intention.description()) > Given.META_VALUE_BYTES) {
-            errors.add("Description exceeds maximum length " + Given.META_VALUE_BYTES);
+        if (EntryValidation.bytes(intention.description()) > EntryValidation.META_VALUE_BYTES) {
+            errors.add("Description exceeds maximum length " + EntryValidation.META_VALUE_BYTES);
         }
-        errors.addAll(Given.metaFaults(intention.meta()));
+        errors.addAll(EntryValidation.metaFaults(intention.meta()));
         if (!IntentionRules.ACTIONS.contains(intention.action())) {
             errors.add("Action must be set to 'allow' or 'deny'");
         }
-        if (!Given.list(intention.permissions()).isEmpty()) {
+        if (!EntryValidation.list(intention.permissions()).isEmpty()) {
             errors.add("Permissions must not be set when using the legacy APIs");
         }
         if (!intention.sourceType().equals(Intention.CONSUL)) {
             errors.add("SourceType must be set to 'consul'");
         }
-        Given.requireNone(errors);
+        EntryValidation.requireNone(errors);
     }
 
     private static void addNameErrors(List<String> errors, String field, String name) {
         if (name.isEmpty()) {
             errors.add(field + " must be set");
-        } else if (!name.equals(Given.ALL) && name.contains(Given.ALL)) {
+        } else if (!name.equals(EntryValidation.ALL) && name.contains(EntryValidation.ALL)) {
             errors.add(field + ": wildcard character '*' cannot be used with partial values");
         }
     }

@@ -16,17 +16,17 @@ final class SplitterRules {
     private SplitterRules() {}
 
     static ServiceSplitterConfigEntry checked(ServiceSplitterConfigEntry entry) {
-        List<ServiceSplit> splits = Given.list(entry.splits());
-        Given.require(!entry.name().isEmpty(), "Name is required");
-        Given.require(!splits.isEmpty(), "no splits configured");
-        Given.requireNone(Given.metaFaults(entry.meta()));
+        List<ServiceSplit> splits = EntryValidation.list(entry.splits());
+        EntryValidation.require(!entry.name().isEmpty(), "Name is required");
+        EntryValidation.require(!splits.isEmpty(), "no splits configured");
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
         Set<List<String>> seen = new HashSet<>();
         int sum = 0;
         for (ServiceSplit split : splits) {
             String service = split.service().isEmpty() ? entry.name() : split.service();
             // Splits that modify headers differ even when they share a destination.
             boolean modifiesHeaders = split.requestHeaders() != null || split.responseHeaders() != null;
-            Given.require(
+            EntryValidation.require(
                     modifiesHeaders
                             || seen.add(List.of(service, split.serviceSubset(), split.namespace(), split.partition())),
                     "split destination occurs more than once: service=" + GoQuote.quote(service) + ", subset="
@@ -34,7 +34,7 @@ final class SplitterRules {
                             + ", partition=" + GoQuote.quote(split.partition()));
             sum += Math.round(split.weight() * HUNDREDTHS);
         }
-        Given.require(
+        EntryValidation.require(
                 sum == HUNDREDTHS * HUNDREDTHS,
                 "the sum of all split weights must be 100, not "
                         + String.format(Locale.ROOT, "%f", (float) sum / HUNDREDTHS));

@@ -12,9 +12,10 @@ final class TcpRouteRules {
         TCPRouteConfigEntry entry = TCPRouteConfigEntryBuilder.from(given)
                 .parents(Routes.normalParents(given.parents()))
                 .build();
-        Given.require(Given.list(entry.services()).size() <= 1, "tcp-route currently only supports one service");
+        EntryValidation.require(
+                EntryValidation.list(entry.services()).size() <= 1, "tcp-route currently only supports one service");
         Routes.requireParents(entry.parents());
-        Given.requireNone(Given.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
         return entry;
     }
 }

@@ -12,18 +12,18 @@ final class TerminatingRules {
     private TerminatingRules() {}
 
     static TerminatingGatewayConfigEntry checked(TerminatingGatewayConfigEntry entry) {
-        Given.requireNone(Given.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
         Set<String> names = new HashSet<>();
-        for (LinkedService service : Given.list(entry.services())) {
+        for (LinkedService service : EntryValidation.list(entry.services())) {
             String shown = GoQuote.quote(service.name());
-            Given.require(!service.name().isEmpty(), "Service name cannot be blank.");
-            Given.require(
+            EntryValidation.require(!service.name().isEmpty(), "Service name cannot be blank.");
+            EntryValidation.require(
                     names.add(service.name()), "Service " + shown + " was specified more than once within a namespace");
             boolean none = service.certFile().isEmpty() && service.keyFile().isEmpty();
             boolean all = !service.certFile().isEmpty()
                     && !service.keyFile().isEmpty()
                     && !service.caFile().isEmpty();
-            Given.require(
+            EntryValidation.require(
                     none || all,
                     "Service " + shown + " must have a CertFile, CAFile, and KeyFile specified for TLS origination");
         }

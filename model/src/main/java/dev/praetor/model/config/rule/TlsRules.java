@@ -44,14 +44,14 @@ final class TlsRules {
             return "configuring max version " + highest + " less than the configured min version " + lowest
                     + " is invalid";
         }
-        if (Given.list(suites).isEmpty()) {
+        if (EntryValidation.list(suites).isEmpty()) {
             return "";
         }
         if (lowest.equals(VERSIONS.getLast())) {
             return "configuring CipherSuites is only applicable to connections negotiated with TLS 1.2 or earlier,"
                     + " TLSMinVersion is set to " + lowest;
         }
-        for (String suite : Given.list(suites)) {
+        for (String suite : EntryValidation.list(suites)) {
             if (!SUITES.contains(suite)) {
                 return "no matching Envoy TLS cipher suite found for " + suite;
             }
@@ -61,6 +61,6 @@ final class TlsRules {
 
     static void require(String lowest, String highest, @Nullable List<String> suites) {
         String fault = fault(lowest, highest, suites);
-        Given.require(fault.isEmpty(), fault);
+        EntryValidation.require(fault.isEmpty(), fault);
     }
 }

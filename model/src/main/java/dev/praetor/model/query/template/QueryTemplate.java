@@ -83,7 +83,7 @@ public final class QueryTemplate {
 
     private static Formula formula(String path, String text, Expression expression, Scope scope) {
         try {
-            Names.check(expression);
+            NameChecker.check(expression);
             Formula formula = Typing.of(expression);
             formula.in(scope);
             return formula;

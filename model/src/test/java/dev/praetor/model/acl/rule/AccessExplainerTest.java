@@ -24,19 +24,19 @@ class AccessExplainerTest {
                 allowByDefault);
     }
 
-    private static List<AccessQuestion> questions() {
-        List<AccessQuestion> questions = new ArrayList<>();
+    private static List<AccessCheck> questions() {
+        List<AccessCheck> questions = new ArrayList<>();
         for (Resource resource : Resource.values()) {
             for (Access access : Access.values()) {
                 if (access != Access.LIST || resource == Resource.KEY) {
                     for (String name : List.of("", "a", "aé", "aa", "aaz", "é", "*")) {
-                        questions.add(new AccessQuestion(resource, access, name, false));
+                        questions.add(new AccessCheck(resource, access, name, false));
                     }
                 }
             }
         }
         for (String name : List.of("", "a", "aé")) {
-            questions.add(new AccessQuestion(Resource.KEY, Access.WRITE, name, true));
+            questions.add(new AccessCheck(Resource.KEY, Access.WRITE, name, true));
         }
         return questions;
     }
@@ -45,14 +45,14 @@ class AccessExplainerTest {
     void decidingRuleMatchesAuthorizerAndMissingRuleGrantsAccess() throws RulesException {
         Random random = new Random(seed);
         for (int round = 0; round < 100; round++) {
-            NaiveRights naive = NaiveRights.random(random);
+            NaiveAuthorizer naive = NaiveAuthorizer.random(random);
             List<NamedRules> policies = new ArrayList<>();
             for (String text : naive.texts()) {
                 policies.add(new NamedRules("policy-" + policies.size(), RuleSet.parse(text)));
             }
             AccessExplainer explainer = new AccessExplainer(policies, naive.allowByDefault());
             Authorizer authorizer = authorizer(policies, "", naive.allowByDefault());
-            for (AccessQuestion question : questions()) {
+            for (AccessCheck question : questions()) {
                 AccessExplanation explanation = explainer.explain(question);
                 String what = "seed %d round %d: %s with %s: %s".formatted(seed, round, question, naive, explanation);
                 boolean allowed = question.isAllowedBy(authorizer);
@@ -76,7 +76,7 @@ class AccessExplainerTest {
     private static AccessExplanation explain(String rules, Resource resource, Access access, String name)
             throws RulesException {
         return new AccessExplainer(List.of(new NamedRules("ops", RuleSet.parse(rules))), false)
-                .explain(new AccessQuestion(resource, access, name, false));
+                .explain(new AccessCheck(resource, access, name, false));
     }
 
     @Test

@@ -15,7 +15,7 @@ class AuthorizerModelTest {
 
     private final long seed = Long.getLong("praetor.seed", 1);
 
-    private static Authorizer authorizer(NaiveRights naive) throws RulesException {
+    private static Authorizer authorizer(NaiveAuthorizer naive) throws RulesException {
         List<RuleSet> policies = new ArrayList<>();
         for (String text : naive.texts()) {
             policies.add(RuleSet.parse(text));
@@ -27,7 +27,7 @@ class AuthorizerModelTest {
     void matchesTheNaiveModel() throws RulesException {
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
-            NaiveRights naive = NaiveRights.random(random);
+            NaiveAuthorizer naive = NaiveAuthorizer.random(random);
             Authorizer authorizer = authorizer(naive);
             for (Resource resource : Resource.values()) {
                 for (Access access : Access.values()) {
@@ -39,9 +39,9 @@ class AuthorizerModelTest {
     }
 
     private static void checkNames(
-            Authorizer authorizer, NaiveRights naive, Resource resource, Access access, String what) {
+            Authorizer authorizer, NaiveAuthorizer naive, Resource resource, Access access, String what) {
         int allowed = 0;
-        for (String name : NaiveRights.NAMES) {
+        for (String name : NaiveAuthorizer.NAMES) {
             boolean expected = naive.allows(resource, access, name);
             allowed += expected ? 1 : 0;
             if (authorizer.allows(resource, access, name) != expected
@@ -50,20 +50,20 @@ class AuthorizerModelTest {
             }
         }
         assertThat(authorizer.allowsAny(resource, access)).as(what).isEqualTo(allowed > 0);
-        assertThat(authorizer.allowsAll(resource, access)).as(what).isEqualTo(allowed == NaiveRights.NAMES.size());
+        assertThat(authorizer.allowsAll(resource, access)).as(what).isEqualTo(allowed == NaiveAuthorizer.NAMES.size());
     }
 
     @Test
     void findsTheNextNameThatIsAllowed() throws RulesException {
         Random random = new Random(seed);
         // Also extend each name with the lowest byte, and with characters below and above all those in rules.
-        List<byte[]> names = NaiveRights.NAMES.stream()
+        List<byte[]> names = NaiveAuthorizer.NAMES.stream()
                 .flatMap(name -> Stream.of(name, name + "\0", name + "A", name + "\uffff"))
                 .map(name -> name.getBytes(StandardCharsets.UTF_8))
                 .sorted(Arrays::compareUnsigned)
                 .toList();
         for (int round = 0; round < 200; round++) {
-            NaiveRights naive = NaiveRights.random(random);
+            NaiveAuthorizer naive = NaiveAuthorizer.random(random);
             Authorizer authorizer = authorizer(naive);
             for (Access access : Access.values()) {
                 AllowedNames allowed = authorizer.allowedNames(Resource.KEY, access);
@@ -90,10 +90,10 @@ class AuthorizerModelTest {
     void allowsAKeyTreeWhenAllItsKeysMayBeWritten() throws RulesException {
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
-            NaiveRights naive = NaiveRights.random(random);
+            NaiveAuthorizer naive = NaiveAuthorizer.random(random);
             Authorizer authorizer = authorizer(naive);
-            for (String prefix : NaiveRights.NAMES) {
-                boolean expected = NaiveRights.NAMES.stream()
+            for (String prefix : NaiveAuthorizer.NAMES) {
+                boolean expected = NaiveAuthorizer.NAMES.stream()
                         .filter(name -> name.startsWith(prefix))
                         .allMatch(name -> naive.allows(Resource.KEY, Access.WRITE, name));
                 assertThat(authorizer.allowsKeyTree(prefix))
@@ -109,9 +109,9 @@ class AuthorizerModelTest {
         Random random = new Random(seed);
         int equal = 0;
         for (int round = 0; round < 1_000; round++) {
-            NaiveRights one = fewRights(random);
-            NaiveRights other = fewRights(random);
-            boolean expected = NaiveRights.NAMES.stream()
+            NaiveAuthorizer one = fewRights(random);
+            NaiveAuthorizer other = fewRights(random);
+            boolean expected = NaiveAuthorizer.NAMES.stream()
                     .allMatch(name -> allSame(one, other, Resource.KEY, name)
                             && allSame(one, other, Resource.SERVICE, name)
                             && allSame(one, other, Resource.INTENTION, name));
@@ -126,16 +126,16 @@ class AuthorizerModelTest {
         assertThat(equal).isPositive();
     }
 
-    private static NaiveRights fewRights(Random random) {
-        List<NaiveRights.Line> lines = NaiveRights.random(random).policies().stream()
+    private static NaiveAuthorizer fewRights(Random random) {
+        List<NaiveAuthorizer.Line> lines = NaiveAuthorizer.random(random).policies().stream()
                 .flatMap(List::stream)
                 .filter(line -> line.resource() == Resource.KEY || line.resource() == Resource.SERVICE)
                 .limit(2)
                 .toList();
-        return new NaiveRights(List.of(lines), false);
+        return new NaiveAuthorizer(List.of(lines), false);
     }
 
-    private static boolean allSame(NaiveRights one, NaiveRights other, Resource resource, String name) {
+    private static boolean allSame(NaiveAuthorizer one, NaiveAuthorizer other, Resource resource, String name) {
         for (Access access : Access.values()) {
             if (one.allows(resource, access, name) != other.allows(resource, access, name)) {
                 return false;

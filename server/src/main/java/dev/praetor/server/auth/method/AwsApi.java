@@ -101,7 +101,8 @@ final class AwsApi {
      * @param endpoint the configured endpoint; {@code null} for the AWS endpoint that the request was signed for
      */
     private String send(SignedRequest request, @Nullable Url endpoint, String service) throws MethodException {
-        Answer answer = answer(request.to(endpoint == null ? AmazonHosts.endpoint(request.url(), service) : endpoint));
+        WebResponse answer =
+                answer(request.to(endpoint == null ? AmazonHosts.endpoint(request.url(), service) : endpoint));
         if (!answer.header("content-type").equals("text/xml")) {
             throw new MethodException("response body is invalid");
         }
@@ -111,13 +112,13 @@ final class AwsApi {
         return answer.text();
     }
 
-    private Answer answer(Question question) throws MethodException {
+    private WebResponse answer(WebRequest question) throws MethodException {
         long begin = clock.nanoTime();
         Duration pause = FIRST_PAUSE;
         for (long attempt = 1; ; attempt++) {
             String failure = "";
             try {
-                Answer answer = client.ask(question);
+                WebResponse answer = client.ask(question);
                 if (!isBusy(answer.code())) {
                     return answer;
                 }

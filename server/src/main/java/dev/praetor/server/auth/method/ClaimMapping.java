@@ -101,7 +101,7 @@ record ClaimMapping(Map<String, String> values, Map<String, String> lists) {
         return switch (value) {
             case String text -> text;
             case Boolean flag -> flag.toString();
-            case JsonNumber number -> Long.toString(Whole.of(number.doubleValue()));
+            case JsonNumber number -> Long.toString(GoIntegers.of(number.doubleValue()));
             case null, default -> null;
         };
     }

@@ -86,7 +86,9 @@ record Claims(
     private static long time(JsonObject all, String name) throws MethodException {
         Object value = all.get(name);
         if (value == null || value instanceof JsonNumber) {
-            return value == null ? 0 : Math.clamp(Whole.of(((JsonNumber) value).doubleValue()), -MAX_TIME, MAX_TIME);
+            return value == null
+                    ? 0
+                    : Math.clamp(GoIntegers.of(((JsonNumber) value).doubleValue()), -MAX_TIME, MAX_TIME);
         }
         throw new MethodException("go-jose/go-jose/jwt: expected number value to unmarshal NumericDate");
     }

@@ -90,8 +90,8 @@ final class ConfigReader {
             case null -> 0;
             case Boolean flag -> flag ? 1 : 0;
             case Long number -> number;
-            case Number number -> Whole.of(number.doubleValue());
-            case JsonNumber number -> Whole.of(number.doubleValue());
+            case Number number -> GoIntegers.of(number.doubleValue());
+            case JsonNumber number -> GoIntegers.of(number.doubleValue());
             case String text -> {
                 try {
                     yield text.isEmpty() ? 0 : GoNumbers.parseIntOfAnyBase(text, Long.SIZE);

@@ -29,7 +29,7 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
      * @throws MethodException with Consul's message if discovery fails
      */
     static IssuerCheck of(JwtSettings settings, KeyDocuments documents, Clock clock) throws MethodException {
-        Answer answer;
+        WebResponse answer;
         try {
             Url url = Url.parse(settings.discoveryUrl());
             answer = documents.get(url.with(DOCUMENT, url.query()));

@@ -24,12 +24,12 @@ final class KeyDocuments {
     }
 
     /** Accepts any media type: Kubernetes, for one, serves its keys only as {@code application/jwk-set+json}. */
-    Answer get(Url url) throws IOException {
-        return redirects.follow(Question.get(url, Map.of("Accept", List.of("*/*"))));
+    WebResponse get(Url url) throws IOException {
+        return redirects.follow(WebRequest.get(url, Map.of("Accept", List.of("*/*"))));
     }
 
     /** How long a document may be cached: what {@code Cache-Control} says, between a second and an hour. */
-    static Duration lifetime(Answer response) {
+    static Duration lifetime(WebResponse response) {
         Duration lifetime = DEFAULT_LIFETIME;
         for (String part : response.header("cache-control").split(",", -1)) {
             String directive = part.strip().toLowerCase(Locale.ROOT);
@@ -46,7 +46,7 @@ final class KeyDocuments {
     }
 
     /** Returns Consul's message for a response that is not valid JSON. */
-    static String unreadable(Answer answer, String reason) {
+    static String unreadable(WebResponse answer, String reason) {
         String type = answer.header("content-type");
         return type.split(";", 2)[0].strip().equals("application/json")
                 ? "got Content-Type = application/json, but could not unmarshal as JSON: " + reason

@@ -90,7 +90,7 @@ final class KeySource {
 
     private Fetched fetchedAfter(Fetched known) {
         try {
-            Answer response = request();
+            WebResponse response = request();
             return new Fetched(known.count() + 1, keys(response), "", after(KeyDocuments.lifetime(response)));
         } catch (MethodException failed) {
             if (known.failure().isEmpty() && !known.keys().isEmpty()) {
@@ -107,8 +107,8 @@ final class KeySource {
         return clock.nanoTime() + delay.toNanos();
     }
 
-    private Answer request() throws MethodException {
-        Answer answer;
+    private WebResponse request() throws MethodException {
+        WebResponse answer;
         try {
             answer = documents.get(Url.parse(url));
         } catch (MethodException malformed) {
@@ -123,7 +123,7 @@ final class KeySource {
         return answer;
     }
 
-    private static List<TrustedKey> keys(Answer answer) throws MethodException {
+    private static List<TrustedKey> keys(WebResponse answer) throws MethodException {
         try {
             return TrustedKey.ofSet(answer.body());
         } catch (MethodException malformed) {

@@ -74,7 +74,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
                 "{\"kind\":\"TokenReview\",\"apiVersion\":\"authentication.k8s.io/v1\",\"spec\":{\"token\":");
         JsonText.quote(body, reviewed);
         Url url = base.with("/apis/authentication.k8s.io/v1/tokenreviews", "");
-        return ask(Question.post(url, headers(), body.append("}}").toString()), "post " + REVIEWS);
+        return ask(WebRequest.post(url, headers(), body.append("}}").toString()), "post " + REVIEWS);
     }
 
     /** Fetches a {@code ServiceAccount}. */
@@ -82,7 +82,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
         checkPart("namespace", namespace);
         checkPart("resource name", name);
         Url url = base.with("/api/v1/namespaces/" + namespace + "/serviceaccounts/" + name, "");
-        return ask(Question.get(url, headers()), "get serviceaccounts " + name);
+        return ask(WebRequest.get(url, headers()), "get serviceaccounts " + name);
     }
 
     /** Validates a name that becomes a path segment. Kubernetes names consist of letters, digits, hyphens and dots. */
@@ -109,8 +109,8 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
                 "Content-Type", List.of("application/json"));
     }
 
-    private Map<?, ?> ask(Question question, String shown) throws MethodException {
-        Answer answer;
+    private Map<?, ?> ask(WebRequest question, String shown) throws MethodException {
+        WebResponse answer;
         try {
             answer = client.send(question);
         } catch (IOException failed) {

@@ -29,10 +29,10 @@ final class Redirects {
     }
 
     /** Returns the first response that is not a redirect. */
-    Answer follow(Question first) throws IOException {
-        Question request = first;
+    WebResponse follow(WebRequest first) throws IOException {
+        WebRequest request = first;
         for (int count = 0; count < MAX_REDIRECTS; count++) {
-            Answer response = client.ask(request);
+            WebResponse response = client.ask(request);
             String location = response.header("location");
             boolean keepMethod = KEEP_METHOD.contains(response.code());
             if (location.isEmpty() || !keepMethod && !CHANGE_TO_GET.contains(response.code())) {
@@ -40,13 +40,13 @@ final class Redirects {
             }
             Url target = target(request, location);
             request = keepMethod
-                    ? new Question(request.method(), target, target.authority(), request.headers(), request.body())
-                    : Question.get(target, request.headers());
+                    ? new WebRequest(request.method(), target, target.authority(), request.headers(), request.body())
+                    : WebRequest.get(target, request.headers());
         }
         throw new IOException(request + ": stopped after " + MAX_REDIRECTS + " redirects");
     }
 
-    private Url target(Question request, String location) throws IOException {
+    private Url target(WebRequest request, String location) throws IOException {
         Url target;
         try {
             target = request.url().resolve(Url.parse(location));

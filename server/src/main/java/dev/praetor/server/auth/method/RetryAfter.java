@@ -22,10 +22,10 @@ record RetryAfter(Redirects redirects, Clock clock, Timers timers) {
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,9}");
 
     /** Returns the last response, which is the server's error if the retries ran out. */
-    Answer send(Question request) throws IOException {
+    WebResponse send(WebRequest request) throws IOException {
         long start = clock.nanoTime();
         for (int retries = 0; ; retries++) {
-            Answer response = redirects.follow(request);
+            WebResponse response = redirects.follow(request);
             String seconds = response.header("retry-after");
             boolean busy = response.code() == 429 || response.code() >= 500;
             if (!busy || retries == MAX_RETRIES || !SECONDS.matcher(seconds).matches()) {
@@ -41,7 +41,7 @@ record RetryAfter(Redirects redirects, Clock clock, Timers timers) {
         }
     }
 
-    private void await(Question request, Duration delay) throws InterruptedIOException {
+    private void await(WebRequest request, Duration delay) throws InterruptedIOException {
         CountDownLatch due = new CountDownLatch(1);
         Timers.Timeout timeout = timers.schedule(delay, due::countDown);
         try {

@@ -89,7 +89,7 @@ record SignedRequest(Url url, Map<String, List<String>> headers, String body) {
     }
 
     /** Returns the request to send. The signed host appears only in the {@code Host} header. */
-    Question to(Url endpoint) {
-        return new Question("POST", endpoint.with(url.path(), url.query()), url.authority(), headers, body);
+    WebRequest to(Url endpoint) {
+        return new WebRequest("POST", endpoint.with(url.path(), url.query()), url.authority(), headers, body);
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP/1.1 client that opens a connection per request and follows no redirects. Responses are limited by
- * {@link #TIME} and {@link AnswerReader#LARGEST_BODY}. Errors use Go's wording. Blocking and thread-safe.
+ * {@link #TIME} and {@link WebResponseReader#LARGEST_BODY}. Errors use Go's wording. Blocking and thread-safe.
  */
 final class WebClient {
 
@@ -57,7 +57,7 @@ final class WebClient {
     /**
      * @throws IOException if there is no response; the message includes the method, URL and cause
      */
-    Answer ask(Question question) throws IOException {
+    WebResponse ask(WebRequest question) throws IOException {
         try (Deadline deadline = new Deadline(timers, TIME)) {
             return ask(question, deadline);
         } catch (IOException cause) {
@@ -65,7 +65,7 @@ final class WebClient {
         }
     }
 
-    private Answer ask(Question question, Deadline deadline) throws IOException {
+    private WebResponse ask(WebRequest question, Deadline deadline) throws IOException {
         Url url = question.url();
         if (!url.isSecure() && !url.scheme().equals("http")) {
             throw new IOException("unsupported protocol scheme " + GoQuote.quote(url.scheme()));
@@ -81,7 +81,7 @@ final class WebClient {
                 socket = secure(socket, url.host(), deadline);
             }
             socket.getOutputStream().write(bytes);
-            return new AnswerReader(socket.getInputStream()).read();
+            return new WebResponseReader(socket.getInputStream()).read();
         } catch (IOException cause) {
             if (deadline.isExpired()) {
                 throw new IOException("no response within " + TIME.toSeconds() + "s", cause);
@@ -91,7 +91,7 @@ final class WebClient {
     }
 
     /** Uses the absolute URL when the request goes through a proxy without a tunnel. */
-    private static byte[] encoded(Question question, @Nullable ProxyAddress proxy) throws IOException {
+    private static byte[] encoded(WebRequest question, @Nullable ProxyAddress proxy) throws IOException {
         Url url = question.url();
         if (proxy == null || Tunnel.isNeeded(proxy, url.isSecure())) {
             return question.encoded(url.resource(), Map.of());

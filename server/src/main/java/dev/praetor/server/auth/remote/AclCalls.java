@@ -11,13 +11,13 @@ import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.acl.ACLTokenResponse;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.auth.TokenRights;
+import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The RPCs that resolve a token on remote servers (wire-rpc.md section 5, ACL). Each call authenticates with the token
  * being resolved. Calls fail with {@link RpcException} if a server rejects the token, and with
- * {@link UnansweredException} if no server responds.
+ * {@link AclUnavailableException} if no server responds.
  *
  * @param datacenter the caller's datacenter
  * @param asked the datacenter to query: the local one for client agents, the primary for servers
@@ -47,10 +47,10 @@ public record AclCalls(Router router, String datacenter, String asked, Executor 
     private ACLToken valid(ACLTokenResponse answer, String secret) {
         ACLToken token = answer.token();
         if (token == null) {
-            throw TokenRights.unknown(secret);
+            throw TokenResolver.unknown(secret);
         }
         if (token.local() && !answer.sourceDatacenter().equals(datacenter)) {
-            throw new UnansweredException(
+            throw new AclUnavailableException(
                     DENIED + ": This is a local token in datacenter \"" + answer.sourceDatacenter() + "\"");
         }
         return token;
@@ -75,18 +75,18 @@ public record AclCalls(Router router, String datacenter, String asked, Executor 
     }
 
     private <Q, R> Reply<R> call(Method<Q, R> method, Q request, String secret) {
-        PendingReply<Answer<R>> handedOver = new PendingReply<>();
+        PendingReply<RpcResponse<R>> handedOver = new PendingReply<>();
         router.call(method, request, Caller.SELF)
                 .whenDone(outcome -> executor.execute(() -> handedOver.complete(outcome)));
         return handedOver
-                .map(Answer::value)
+                .map(RpcResponse::value)
                 .otherwise(cause -> Reply.failed(meaning(String.valueOf(cause.getMessage()), secret)));
     }
 
     private static RuntimeException meaning(String error, String secret) {
         if (error.contains(NOT_FOUND)) {
-            return TokenRights.unknown(secret);
+            return TokenResolver.unknown(secret);
         }
-        return error.contains(DENIED) ? new RpcException(DENIED) : new UnansweredException(error);
+        return error.contains(DENIED) ? new RpcException(DENIED) : new AclUnavailableException(error);
     }
 }

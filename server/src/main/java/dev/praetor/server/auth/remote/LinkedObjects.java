@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Resolves a token's policies or roles from the cache, and fetches the rest in one request. Thread-safe. */
 final class LinkedObjects<T> {
 
-    private final Remembered<T> remembered;
+    private final AclCache<T> remembered;
     private final Duration ttl;
     private final DownPolicy down;
     private final Clock clock;
@@ -34,7 +34,7 @@ final class LinkedObjects<T> {
      */
     LinkedObjects(
             Duration ttl, DownPolicy down, Clock clock, Codec<T> codec, Function<T, String> id, Question<T> question) {
-        this.remembered = new Remembered<>(value -> MsgpackWriter.sizeOf(value, codec));
+        this.remembered = new AclCache<>(value -> MsgpackWriter.sizeOf(value, codec));
         this.ttl = ttl;
         this.down = down;
         this.clock = clock;
@@ -52,7 +52,7 @@ final class LinkedObjects<T> {
         Map<String, @Nullable T> old = new HashMap<>();
         List<String> asked = new ArrayList<>();
         for (String each : ids) {
-            Remembered.Told<T> entry = remembered.get(each);
+            AclCache.Told<T> entry = remembered.get(each);
             if (entry != null && now - entry.toldNanos() < ttl.toNanos()) {
                 add(found, each, entry.value());
                 continue;
@@ -98,7 +98,7 @@ final class LinkedObjects<T> {
             objects.forEach(object -> all.put(id.apply(object), object));
             return all;
         });
-        return told.otherwise(cause -> cause instanceof UnansweredException && otherwise != null
+        return told.otherwise(cause -> cause instanceof AclUnavailableException && otherwise != null
                         ? Reply.of(otherwise)
                         : Reply.failed(cause))
                 .map(all -> {

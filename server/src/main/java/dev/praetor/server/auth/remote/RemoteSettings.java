@@ -7,4 +7,4 @@ package dev.praetor.server.auth.remote;
  * @param downPolicy {@code allow}, {@code deny}, {@code extend-cache} or {@code async-cache}
  * @param times the cache TTLs
  */
-public record RemoteSettings(boolean allowByDefault, String downPolicy, AnswerTimes times) {}
+public record RemoteSettings(boolean allowByDefault, String downPolicy, AclTtls times) {}

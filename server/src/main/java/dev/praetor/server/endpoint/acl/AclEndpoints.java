@@ -9,10 +9,10 @@ import dev.praetor.model.acl.ACLBindingRuleListResponse;
 import dev.praetor.model.acl.ACLBindingRuleResponse;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.method.MethodTools;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.replication.AclStatus;
+import dev.praetor.server.replication.AclReplicationTracker;
 import dev.praetor.server.route.AclMethods;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.RpcException;
@@ -33,9 +33,9 @@ public final class AclEndpoints {
     private final Services.Builder services;
     private final AclTools tools;
     private final Watches watches;
-    private final AclStatus status;
+    private final AclReplicationTracker status;
 
-    private AclEndpoints(Services.Builder services, AclTools tools, Watches watches, AclStatus status) {
+    private AclEndpoints(Services.Builder services, AclTools tools, Watches watches, AclReplicationTracker status) {
         this.services = services;
         this.tools = tools;
         this.watches = watches;
@@ -55,7 +55,7 @@ public final class AclEndpoints {
             Services.Builder services,
             AclTools tools,
             Watches watches,
-            AclStatus status,
+            AclReplicationTracker status,
             ResetFile resetFile,
             MethodTools methods,
             Executor blocking,
@@ -132,10 +132,10 @@ public final class AclEndpoints {
     }
 
     private void addOwnRights() {
-        OwnRights own = new OwnRights(tools, watches.metaSource());
+        OwnPermissions own = new OwnPermissions(tools, watches.metaSource());
         add(AclMethods.POLICY_RESOLVE, (request, _) -> own.policies(request));
         add(AclMethods.ROLE_RESOLVE, (request, _) -> own.roles(request));
-        add(AclMethods.AUTHORIZE, OwnRights::authorize);
+        add(AclMethods.AUTHORIZE, OwnPermissions::authorize);
         add(AclMethods.REPLICATION_STATUS, (_, _) -> Reply.of(Answers.own(status.now())));
     }
 
@@ -198,7 +198,7 @@ public final class AclEndpoints {
         addOfLogins(AclMethods.AUTH_METHOD_DELETE, writer::delete);
     }
 
-    private static void requireRead(Rights rights) {
+    private static void requireRead(Permissions rights) {
         rights.require(Resource.ACL, Access.READ);
     }
 

@@ -4,14 +4,14 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.server.auth.AclSettings;
-import dev.praetor.server.auth.TokenRights;
+import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.replication.Primary;
 import dev.praetor.server.replication.PrimarySettings;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
@@ -36,7 +36,7 @@ public record AclTools(
         Proposals proposals,
         Clock clock,
         AclSettings settings,
-        TokenRights tokens,
+        TokenResolver tokens,
         String nodeName,
         PrimarySettings primary,
         Primary primaryServers) {
@@ -50,7 +50,7 @@ public record AclTools(
     }
 
     /** Forwards a request that is addressed to the primary datacenter. */
-    <Q, R> Reply<Answer<R>> atPrimary(Method<Q, R> method, Q request) {
+    <Q, R> Reply<RpcResponse<R>> atPrimary(Method<Q, R> method, Q request) {
         return primaryServers.call(method, request).map(Answers::own);
     }
 
@@ -104,7 +104,7 @@ public record AclTools(
      * @param what the operation, for the error message, such as {@code policy upsert}
      * @param id the row's ID
      */
-    <R> Reply<Answer<R>> write(MessageType type, Record command, String what, Table<R> table, String id) {
+    <R> Reply<RpcResponse<R>> write(MessageType type, Record command, String what, Table<R> table, String id) {
         return propose(type, command, what).map(_ -> Answers.own(written(table, id)));
     }
 

@@ -10,11 +10,11 @@ import dev.praetor.model.acl.ACLAuthMethodDeleteRequest;
 import dev.praetor.model.acl.ACLAuthMethodSetRequest;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.method.MethodException;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.MessageType;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class AuthMethodWriter {
         this.validators = validators;
     }
 
-    Reply<Answer<ACLAuthMethod>> set(ACLAuthMethodSetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLAuthMethod>> set(ACLAuthMethodSetRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.WRITE);
         ACLAuthMethod method = request.authMethod();
         requireValid(method);
@@ -82,7 +82,7 @@ final class AuthMethodWriter {
         }
     }
 
-    private Reply<Answer<ACLAuthMethod>> write(ACLAuthMethod method) {
+    private Reply<RpcResponse<ACLAuthMethod>> write(ACLAuthMethod method) {
         return tools.write(
                 MessageType.ACL_AUTH_METHOD_SET,
                 new ACLAuthMethodBatchSetRequest(List.of(method)),
@@ -92,7 +92,7 @@ final class AuthMethodWriter {
     }
 
     /** Also deletes the auth method's tokens and binding rules. */
-    Reply<Answer<Boolean>> delete(ACLAuthMethodDeleteRequest request, Rights rights) {
+    Reply<RpcResponse<Boolean>> delete(ACLAuthMethodDeleteRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.WRITE);
         tools.existing(AclTables.AUTH_METHODS, request.authMethodName(), "auth method");
         return tools.propose(

@@ -10,12 +10,12 @@ import dev.praetor.model.acl.ACLBindingRuleDeleteRequest;
 import dev.praetor.model.acl.ACLBindingRuleSetRequest;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.method.BindingRule;
 import dev.praetor.server.auth.method.Bindings;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.MessageType;
 import java.util.List;
@@ -31,7 +31,7 @@ final class BindingRuleWriter {
         this.validators = validators;
     }
 
-    Reply<Answer<ACLBindingRule>> set(ACLBindingRuleSetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLBindingRule>> set(ACLBindingRuleSetRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.WRITE);
         ACLBindingRule rule = request.bindingRule();
         if (rule.id().isEmpty()) {
@@ -74,7 +74,7 @@ final class BindingRuleWriter {
                 rule.bindVars() == null ? null : rule.bindVars().name());
     }
 
-    private Reply<Answer<ACLBindingRule>> write(ACLBindingRule rule) {
+    private Reply<RpcResponse<ACLBindingRule>> write(ACLBindingRule rule) {
         return tools.write(
                 MessageType.ACL_BINDING_RULE_SET,
                 new ACLBindingRuleBatchSetRequest(List.of(rule)),
@@ -83,7 +83,7 @@ final class BindingRuleWriter {
                 rule.id());
     }
 
-    Reply<Answer<Boolean>> delete(ACLBindingRuleDeleteRequest request, Rights rights) {
+    Reply<RpcResponse<Boolean>> delete(ACLBindingRuleDeleteRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.WRITE);
         AclIds.require(request.bindingRuleId(), "binding rule");
         tools.existing(AclTables.BINDING_RULES, request.bindingRuleId(), "binding rule");

@@ -12,8 +12,8 @@ import dev.praetor.server.auth.BuiltinPolicies;
 import dev.praetor.server.auth.ContentHash;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Uuids;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ApplyBootstrap;
 import dev.praetor.state.acl.Builtin;
@@ -38,7 +38,7 @@ final class Bootstrap {
         this.resetFile = resetFile;
     }
 
-    Reply<Answer<ACLToken>> call(ACLInitialTokenBootstrapRequest request) {
+    Reply<RpcResponse<ACLToken>> call(ACLInitialTokenBootstrapRequest request) {
         if (!tools.primary().isHere()) {
             // Consul's message. The real reason is that only the primary datacenter can bootstrap.
             throw new RpcException("ACL support disabled");

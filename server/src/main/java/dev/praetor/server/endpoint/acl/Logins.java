@@ -20,8 +20,8 @@ import dev.praetor.server.auth.method.Bindings;
 import dev.praetor.server.auth.method.Grants;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ApplyTokens;
 import dev.praetor.state.acl.ListAclRows;
@@ -60,7 +60,7 @@ final class Logins {
         this.datacenter = datacenter;
     }
 
-    Reply<Answer<ACLToken>> login(ACLLoginRequest request) {
+    Reply<RpcResponse<ACLToken>> login(ACLLoginRequest request) {
         ACLLoginParams with = request.auth();
         if (with == null) {
             throw new RpcException("invalid login request");
@@ -78,8 +78,8 @@ final class Logins {
                         rules(method.name()),
                         validators.of(method).login(with.bearerToken()),
                         PolicyTemplates.INSTANCE))
-                .then(grants ->
-                        tokens.create(token(method, with, grants), true).otherwise(Logins::<Answer<ACLToken>>denied));
+                .then(grants -> tokens.create(token(method, with, grants), true)
+                        .otherwise(Logins::<RpcResponse<ACLToken>>denied));
     }
 
     private List<BindingRule> rules(String method) {
@@ -144,7 +144,7 @@ final class Logins {
     }
 
     /** Deletes the request's token, which must have been created by a login. */
-    Reply<Answer<Boolean>> logout(ACLLogoutRequest request) {
+    Reply<RpcResponse<Boolean>> logout(ACLLogoutRequest request) {
         String secret = request.writeRequest().token();
         if (secret.isEmpty()) {
             throw new RpcException("ACL not found");

@@ -11,8 +11,8 @@ import dev.praetor.model.acl.ACLPolicyListStub;
 import dev.praetor.model.acl.ACLPolicyResponse;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.acl.AclTables;
@@ -23,7 +23,7 @@ import java.util.Set;
 /** Reads policies (http-api.md rows 5, 7 and 10). Thread-safe. */
 record PolicyReads(Watches watches) {
 
-    Reply<Answer<ACLPolicyResponse>> one(ACLPolicyGetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLPolicyResponse>> one(ACLPolicyGetRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.READ);
         boolean byName = request.policyId().isEmpty();
         if (!byName) {
@@ -40,7 +40,7 @@ record PolicyReads(Watches watches) {
                 request.options());
     }
 
-    Reply<Answer<ACLPolicyListResponse>> list(ACLPolicyListRequest request, Rights rights) {
+    Reply<RpcResponse<ACLPolicyListResponse>> list(ACLPolicyListRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.READ);
         return watches.read(
                 Read.listing(
@@ -62,7 +62,7 @@ record PolicyReads(Watches watches) {
     }
 
     /** Returns policies for replication to another datacenter. */
-    Reply<Answer<ACLPolicyBatchResponse>> batch(ACLPolicyBatchGetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLPolicyBatchResponse>> batch(ACLPolicyBatchGetRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.READ);
         Set<String> wanted = request.policyIds() == null ? Set.of() : Set.copyOf(request.policyIds());
         return watches.read(

@@ -14,11 +14,11 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
 import dev.praetor.server.auth.ContentHash;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Uuids;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.Builtin;
 import dev.praetor.state.command.MessageType;
@@ -41,7 +41,7 @@ final class PolicyWriter {
         this.tools = tools;
     }
 
-    Reply<Answer<ACLPolicy>> set(ACLPolicySetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLPolicy>> set(ACLPolicySetRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.WRITE);
         ACLPolicy policy = request.policy();
         requireName(policy.name());
@@ -130,7 +130,7 @@ final class PolicyWriter {
     }
 
     /** Tokens and roles keep their now dangling links to the policy. */
-    Reply<Answer<String>> delete(ACLPolicyDeleteRequest request, Rights rights) {
+    Reply<RpcResponse<String>> delete(ACLPolicyDeleteRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.WRITE);
         AclIds.require(request.policyId(), "policy");
         ACLPolicy policy = tools.existing(AclTables.POLICIES, request.policyId(), "policy");

@@ -11,8 +11,8 @@ import dev.praetor.model.acl.ACLRoleListResponse;
 import dev.praetor.model.acl.ACLRoleResponse;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads roles (http-api.md rows 11, 13 and 16). Thread-safe. */
 record RoleReads(Watches watches) {
 
-    Reply<Answer<ACLRoleResponse>> one(ACLRoleGetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLRoleResponse>> one(ACLRoleGetRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.READ);
         boolean byName = request.roleId().isEmpty();
         if (!byName) {
@@ -43,7 +43,7 @@ record RoleReads(Watches watches) {
                 request.options());
     }
 
-    Reply<Answer<ACLRoleListResponse>> list(ACLRoleListRequest request, Rights rights) {
+    Reply<RpcResponse<ACLRoleListResponse>> list(ACLRoleListRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.READ);
         if (!request.policy().isEmpty()) {
             AclIds.require(request.policy(), "role");
@@ -58,7 +58,7 @@ record RoleReads(Watches watches) {
     }
 
     /** Returns roles for replication to another datacenter. */
-    Reply<Answer<ACLRoleBatchResponse>> batch(ACLRoleBatchGetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLRoleBatchResponse>> batch(ACLRoleBatchGetRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.READ);
         Set<String> wanted = request.roleIds() == null ? Set.of() : Set.copyOf(request.roleIds());
         return watches.read(

@@ -12,11 +12,11 @@ import dev.praetor.model.acl.ACLRoleSetRequest;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.ContentHash;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Uuids;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.MessageType;
 import java.util.List;
@@ -35,7 +35,7 @@ final class RoleWriter {
         this.links = new Links(tools);
     }
 
-    Reply<Answer<ACLRole>> set(ACLRoleSetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLRole>> set(ACLRoleSetRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.WRITE);
         ACLRole role = request.role();
         if (role.name().isEmpty()) {
@@ -76,7 +76,7 @@ final class RoleWriter {
     }
 
     /** Tokens keep their now dangling links to the role. */
-    Reply<Answer<String>> delete(ACLRoleDeleteRequest request, Rights rights) {
+    Reply<RpcResponse<String>> delete(ACLRoleDeleteRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.WRITE);
         AclIds.require(request.roleId(), "role");
         ACLRole role = tools.existing(AclTables.ROLES, request.roleId(), "role");

@@ -19,12 +19,12 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.PolicyTemplate;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.AclLookup;
-import dev.praetor.server.auth.GrantedRights;
 import dev.praetor.server.auth.GrantedRules;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.auth.StateRights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.auth.PermissionsFactory;
+import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -55,18 +55,19 @@ final class TokenReads {
     }
 
     /** Reads a token by secret, which requires no permission, or by accessor ID, which requires {@code acl:read}. */
-    Reply<Answer<ACLTokenResponse>> one(ACLTokenGetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLTokenResponse>> one(ACLTokenGetRequest request, Permissions rights) {
         boolean bySecret = !request.tokenIdType().equals(ACLTokenGetRequest.ACCESSOR);
         // Client agents resolve tokens with stale reads, which can reach a follower before a new token does.
         boolean missing =
-                bySecret && request.options().allowStale() && !StateRights.has(tools.state(), request.tokenId());
-        Reply<Rights> replicated = missing ? tools.tokens().ask(request.tokenId()) : null;
+                bySecret && request.options().allowStale() && !StateTokenResolver.has(tools.state(), request.tokenId());
+        Reply<Permissions> replicated = missing ? tools.tokens().ask(request.tokenId()) : null;
         return replicated == null
                 ? read(request, bySecret, rights)
                 : replicated.otherwise(_ -> Reply.of(rights)).then(_ -> read(request, true, rights));
     }
 
-    private Reply<Answer<ACLTokenResponse>> read(ACLTokenGetRequest request, boolean bySecret, Rights rights) {
+    private Reply<RpcResponse<ACLTokenResponse>> read(
+            ACLTokenGetRequest request, boolean bySecret, Permissions rights) {
         if (!bySecret) {
             rights.require(Resource.ACL, Access.READ);
             AclIds.require(request.tokenId(), "token");
@@ -92,7 +93,7 @@ final class TokenReads {
         if (token == null) {
             throw new RpcException("token does not exist: ACL not found");
         }
-        if (GrantedRights.isExpired(token, tools.now())) {
+        if (PermissionsFactory.isExpired(token, tools.now())) {
             throw new RpcException("token has expired: ACL not found");
         }
         return token;
@@ -118,7 +119,7 @@ final class TokenReads {
                 tools.nodeName());
     }
 
-    Reply<Answer<ACLTokenListResponse>> list(ACLTokenListRequest request, Rights rights) {
+    Reply<RpcResponse<ACLTokenListResponse>> list(ACLTokenListRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.READ);
         if (!request.policy().isEmpty()) {
             AclIds.require(request.policy(), "token");
@@ -151,7 +152,7 @@ final class TokenReads {
     private List<ACLTokenListStub> stubs(List<ACLToken> tokens, boolean secrets) {
         Instant now = tools.now();
         return tokens.stream()
-                .filter(token -> !GrantedRights.isExpired(token, now))
+                .filter(token -> !PermissionsFactory.isExpired(token, now))
                 .map(token -> stub(token, secrets))
                 .toList();
     }
@@ -216,7 +217,7 @@ final class TokenReads {
     }
 
     /** Returns tokens for replication to another datacenter. */
-    Reply<Answer<ACLTokenBatchResponse>> batch(ACLTokenBatchGetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLTokenBatchResponse>> batch(ACLTokenBatchGetRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.READ);
         boolean whole = rights.allows(Resource.ACL, Access.WRITE, "");
         Set<String> wanted = request.accessorIds() == null ? Set.of() : Set.copyOf(request.accessorIds());

@@ -11,13 +11,13 @@ import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.ContentHash;
-import dev.praetor.server.auth.GrantedRights;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.auth.PermissionsFactory;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Uuids;
 import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.Builtin;
 import dev.praetor.state.command.MessageType;
@@ -38,7 +38,7 @@ final class TokenWriter {
         this.links = new Links(tools);
     }
 
-    Reply<Answer<ACLToken>> set(ACLTokenSetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLToken>> set(ACLTokenSetRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.WRITE);
         ACLToken token = request.aclToken();
         if (token.local()) {
@@ -56,7 +56,7 @@ final class TokenWriter {
      * @param login whether the token comes from a login, in which case it may name an auth method and must grant
      *     something
      */
-    Reply<Answer<ACLToken>> create(ACLToken token, boolean login) {
+    Reply<RpcResponse<ACLToken>> create(ACLToken token, boolean login) {
         String accessor = unused(token.accessorId(), "AccessorID");
         String secret = unused(token.secretId(), "SecretID");
         Instant now = tools.now();
@@ -149,10 +149,10 @@ final class TokenWriter {
 
     private @Nullable ACLToken unexpired(String accessor) {
         ACLToken token = tools.find(AclTables.TOKENS, accessor);
-        return token == null || GrantedRights.isExpired(token, tools.now()) ? null : token;
+        return token == null || PermissionsFactory.isExpired(token, tools.now()) ? null : token;
     }
 
-    private Reply<Answer<ACLToken>> write(ACLToken token, boolean login) {
+    private Reply<RpcResponse<ACLToken>> write(ACLToken token, boolean login) {
         IdentityRules identities = new IdentityRules(IdentityRules.Owner.TOKEN, token.local());
         ACLToken written = ContentHash.with(ACLTokenBuilder.from(token)
                 .roles(links.roles(token.roles()))
@@ -170,7 +170,7 @@ final class TokenWriter {
     }
 
     /** Creates a token with the same links as another token. */
-    Reply<Answer<ACLToken>> clone(ACLTokenSetRequest request, Rights rights) {
+    Reply<RpcResponse<ACLToken>> clone(ACLTokenSetRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.WRITE);
         ACLToken source = unexpired(request.aclToken().accessorId());
         if (source == null) {
@@ -194,7 +194,7 @@ final class TokenWriter {
                 false);
     }
 
-    Reply<Answer<String>> delete(ACLTokenDeleteRequest request, Rights rights) {
+    Reply<RpcResponse<String>> delete(ACLTokenDeleteRequest request, Permissions rights) {
         rights.require(Resource.ACL, Access.WRITE);
         String accessor = request.tokenId();
         if (!Uuids.isValid(accessor)) {

@@ -4,12 +4,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.request.DeregisterRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.command.MessageType;
 
@@ -23,7 +23,7 @@ public final class CatalogDeregister implements ServiceMethod<DeregisterRequest,
     }
 
     @Override
-    public Reply<Answer<Nothing>> call(DeregisterRequest request, Rights rights) {
+    public Reply<RpcResponse<Nothing>> call(DeregisterRequest request, Permissions rights) {
         if (request.node().isEmpty()) {
             return Reply.failed(new RpcException("Must provide node"));
         }
@@ -33,7 +33,7 @@ public final class CatalogDeregister implements ServiceMethod<DeregisterRequest,
             rights.require(Resource.NODE, Access.WRITE, request.node());
             return Reply.of(Answers.own(Nothing.INSTANCE));
         }
-        CatalogRights.require(rights, request, proposals.state());
+        CatalogPermissions.require(rights, request, proposals.state());
         DeregisterRequest logged = new DeregisterRequest(
                 request.datacenter(),
                 request.node(),

@@ -8,10 +8,10 @@ import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.coordinate.Coordinates;
 import dev.praetor.model.request.DatacentersRequest;
 import dev.praetor.server.Pools;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.members.ServerMember;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ public final class CatalogListDatacenters implements ServiceMethod<DatacentersRe
     }
 
     @Override
-    public Reply<Answer<List<String>>> call(DatacentersRequest request, Rights rights) {
+    public Reply<RpcResponse<List<String>>> call(DatacentersRequest request, Permissions rights) {
         return Reply.of(Answers.own(nearestFirst()));
     }
 

@@ -6,11 +6,11 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.endpoint.Nearest;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
@@ -22,19 +22,19 @@ import java.util.Map;
 /** Lists nodes, filtered by metadata. */
 public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, IndexedNodes> {
 
-    private static final Nearest.Rows<IndexedNodes, Node> ROWS = new Nearest.Rows<>(
+    private static final DistanceSorter.Rows<IndexedNodes, Node> ROWS = new DistanceSorter.Rows<>(
             IndexedNodes::nodes, Node::node, (answer, sorted) -> new IndexedNodes(sorted, answer.meta()));
 
     private final Watches watches;
-    private final Nearest nearest;
+    private final DistanceSorter nearest;
 
-    public CatalogListNodes(Watches watches, Nearest nearest) {
+    public CatalogListNodes(Watches watches, DistanceSorter nearest) {
         this.watches = watches;
         this.nearest = nearest;
     }
 
     @Override
-    public Reply<Answer<IndexedNodes>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedNodes>> call(DCSpecificRequest request, Permissions rights) {
         return nearest.first(
                 watches.read(
                         Read.listing(
@@ -44,7 +44,7 @@ public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, 
                                                 Filters.expression(request.options(), NodeSelectors.ALL)),
                                         IndexedNodes::new)
                                 .ofPeer(request.peerName())
-                                .seenBy(rights, Visible.NODES),
+                                .seenBy(rights, AclFilters.NODES),
                         request.options()),
                 request.source(),
                 ROWS);

@@ -8,10 +8,10 @@ import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.catalog.ServiceNodeSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
@@ -34,7 +34,7 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
     }
 
     @Override
-    public Reply<Answer<IndexedServices>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedServices>> call(DCSpecificRequest request, Permissions rights) {
         Filter<ServiceNode> expression = Filters.expression(request.options(), ServiceNodeSelectors.ALL);
         // A name is visible only if one of its instances is, which also requires read access to the node.
         if (!expression.isEmpty() || !rights.authorizer().allowsAll(Resource.NODE, Access.READ)) {
@@ -44,14 +44,14 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
                                     new ByName(expression),
                                     IndexedServices::new)
                             .ofPeer(request.peerName())
-                            .seenBy(rights, Visible.INSTANCES)
+                            .seenBy(rights, AclFilters.INSTANCES)
                             .filteredByNodeMeta(rights, Filters.orEmpty(request.nodeMetaFilters())),
                     request.options());
         }
         return watches.read(
                 Read.listing(new ListServices(Filters.orEmpty(request.nodeMetaFilters())), IndexedServices::new)
                         .ofPeer(request.peerName())
-                        .seenBy(rights, Visible.SERVICE_NAMES),
+                        .seenBy(rights, AclFilters.SERVICE_NAMES),
                 request.options());
     }
 

@@ -9,14 +9,14 @@ import dev.praetor.model.catalog.NodeServiceSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.removal.PendingRemoval;
 import dev.praetor.model.request.NodeSpecificRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.StoredPermissions;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.endpoint.removal.Marks;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.endpoint.removal.RemovalMarks;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
@@ -42,17 +42,17 @@ public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificR
     }
 
     @Override
-    public Reply<Answer<IndexedNodeServiceList>> call(NodeSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedNodeServiceList>> call(NodeSpecificRequest request, Permissions rights) {
         if (request.node().isEmpty()) {
             return Reply.failed(new RpcException("Must provide node"));
         }
-        Reply<Answer<IndexedNodeServiceList>> services = watches.read(
+        Reply<RpcResponse<IndexedNodeServiceList>> services = watches.read(
                 Read.row(
                                 new ListNodeServices(request.node()),
                                 new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
                                 IndexedNodeServiceList::new)
                         .ofPeer(request.peerName())
-                        .seenBy(rights, Visible.NODE_SERVICE_LIST),
+                        .seenBy(rights, AclFilters.NODE_SERVICE_LIST),
                 request.options());
         return request.peerName().isEmpty()
                         && new StoredPermissions(rights, proposals.state()).allowsNodeWrite(request.node())
@@ -61,14 +61,14 @@ public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificR
     }
 
     /** Reads removals after services, so that an agent that finds a service missing also finds its removal mark. */
-    private Answer<IndexedNodeServiceList> withRemovals(Answer<IndexedNodeServiceList> answer, String node) {
+    private RpcResponse<IndexedNodeServiceList> withRemovals(RpcResponse<IndexedNodeServiceList> answer, String node) {
         List<PendingRemoval> removals =
-                Marks.pending(proposals.state(), node, Instant.ofEpochMilli(clock.wallMillis()));
+                RemovalMarks.pending(proposals.state(), node, Instant.ofEpochMilli(clock.wallMillis()));
         if (removals.isEmpty()) {
             return answer;
         }
         IndexedNodeServiceList found = answer.value();
-        return new Answer<>(
+        return new RpcResponse<>(
                 new IndexedNodeServiceList(found.nodeServices(), removals, found.meta()), answer.encodings());
     }
 

@@ -7,11 +7,11 @@ import dev.praetor.model.catalog.NodeServiceSelectors;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.NodeSpecificRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
@@ -31,7 +31,7 @@ public final class CatalogNodeServices implements ServiceMethod<NodeSpecificRequ
     }
 
     @Override
-    public Reply<Answer<IndexedNodeServices>> call(NodeSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedNodeServices>> call(NodeSpecificRequest request, Permissions rights) {
         if (request.node().isEmpty()) {
             return Reply.failed(new RpcException("Must provide node"));
         }
@@ -41,7 +41,7 @@ public final class CatalogNodeServices implements ServiceMethod<NodeSpecificRequ
                                 new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
                                 IndexedNodeServices::new)
                         .ofPeer(request.peerName())
-                        .seenBy(rights, Visible.NODE_SERVICES),
+                        .seenBy(rights, AclFilters.NODE_SERVICES),
                 request.options());
     }
 

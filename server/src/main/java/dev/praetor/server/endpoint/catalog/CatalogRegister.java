@@ -6,12 +6,12 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.request.RegisterRequest;
 import dev.praetor.model.request.RegisterRequestBuilder;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.command.MessageType;
 import java.util.ArrayList;
@@ -27,9 +27,9 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
     }
 
     @Override
-    public Reply<Answer<Nothing>> call(RegisterRequest request, Rights rights) {
+    public Reply<RpcResponse<Nothing>> call(RegisterRequest request, Permissions rights) {
         RegisterRequest prepared = prepare(request);
-        CatalogRights.require(rights, prepared, proposals.state());
+        CatalogPermissions.require(rights, prepared, proposals.state());
         return proposals.propose(MessageType.REGISTER, prepared, "").map(applied -> Answers.own(Nothing.INSTANCE));
     }
 

@@ -8,13 +8,13 @@ import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.catalog.ServiceNodeSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.ServiceSpecificRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.endpoint.Nearest;
 import dev.praetor.server.endpoint.ServiceFilter;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
@@ -29,27 +29,27 @@ import java.util.List;
  */
 public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificRequest, IndexedServiceNodes> {
 
-    private static final Nearest.Rows<IndexedServiceNodes, ServiceNode> ROWS = new Nearest.Rows<>(
+    private static final DistanceSorter.Rows<IndexedServiceNodes, ServiceNode> ROWS = new DistanceSorter.Rows<>(
             IndexedServiceNodes::serviceNodes,
             ServiceNode::node,
             (answer, sorted) -> new IndexedServiceNodes(sorted, answer.meta()));
 
     private final Watches watches;
-    private final Nearest nearest;
+    private final DistanceSorter nearest;
 
-    public CatalogServiceNodes(Watches watches, Nearest nearest) {
+    public CatalogServiceNodes(Watches watches, DistanceSorter nearest) {
         this.watches = watches;
         this.nearest = nearest;
     }
 
     @Override
-    public Reply<Answer<IndexedServiceNodes>> call(ServiceSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedServiceNodes>> call(ServiceSpecificRequest request, Permissions rights) {
         if (request.serviceName().isEmpty() && !request.serviceAddress().isEmpty()) {
             return nearest.first(
                     watches.read(
                             Read.listing(new ListInstancesAtAddress(request.serviceAddress()), IndexedServiceNodes::new)
                                     .ofPeer(request.peerName())
-                                    .seenBy(rights, Visible.INSTANCES),
+                                    .seenBy(rights, AclFilters.INSTANCES),
                             request.options()),
                     request.source(),
                     ROWS);
@@ -75,7 +75,7 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
                                                 Filters.expression(request.options(), ServiceNodeSelectors.ALL)),
                                         IndexedServiceNodes::new)
                                 .ofPeer(request.peerName())
-                                .seenBy(rights, Visible.INSTANCES),
+                                .seenBy(rights, AclFilters.INSTANCES),
                         request.options()),
                 request.source(),
                 ROWS);

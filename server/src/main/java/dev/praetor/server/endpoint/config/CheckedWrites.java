@@ -6,7 +6,7 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.StateSnapshot;
@@ -32,14 +32,14 @@ final class CheckedWrites {
      * @param cas whether the caller asked for a check-and-set against the entry's modify index
      * @return false if that check failed
      */
-    Reply<Boolean> upsert(String datacenter, ConfigEntry entry, boolean cas, Rights rights) {
+    Reply<Boolean> upsert(String datacenter, ConfigEntry entry, boolean cas, Permissions rights) {
         StateSnapshot state = proposals.state();
         ConfigEntry stored = stored(entry, state);
-        EntryRights.requireWriteStored(rights, entry, stored, state);
+        EntryPermissions.requireWriteStored(rights, entry, stored, state);
         if (stored != null && isSame(entry, stored)) {
             return Reply.of(true);
         }
-        if (EntryRights.mayWriteAll(rights, entry)) {
+        if (EntryPermissions.mayWriteAll(rights, entry)) {
             return propose(datacenter, cas ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.UPSERT, entry);
         }
         return proposeAgainst(stored, datacenter, ConfigEntryRequest.UPSERT_CAS, entry, cas)
@@ -47,14 +47,14 @@ final class CheckedWrites {
     }
 
     /** Deletes an entry, like {@link #upsert}. An entry that does not exist counts as deleted. */
-    Reply<Boolean> delete(String datacenter, ConfigEntry entry, boolean cas, Rights rights) {
+    Reply<Boolean> delete(String datacenter, ConfigEntry entry, boolean cas, Permissions rights) {
         StateSnapshot state = proposals.state();
         ConfigEntry stored = stored(entry, state);
         if (stored == null) {
             return Reply.of(true);
         }
-        EntryRights.requireWriteStored(rights, entry, stored, state);
-        if (EntryRights.mayWriteAll(rights, entry)) {
+        EntryPermissions.requireWriteStored(rights, entry, stored, state);
+        if (EntryPermissions.mayWriteAll(rights, entry)) {
             return propose(datacenter, cas ? ConfigEntryRequest.DELETE_CAS : ConfigEntryRequest.DELETE, entry);
         }
         return proposeAgainst(stored, datacenter, ConfigEntryRequest.DELETE_CAS, entry, cas)

@@ -6,11 +6,11 @@ import dev.praetor.model.config.EntryHash;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 
 /** Writes a config entry. Returns true if it was written or an identical entry already exists. */
@@ -23,12 +23,12 @@ public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest,
     }
 
     @Override
-    public Reply<Answer<Boolean>> call(ConfigEntryRequest request, Rights rights) {
+    public Reply<RpcResponse<Boolean>> call(ConfigEntryRequest request, Permissions rights) {
         if (request.entry() == null) {
             throw new RpcException("config entry is nil");
         }
         ConfigEntry entry = EntryHash.hashed(checked(request.entry()));
-        EntryRights.requireWrite(rights, entry);
+        EntryPermissions.requireWrite(rights, entry);
         boolean cas = request.op().equals(ConfigEntryRequest.UPSERT_CAS);
         return writes.upsert(request.datacenter(), entry, cas, rights).map(Answers::own);
     }

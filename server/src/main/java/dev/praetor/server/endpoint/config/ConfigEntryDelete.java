@@ -4,11 +4,11 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryDeleteResponse;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 
 /** Deletes a config entry. Succeeds even if it does not exist. */
@@ -21,12 +21,12 @@ public final class ConfigEntryDelete implements ServiceMethod<ConfigEntryRequest
     }
 
     @Override
-    public Reply<Answer<ConfigEntryDeleteResponse>> call(ConfigEntryRequest request, Rights rights) {
+    public Reply<RpcResponse<ConfigEntryDeleteResponse>> call(ConfigEntryRequest request, Permissions rights) {
         ConfigEntry entry = request.entry();
         if (entry == null) {
             throw new RpcException("config entry is nil");
         }
-        EntryRights.requireWrite(rights, entry);
+        EntryPermissions.requireWrite(rights, entry);
         boolean cas = request.op().equals(ConfigEntryRequest.DELETE_CAS);
         return writes.delete(request.datacenter(), entry, cas, rights)
                 .map(deleted -> Answers.own(new ConfigEntryDeleteResponse(deleted)));

@@ -4,8 +4,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.ConfigEntryResponse;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -21,8 +21,8 @@ public final class ConfigEntryGet implements ServiceMethod<ConfigEntryQuery, Con
     }
 
     @Override
-    public Reply<Answer<ConfigEntryResponse>> call(ConfigEntryQuery request, Rights rights) {
-        EntryRights.requireRead(rights, Kinds.require(request.kind()), request.name());
+    public Reply<RpcResponse<ConfigEntryResponse>> call(ConfigEntryQuery request, Permissions rights) {
+        EntryPermissions.requireRead(rights, Kinds.require(request.kind()), request.name());
         return watches.read(
                         Read.row(new GetConfigEntry(request.kind(), request.name()), ConfigEntryResponse::new)
                                 .allowedBy(rights),
@@ -30,7 +30,7 @@ public final class ConfigEntryGet implements ServiceMethod<ConfigEntryQuery, Con
                 .map(answer -> {
                     ConfigEntry stored = answer.value().entry();
                     if (stored != null) {
-                        EntryRights.requireReadStored(rights, stored, request.name());
+                        EntryPermissions.requireReadStored(rights, stored, request.name());
                     }
                     return answer;
                 });

@@ -4,8 +4,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryListAllRequest;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.IndexedGenericConfigEntries;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -33,14 +33,14 @@ public final class ConfigEntryListAll implements ServiceMethod<ConfigEntryListAl
     }
 
     @Override
-    public Reply<Answer<IndexedGenericConfigEntries>> call(ConfigEntryListAllRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedGenericConfigEntries>> call(ConfigEntryListAllRequest request, Permissions rights) {
         List<String> kinds = request.kinds();
         return watches.read(
                 Read.listing(
                                 new ListEntriesOfKinds(
                                         new TreeSet<>(kinds == null || kinds.isEmpty() ? OLDEST : kinds)),
                                 IndexedGenericConfigEntries::new)
-                        .seenBy(rights, EntryRights.VISIBLE),
+                        .seenBy(rights, EntryPermissions.VISIBLE),
                 request.options());
     }
 }

@@ -4,7 +4,7 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.ListServiceInstances;
 import dev.praetor.state.config.GetConfigEntry;
@@ -30,7 +30,7 @@ public final class StoredNames {
      * @param stored the entry that the write replaces; {@code null} if there is none
      */
     public static boolean mayWrite(
-            Rights rights, Resource resource, String name, @Nullable ConfigEntry stored, StateSnapshot state) {
+            Permissions rights, Resource resource, String name, @Nullable ConfigEntry stored, StateSnapshot state) {
         if (rights.authorizer().allowsAll(resource, Access.WRITE)) {
             return true;
         }
@@ -41,7 +41,7 @@ public final class StoredNames {
     }
 
     /** Whether a token may route to a service: it needs read permission on the entries and the registered services that the name reaches. */
-    static boolean mayLinkTo(Rights rights, String service, StateSnapshot state) {
+    static boolean mayLinkTo(Permissions rights, String service, StateSnapshot state) {
         if (rights.authorizer().allowsAll(Resource.SERVICE, Access.READ)) {
             return true;
         }
@@ -56,7 +56,7 @@ public final class StoredNames {
     }
 
     private static boolean allowsRegistered(
-            Rights rights, Resource resource, Access access, String name, StateSnapshot state) {
+            Permissions rights, Resource resource, Access access, String name, StateSnapshot state) {
         return new ListServiceInstances(name, false)
                 .run(state).value().stream()
                         .allMatch(instance -> rights.allows(resource, access, instance.serviceName()));

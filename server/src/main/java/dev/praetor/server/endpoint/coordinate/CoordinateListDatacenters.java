@@ -8,11 +8,11 @@ import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.coordinate.DatacenterMap;
 import dev.praetor.server.Pools;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.members.ServerMember;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Nothing;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class CoordinateListDatacenters implements ServiceMethod<Nothing, L
     }
 
     @Override
-    public Reply<Answer<List<DatacenterMap>>> call(Nothing request, Rights rights) {
+    public Reply<RpcResponse<List<DatacenterMap>>> call(Nothing request, Permissions rights) {
         Pool wan = pools.wan();
         return Reply.of(Answers.own(wan == null ? List.of() : maps(wan)));
     }

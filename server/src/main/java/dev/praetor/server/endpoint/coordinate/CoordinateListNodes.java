@@ -3,9 +3,9 @@ package dev.praetor.server.endpoint.coordinate;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.coordinate.IndexedCoordinates;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -21,9 +21,9 @@ public final class CoordinateListNodes implements ServiceMethod<DCSpecificReques
     }
 
     @Override
-    public Reply<Answer<IndexedCoordinates>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedCoordinates>> call(DCSpecificRequest request, Permissions rights) {
         return watches.read(
-                Read.listing(new ListCoordinates(), IndexedCoordinates::new).seenBy(rights, Visible.COORDINATES),
+                Read.listing(new ListCoordinates(), IndexedCoordinates::new).seenBy(rights, AclFilters.COORDINATES),
                 request.options());
     }
 }

@@ -5,8 +5,8 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.coordinate.IndexedCoordinates;
 import dev.praetor.model.request.NodeSpecificRequest;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -22,7 +22,7 @@ public final class CoordinateNode implements ServiceMethod<NodeSpecificRequest, 
     }
 
     @Override
-    public Reply<Answer<IndexedCoordinates>> call(NodeSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedCoordinates>> call(NodeSpecificRequest request, Permissions rights) {
         rights.require(Resource.NODE, Access.READ, request.node());
         return watches.read(
                 Read.row(new ListNodeCoordinates(request.node()), IndexedCoordinates::new)

@@ -6,12 +6,12 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.coordinate.CoordinateUpdateRequest;
 import dev.praetor.model.coordinate.Coordinates;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.StoredPermissions;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 
 /** Queues a node's coordinate for a batched write. It is dropped at that point if the node does not exist. */
@@ -24,7 +24,7 @@ public final class CoordinateUpdate implements ServiceMethod<CoordinateUpdateReq
     }
 
     @Override
-    public Reply<Answer<Nothing>> call(CoordinateUpdateRequest request, Rights rights) {
+    public Reply<RpcResponse<Nothing>> call(CoordinateUpdateRequest request, Permissions rights) {
         if (!Coordinates.isCompatible(request.coord())) {
             return Reply.failed(new RpcException("incompatible coordinate"));
         }

@@ -7,12 +7,12 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.event.EventFireRequest;
 import dev.praetor.model.event.EventFireResponse;
 import dev.praetor.model.request.QueryMetaCodec;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.events.EventBroadcast;
 import dev.praetor.server.events.EventNames;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 
 /** Broadcasts a user event to all agents in this datacenter. Does not require a leader (http-api.md row 94). */
@@ -25,7 +25,7 @@ public final class InternalEventFire implements ServiceMethod<EventFireRequest, 
     }
 
     @Override
-    public Reply<Answer<EventFireResponse>> call(EventFireRequest request, Rights rights) {
+    public Reply<RpcResponse<EventFireResponse>> call(EventFireRequest request, Permissions rights) {
         if (!rights.allows(Resource.EVENT, Access.WRITE, request.name())) {
             return Reply.failed(new RpcException("Permission denied"));
         }

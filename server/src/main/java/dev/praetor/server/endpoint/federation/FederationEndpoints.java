@@ -13,13 +13,13 @@ import dev.praetor.model.federation.FederationStateRequest;
 import dev.praetor.model.federation.FederationStateResponse;
 import dev.praetor.model.federation.IndexedFederationStates;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.FederationMethods;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.Services;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -63,7 +63,7 @@ public final class FederationEndpoints {
         services.add(FederationMethods.LIST_MESH_GATEWAYS, endpoints::gateways);
     }
 
-    private Reply<Answer<Boolean>> apply(FederationStateRequest request, Rights rights) {
+    private Reply<RpcResponse<Boolean>> apply(FederationStateRequest request, Permissions rights) {
         rights.require(Resource.OPERATOR, Access.WRITE);
         FederationState state = request.state();
         if (state == null || state.datacenter().isEmpty()) {
@@ -89,7 +89,7 @@ public final class FederationEndpoints {
                 .map(_ -> Answers.own(true));
     }
 
-    private Reply<Answer<FederationStateResponse>> get(FederationStateQuery request, Rights rights) {
+    private Reply<RpcResponse<FederationStateResponse>> get(FederationStateQuery request, Permissions rights) {
         requireContact();
         rights.require(Resource.OPERATOR, Access.READ);
         return watches.read(
@@ -98,7 +98,7 @@ public final class FederationEndpoints {
                 request.options());
     }
 
-    private Reply<Answer<IndexedFederationStates>> list(DCSpecificRequest request, Rights rights) {
+    private Reply<RpcResponse<IndexedFederationStates>> list(DCSpecificRequest request, Permissions rights) {
         requireContact();
         rights.require(Resource.OPERATOR, Access.READ);
         return watches.read(
@@ -107,7 +107,8 @@ public final class FederationEndpoints {
                 request.options());
     }
 
-    private Reply<Answer<DatacenterIndexedCheckServiceNodes>> gateways(DCSpecificRequest request, Rights rights) {
+    private Reply<RpcResponse<DatacenterIndexedCheckServiceNodes>> gateways(
+            DCSpecificRequest request, Permissions rights) {
         requireContact();
         return watches.read(
                         Read.listing(new ListFederationStates(), IndexedFederationStates::new)
@@ -116,12 +117,13 @@ public final class FederationEndpoints {
                 .map(answer -> Answers.own(seen(answer.value(), rights)));
     }
 
-    private static DatacenterIndexedCheckServiceNodes seen(IndexedFederationStates all, Rights rights) {
+    private static DatacenterIndexedCheckServiceNodes seen(IndexedFederationStates all, Permissions rights) {
         TreeMap<String, List<CheckServiceNode>> gateways = new TreeMap<>();
         boolean hidden = false;
         for (FederationState state : all.states() == null ? List.<FederationState>of() : all.states()) {
             List<CheckServiceNode> own = state.meshGateways() == null ? List.of() : state.meshGateways();
-            List<CheckServiceNode> visible = Visible.HEALTHY_INSTANCES.visible().apply(rights.authorizer(), own);
+            List<CheckServiceNode> visible =
+                    AclFilters.HEALTHY_INSTANCES.visible().apply(rights.authorizer(), own);
             hidden |= visible.size() < own.size();
             if (!visible.isEmpty()) {
                 gateways.put(state.datacenter(), visible);

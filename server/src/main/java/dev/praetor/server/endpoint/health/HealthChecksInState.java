@@ -5,12 +5,12 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckSelectors;
 import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.request.ChecksInStateRequest;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.endpoint.Expressed;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.endpoint.DistanceSorter;
+import dev.praetor.server.endpoint.ExpressionView;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.endpoint.Nearest;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -19,31 +19,31 @@ import dev.praetor.state.catalog.ListChecksInState;
 /** Lists the checks with a given status, or all checks. */
 public final class HealthChecksInState implements ServiceMethod<ChecksInStateRequest, IndexedHealthChecks> {
 
-    private static final Nearest.Rows<IndexedHealthChecks, HealthCheck> ROWS = new Nearest.Rows<>(
+    private static final DistanceSorter.Rows<IndexedHealthChecks, HealthCheck> ROWS = new DistanceSorter.Rows<>(
             IndexedHealthChecks::healthChecks,
             HealthCheck::node,
             (answer, sorted) -> new IndexedHealthChecks(sorted, answer.meta()));
 
     private final Watches watches;
-    private final Nearest nearest;
+    private final DistanceSorter nearest;
 
-    public HealthChecksInState(Watches watches, Nearest nearest) {
+    public HealthChecksInState(Watches watches, DistanceSorter nearest) {
         this.watches = watches;
         this.nearest = nearest;
     }
 
     @Override
-    public Reply<Answer<IndexedHealthChecks>> call(ChecksInStateRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedHealthChecks>> call(ChecksInStateRequest request, Permissions rights) {
         return nearest.first(
                 watches.read(
                         Read.listing(
                                         new ListChecksInState(
                                                 request.state(), Filters.orEmpty(request.nodeMetaFilters())),
-                                        new Expressed<>(
+                                        new ExpressionView<>(
                                                 Filters.expression(request.options(), HealthCheckSelectors.ALL)),
                                         IndexedHealthChecks::new)
                                 .ofPeer(request.peerName())
-                                .seenBy(rights, Visible.CHECKS)
+                                .seenBy(rights, AclFilters.CHECKS)
                                 .filteredByNodeMeta(rights, Filters.orEmpty(request.nodeMetaFilters())),
                         request.options()),
                 request.source(),

@@ -4,11 +4,11 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.HealthCheckSelectors;
 import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.request.NodeSpecificRequest;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.endpoint.Expressed;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.endpoint.ExpressionView;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -24,14 +24,14 @@ public final class HealthNodeChecks implements ServiceMethod<NodeSpecificRequest
     }
 
     @Override
-    public Reply<Answer<IndexedHealthChecks>> call(NodeSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedHealthChecks>> call(NodeSpecificRequest request, Permissions rights) {
         return watches.read(
                 Read.row(
                                 new ListNodeChecks(request.node()),
-                                new Expressed<>(Filters.expression(request.options(), HealthCheckSelectors.ALL)),
+                                new ExpressionView<>(Filters.expression(request.options(), HealthCheckSelectors.ALL)),
                                 IndexedHealthChecks::new)
                         .ofPeer(request.peerName())
-                        .seenBy(rights, Visible.CHECKS),
+                        .seenBy(rights, AclFilters.CHECKS),
                 request.options());
     }
 }

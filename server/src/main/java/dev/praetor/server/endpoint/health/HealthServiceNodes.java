@@ -8,13 +8,13 @@ import dev.praetor.model.catalog.CheckServiceNodeSelectors;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.ServiceSpecificRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.endpoint.Nearest;
 import dev.praetor.server.endpoint.ServiceFilter;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
@@ -25,21 +25,22 @@ import java.util.List;
 /** Lists the instances of a service, or its mesh endpoints, with their nodes and checks. */
 public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRequest, IndexedCheckServiceNodes> {
 
-    private static final Nearest.Rows<IndexedCheckServiceNodes, CheckServiceNode> ROWS = new Nearest.Rows<>(
-            IndexedCheckServiceNodes::nodes,
-            HealthServiceNodes::node,
-            (answer, sorted) -> new IndexedCheckServiceNodes(sorted, answer.meta()));
+    private static final DistanceSorter.Rows<IndexedCheckServiceNodes, CheckServiceNode> ROWS =
+            new DistanceSorter.Rows<>(
+                    IndexedCheckServiceNodes::nodes,
+                    HealthServiceNodes::node,
+                    (answer, sorted) -> new IndexedCheckServiceNodes(sorted, answer.meta()));
 
     private final Watches watches;
-    private final Nearest nearest;
+    private final DistanceSorter nearest;
 
-    public HealthServiceNodes(Watches watches, Nearest nearest) {
+    public HealthServiceNodes(Watches watches, DistanceSorter nearest) {
         this.watches = watches;
         this.nearest = nearest;
     }
 
     @Override
-    public Reply<Answer<IndexedCheckServiceNodes>> call(ServiceSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedCheckServiceNodes>> call(ServiceSpecificRequest request, Permissions rights) {
         if (request.serviceName().isEmpty()) {
             return Reply.failed(new RpcException("Must provide service name"));
         }
@@ -64,7 +65,7 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
                                         matching,
                                         IndexedCheckServiceNodes::new)
                                 .ofPeer(request.peerName())
-                                .seenBy(rights, Visible.HEALTHY_INSTANCES),
+                                .seenBy(rights, AclFilters.HEALTHY_INSTANCES),
                         request.options()),
                 request.source(),
                 ROWS);

@@ -8,10 +8,10 @@ import dev.praetor.model.config.intention.SourceIntention;
 import dev.praetor.model.config.intention.SourceIntentionBuilder;
 import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.SingleIntentionRules;
-import dev.praetor.model.intention.ChangedEntry;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionBuilder;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.model.intention.IntentionEntryEdits;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.route.RpcException;
@@ -42,8 +42,8 @@ final class ById {
     }
 
     /** Creates an intention and returns its ID. */
-    Reply<String> create(Intention given, Rights rights) {
-        IntentionRights.requireWrite(rights, given.destinationName());
+    Reply<String> create(Intention given, Permissions rights) {
+        IntentionPermissions.requireWrite(rights, given.destinationName());
         if (!given.id().isEmpty()) {
             throw new RpcException("ID must be empty when creating a new intention");
         }
@@ -54,16 +54,16 @@ final class ById {
                         intention.destinationName(),
                         true,
                         rights,
-                        present -> ChangedEntry.adding(
+                        present -> IntentionEntryEdits.adding(
                                 onlyWithIds(present), intention.destinationName(), source(intention, now, now)))
                 .map(_ -> intention.id());
     }
 
     /** Updates an intention. Its destination cannot change. */
-    Reply<Void> update(Intention given, Rights rights) {
+    Reply<Void> update(Intention given, Permissions rights) {
         String missing = "Cannot modify non-existent intention: '" + given.id() + "'";
         Intention before = find(given.id(), missing);
-        IntentionRights.requireWrite(rights, before.destinationName());
+        IntentionPermissions.requireWrite(rights, before.destinationName());
         if (!given.destinationName().equals(before.destinationName())) {
             throw new RpcException(
                     "Cannot modify Destination partition/namespace/name for an intention once it exists.");
@@ -74,22 +74,22 @@ final class ById {
                 before.destinationName(),
                 true,
                 rights,
-                present -> ChangedEntry.replacing(
+                present -> IntentionEntryEdits.replacing(
                         holding(present, given.id(), missing),
                         before.destinationName(),
                         each -> each.legacyId().equalsIgnoreCase(given.id()),
                         source));
     }
 
-    Reply<Void> delete(String id, Rights rights) {
+    Reply<Void> delete(String id, Permissions rights) {
         String missing = "Cannot delete non-existent intention: '" + id + "'";
         Intention before = find(id, missing);
-        IntentionRights.requireWrite(rights, before.destinationName());
+        IntentionPermissions.requireWrite(rights, before.destinationName());
         return writes.change(
                 before.destinationName(),
                 true,
                 rights,
-                present -> ChangedEntry.without(
+                present -> IntentionEntryEdits.without(
                         holding(present, id, missing), each -> each.legacyId().equalsIgnoreCase(id)));
     }
 

@@ -5,9 +5,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.config.intention.SourceIntention;
 import dev.praetor.model.config.intention.SourceIntentionBuilder;
-import dev.praetor.model.intention.ChangedEntry;
 import dev.praetor.model.intention.Intention;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.model.intention.IntentionEntryEdits;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.route.RpcException;
 import java.util.List;
@@ -25,12 +25,12 @@ final class ByNames {
     }
 
     /** Creates or replaces the intention between two services. */
-    Reply<Void> write(Intention intention, Rights rights) {
+    Reply<Void> write(Intention intention, Permissions rights) {
         if (!intention.id().isEmpty()) {
             throw new RpcException("ID must not be specified");
         }
         String destination = intention.destinationName();
-        IntentionRights.requireWrite(rights, destination);
+        IntentionPermissions.requireWrite(rights, destination);
         SourceIntention source = new SourceIntentionBuilder()
                 .name(intention.sourceName())
                 .action(intention.action())
@@ -41,7 +41,7 @@ final class ByNames {
                 .build();
         return writes.change(destination, false, rights, present -> {
             requireSameMeta(present, Filters.orEmpty(intention.meta()));
-            return ChangedEntry.replacing(present, destination, isOf(intention.sourceName()), source);
+            return IntentionEntryEdits.replacing(present, destination, isOf(intention.sourceName()), source);
         });
     }
 
@@ -59,8 +59,8 @@ final class ByNames {
     }
 
     /** Deletes the intention between two services. Succeeds even if it does not exist. */
-    Reply<Void> delete(Intention names, Rights rights) {
-        IntentionRights.requireWrite(rights, names.destinationName());
+    Reply<Void> delete(Intention names, Permissions rights) {
+        IntentionPermissions.requireWrite(rights, names.destinationName());
         if (names.sourceName().isEmpty()) {
             throw new RpcException("Intention lookup failed: " + GoErrors.together(List.of(Lookup.NO_SOURCE)));
         }
@@ -70,7 +70,7 @@ final class ByNames {
                 rights,
                 present -> present == null || !holds(present, names.sourceName())
                         ? null
-                        : ChangedEntry.without(present, isOf(names.sourceName())));
+                        : IntentionEntryEdits.without(present, isOf(names.sourceName())));
     }
 
     private static boolean holds(ServiceIntentionsConfigEntry entry, String source) {

@@ -10,7 +10,7 @@ import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.config.StoredNames;
@@ -54,11 +54,11 @@ final class EntryWrites {
      * @param rights checked against the stored name on every attempt
      * @return fails with {@link RpcException} if the change is rejected
      */
-    Reply<Void> change(String destination, boolean withIds, Rights rights, Change change) {
+    Reply<Void> change(String destination, boolean withIds, Permissions rights, Change change) {
         StateSnapshot state = proposals.state();
         ServiceIntentionsConfigEntry present = FindIntentions.entry(state, destination);
         if (!StoredNames.mayWrite(rights, Resource.INTENTION, destination, present, state)) {
-            throw new RpcException(IntentionRights.DENIED);
+            throw new RpcException(IntentionPermissions.DENIED);
         }
         ServiceIntentionsConfigEntry next = change.of(present);
         if (next == null) {

@@ -4,10 +4,10 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionCodec;
 import dev.praetor.model.intention.IntentionRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 
 /** Writes or deletes an intention. Returns its ID, or an empty string if it has none. */
@@ -22,7 +22,7 @@ public final class IntentionApply implements ServiceMethod<IntentionRequest, Str
     }
 
     @Override
-    public Reply<Answer<String>> call(IntentionRequest request, Rights rights) {
+    public Reply<RpcResponse<String>> call(IntentionRequest request, Permissions rights) {
         Intention given = request.intention() == null ? IntentionCodec.ZERO : request.intention();
         if (!given.sourcePeer().isEmpty()) {
             throw new RpcException("SourcePeer field is not supported on this endpoint. Use config entries instead");

@@ -10,10 +10,10 @@ import dev.praetor.model.intention.IntentionQueryCheck;
 import dev.praetor.model.intention.IntentionQueryCheckResponse;
 import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.intention.Intentions;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.config.FindIntentions;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class IntentionCheck implements ServiceMethod<IntentionQueryRequest
     }
 
     @Override
-    public Reply<Answer<IntentionQueryCheckResponse>> call(IntentionQueryRequest request, Rights rights) {
+    public Reply<RpcResponse<IntentionQueryCheckResponse>> call(IntentionQueryRequest request, Permissions rights) {
         IntentionQueryCheck check = request.check();
         if (check == null) {
             throw new RpcException("Check must be specified on args");
@@ -51,9 +51,9 @@ public final class IntentionCheck implements ServiceMethod<IntentionQueryRequest
         return confirmed.map(_ -> Answers.own(new IntentionQueryCheckResponse(allows(check, rights))));
     }
 
-    private boolean allows(IntentionQueryCheck check, Rights rights) {
+    private boolean allows(IntentionQueryCheck check, Permissions rights) {
         List<Intention> intentions = FindIntentions.toDestination(consensus.snapshot(), check.destinationName());
-        IntentionRights.requireStoredDestination(rights, Resource.SERVICE, check.destinationName(), intentions);
+        IntentionPermissions.requireStoredDestination(rights, Resource.SERVICE, check.destinationName(), intentions);
         return Intentions.allow(intentions, check.sourceName(), byDefault);
     }
 }

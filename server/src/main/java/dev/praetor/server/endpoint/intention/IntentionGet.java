@@ -7,11 +7,11 @@ import dev.praetor.model.intention.IntentionQueryExact;
 import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -34,7 +34,7 @@ public final class IntentionGet implements ServiceMethod<IntentionQueryRequest, 
     }
 
     @Override
-    public Reply<Answer<IndexedIntentions>> call(IntentionQueryRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedIntentions>> call(IntentionQueryRequest request, Permissions rights) {
         IntentionQueryExact names = request.intentionId().isEmpty() ? request.exact() : null;
         if (names != null) {
             Namespaces.require("SourceNS", names.sourceNamespace());
@@ -61,12 +61,13 @@ public final class IntentionGet implements ServiceMethod<IntentionQueryRequest, 
         return QueryOptionsBuilder.from(options).minQueryIndex(0).build();
     }
 
-    private static IndexedIntentions seen(IndexedIntentions found, Rights rights) {
+    private static IndexedIntentions seen(IndexedIntentions found, Permissions rights) {
         if (found.intentions() == null) {
             throw new RpcException(NOT_FOUND);
         }
-        if (!IntentionRights.mayRead(rights.authorizer(), found.intentions().getFirst())) {
-            throw new RpcException(IntentionRights.DENIED);
+        if (!IntentionPermissions.mayRead(
+                rights.authorizer(), found.intentions().getFirst())) {
+            throw new RpcException(IntentionPermissions.DENIED);
         }
         return found;
     }

@@ -6,9 +6,9 @@ import dev.praetor.model.intention.IndexedIntentions;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionListRequest;
 import dev.praetor.model.intention.IntentionSelectors;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
@@ -26,7 +26,7 @@ public final class IntentionList implements ServiceMethod<IntentionListRequest, 
     }
 
     @Override
-    public Reply<Answer<IndexedIntentions>> call(IntentionListRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedIntentions>> call(IntentionListRequest request, Permissions rights) {
         return watches.read(
                 Read.listing(
                                 new ListIntentions(),
@@ -35,7 +35,7 @@ public final class IntentionList implements ServiceMethod<IntentionListRequest, 
                                         request.legacy()),
                                 (intentions, meta) ->
                                         new IndexedIntentions(intentions, IndexedIntentions.FROM_ENTRIES, meta))
-                        .seenBy(rights, IntentionRights.VISIBLE),
+                        .seenBy(rights, IntentionPermissions.VISIBLE),
                 request.options());
     }
 

@@ -9,9 +9,9 @@ import dev.praetor.model.intention.IntentionMatchEntry;
 import dev.praetor.model.intention.IntentionQueryMatch;
 import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.intention.MatchLimits;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -33,7 +33,7 @@ public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest
     }
 
     @Override
-    public Reply<Answer<IndexedIntentionMatches>> call(IntentionQueryRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedIntentionMatches>> call(IntentionQueryRequest request, Permissions rights) {
         IntentionQueryMatch match = request.match();
         if (match == null || match.entries() == null) {
             throw new RpcException("Match must be specified on args");
@@ -62,15 +62,15 @@ public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest
     }
 
     /** Runs on the result, since a blocking query may find an entry that did not exist when it began. */
-    private static Answer<IndexedIntentionMatches> checked(
-            Answer<IndexedIntentionMatches> answer, boolean bySource, List<String> names, Rights rights) {
+    private static RpcResponse<IndexedIntentionMatches> checked(
+            RpcResponse<IndexedIntentionMatches> answer, boolean bySource, List<String> names, Permissions rights) {
         List<@Nullable List<Intention>> matches = answer.value().matches();
         if (matches == null) {
             throw new RpcException(MatchLimits.RESULT_TOO_LARGE);
         }
         if (!bySource) {
             for (int place = 0; place < names.size(); place++) {
-                IntentionRights.requireStoredDestination(
+                IntentionPermissions.requireStoredDestination(
                         rights, Resource.INTENTION, names.get(place), matches.get(place));
             }
         }

@@ -6,8 +6,8 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.CatalogSummary;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -23,7 +23,7 @@ public final class InternalCatalogOverview implements ServiceMethod<DCSpecificRe
     }
 
     @Override
-    public Reply<Answer<CatalogSummary>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<CatalogSummary>> call(DCSpecificRequest request, Permissions rights) {
         rights.require(Resource.OPERATOR, Access.READ);
         return watches.read(
                 Read.listing(new SummarizeCatalog(), (summary, meta) -> summary),

@@ -4,11 +4,11 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.IndexedNodeDump;
 import dev.praetor.model.catalog.NodeInfoSelectors;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.endpoint.Expressed;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.endpoint.ExpressionView;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -24,14 +24,14 @@ public final class InternalNodeDump implements ServiceMethod<DCSpecificRequest, 
     }
 
     @Override
-    public Reply<Answer<IndexedNodeDump>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedNodeDump>> call(DCSpecificRequest request, Permissions rights) {
         return watches.read(
                 Read.listing(
                                 new ListNodeInfos(),
-                                new Expressed<>(Filters.expression(request.options(), NodeInfoSelectors.ALL)),
+                                new ExpressionView<>(Filters.expression(request.options(), NodeInfoSelectors.ALL)),
                                 (nodes, meta) -> new IndexedNodeDump(null, nodes, meta))
                         .ofPeer(request.peerName())
-                        .seenBy(rights, Visible.NODES_WITH_SERVICES),
+                        .seenBy(rights, AclFilters.NODES_WITH_SERVICES),
                 request.options());
     }
 }

@@ -3,9 +3,9 @@ package dev.praetor.server.endpoint.internal;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.IndexedNodeDump;
 import dev.praetor.model.request.NodeSpecificRequest;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -22,14 +22,14 @@ public final class InternalNodeInfo implements ServiceMethod<NodeSpecificRequest
     }
 
     @Override
-    public Reply<Answer<IndexedNodeDump>> call(NodeSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedNodeDump>> call(NodeSpecificRequest request, Permissions rights) {
         return watches.read(
                 Read.row(
                                 new GetNodeInfo(request.node()),
                                 (node, meta) ->
                                         new IndexedNodeDump(null, node == null ? List.of() : List.of(node), meta))
                         .ofPeer(request.peerName())
-                        .seenBy(rights, Visible.NODE),
+                        .seenBy(rights, AclFilters.NODE),
                 request.options());
     }
 }

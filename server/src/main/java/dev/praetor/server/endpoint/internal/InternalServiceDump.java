@@ -6,10 +6,10 @@ import dev.praetor.model.catalog.CheckServiceNodeSelectors;
 import dev.praetor.model.catalog.IndexedNodesWithGateways;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.ServiceDumpRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
@@ -30,7 +30,7 @@ public final class InternalServiceDump implements ServiceMethod<ServiceDumpReque
     }
 
     @Override
-    public Reply<Answer<IndexedNodesWithGateways>> call(ServiceDumpRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedNodesWithGateways>> call(ServiceDumpRequest request, Permissions rights) {
         return watches.read(
                 Read.listing(
                                 new ListAllCheckServiceNodes(),
@@ -40,7 +40,7 @@ public final class InternalServiceDump implements ServiceMethod<ServiceDumpReque
                                         !request.peerName().isEmpty(),
                                         Filters.expression(request.options(), CheckServiceNodeSelectors.ALL)),
                                 (instances, meta) -> new IndexedNodesWithGateways(null, instances, null, meta))
-                        .seenBy(rights, Visible.HEALTHY_INSTANCES),
+                        .seenBy(rights, AclFilters.HEALTHY_INSTANCES),
                 request.options());
     }
 

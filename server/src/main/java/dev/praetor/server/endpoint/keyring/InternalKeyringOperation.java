@@ -1,7 +1,7 @@
 package dev.praetor.server.endpoint.keyring;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.gossip.KeyringAnswer;
+import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.Pool;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
@@ -11,12 +11,12 @@ import dev.praetor.model.operator.KeyringResponse;
 import dev.praetor.model.operator.KeyringResponses;
 import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.server.Pools;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
     }
 
     @Override
-    public Reply<Answer<KeyringResponses>> call(KeyringRequest request, Rights rights) {
+    public Reply<RpcResponse<KeyringResponses>> call(KeyringRequest request, Permissions rights) {
         rights.require(Resource.KEYRING, request.operation().equals("list") ? Access.READ : Access.WRITE);
         if (request.localOnly() && !request.operation().equals("list")) {
             return Reply.failed(new RpcException(
@@ -56,7 +56,7 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
                 .then(here -> everywhere(request, here.value()));
     }
 
-    private Reply<Answer<KeyringResponses>> local(KeyringRequest request, List<KeyringResponse> before) {
+    private Reply<RpcResponse<KeyringResponses>> local(KeyringRequest request, List<KeyringResponse> before) {
         return run(pools.lan(), request).map(answer -> {
             List<KeyringResponse> all = new ArrayList<>(before);
             all.add(response(answer, false));
@@ -68,8 +68,8 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
      * Calls the other datacenters in parallel. If one does not respond the request fails, although the others have
      * applied the operation.
      */
-    private Reply<Answer<KeyringResponses>> everywhere(KeyringRequest request, KeyringResponses here) {
-        List<Reply<Answer<KeyringResponses>>> asked = others.names().stream()
+    private Reply<RpcResponse<KeyringResponses>> everywhere(KeyringRequest request, KeyringResponses here) {
+        List<Reply<RpcResponse<KeyringResponses>>> asked = others.names().stream()
                 .map(name -> others.call(
                         name,
                         Methods.INTERNAL_KEYRING_OPERATION,
@@ -79,7 +79,7 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
                                 .build()))
                 .toList();
         Reply<List<KeyringResponse>> all = Reply.of(responsesOf(here));
-        for (Reply<Answer<KeyringResponses>> next : asked) {
+        for (Reply<RpcResponse<KeyringResponses>> next : asked) {
             all = all.then(before -> next.map(answer -> {
                 List<KeyringResponse> longer = new ArrayList<>(before);
                 longer.addAll(responsesOf(answer.value()));
@@ -93,7 +93,7 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
         return answer.responses() == null ? List.of() : answer.responses();
     }
 
-    private static Reply<KeyringAnswer> run(Pool pool, KeyringRequest request) {
+    private static Reply<KeyringResult> run(Pool pool, KeyringRequest request) {
         int relayFactor = (int) Math.min(255, Math.max(0, request.relayFactor()));
         return switch (request.operation()) {
             case "list" -> pool.listKeys(relayFactor);
@@ -104,7 +104,7 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
         };
     }
 
-    private KeyringResponse response(KeyringAnswer answer, boolean wan) {
+    private KeyringResponse response(KeyringResult answer, boolean wan) {
         return new KeyringResponse(
                 wan,
                 datacenter,

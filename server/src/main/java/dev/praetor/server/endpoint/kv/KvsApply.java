@@ -2,12 +2,12 @@ package dev.praetor.server.endpoint.kv;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.KVSRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.command.MessageType;
 
@@ -30,11 +30,11 @@ public final class KvsApply implements ServiceMethod<KVSRequest, Boolean> {
     }
 
     @Override
-    public Reply<Answer<Boolean>> call(KVSRequest request, Rights rights) {
+    public Reply<RpcResponse<Boolean>> call(KVSRequest request, Permissions rights) {
         if (request.dirEnt().key().isEmpty() && !request.op().equals(DELETE_TREE)) {
             return Reply.failed(new RpcException("Must provide key"));
         }
-        KeyRights.requireChange(rights, request.op(), request.dirEnt().key());
+        KeyPermissions.requireChange(rights, request.op(), request.dirEnt().key());
         if (request.op().equals(LOCK)
                 && lockDelays.remaining(request.dirEnt().key()).isPositive()) {
             return Reply.of(Answers.own(false));

@@ -5,8 +5,8 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.request.KeyRequest;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -23,7 +23,7 @@ public final class KvsGet implements ServiceMethod<KeyRequest, IndexedDirEntries
     }
 
     @Override
-    public Reply<Answer<IndexedDirEntries>> call(KeyRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedDirEntries>> call(KeyRequest request, Permissions rights) {
         rights.require(Access.READ, request.key());
         Read<DirEntry, DirEntry, IndexedDirEntries> read = Read.row(
                 new GetKey(request.key()),

@@ -5,9 +5,9 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.request.KeyRequest;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -30,13 +30,13 @@ public final class KvsList implements ServiceMethod<KeyRequest, IndexedDirEntrie
     }
 
     @Override
-    public Reply<Answer<IndexedDirEntries>> call(KeyRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedDirEntries>> call(KeyRequest request, Permissions rights) {
         if (keyList) {
             rights.require(Access.LIST, request.key());
         }
         return watches.read(
                 Read.listing(ListEntries.in(consensus.snapshot(), request.key()), IndexedDirEntries::new)
-                        .seenBy(rights, Visible.KEYS),
+                        .seenBy(rights, AclFilters.KEYS),
                 request.options());
     }
 }

@@ -8,9 +8,9 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.IndexedKeyList;
 import dev.praetor.model.request.KeyListRequest;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
@@ -37,7 +37,7 @@ public final class KvsListKeys implements ServiceMethod<KeyListRequest, IndexedK
     }
 
     @Override
-    public Reply<Answer<IndexedKeyList>> call(KeyListRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedKeyList>> call(KeyListRequest request, Permissions rights) {
         if (keyList) {
             rights.require(Access.LIST, request.prefix());
         }
@@ -49,7 +49,7 @@ public final class KvsListKeys implements ServiceMethod<KeyListRequest, IndexedK
                                 ListEntries.in(state, request.prefix()),
                                 new Grouped(request.prefix(), request.separator()),
                                 IndexedKeyList::new)
-                        .seenBy(rights, Visible.KEYS);
+                        .seenBy(rights, AclFilters.KEYS);
         return watches.read(read, request.options());
     }
 

@@ -5,10 +5,10 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.autopilot.Autopilot;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 
 /** Returns the autopilot configuration. */
@@ -16,7 +16,7 @@ public record OperatorAutopilotGetConfiguration(Autopilot autopilot)
         implements ServiceMethod<DCSpecificRequest, AutopilotConfig> {
 
     @Override
-    public Reply<Answer<AutopilotConfig>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<AutopilotConfig>> call(DCSpecificRequest request, Permissions rights) {
         rights.require(Resource.OPERATOR, Access.READ);
         return Reply.of(Answers.own(autopilot.config()));
     }

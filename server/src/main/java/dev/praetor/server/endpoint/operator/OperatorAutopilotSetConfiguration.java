@@ -4,10 +4,10 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.command.MessageType;
 
@@ -19,7 +19,7 @@ public record OperatorAutopilotSetConfiguration(Proposals proposals)
         implements ServiceMethod<AutopilotSetConfigRequest, Boolean> {
 
     @Override
-    public Reply<Answer<Boolean>> call(AutopilotSetConfigRequest request, Rights rights) {
+    public Reply<RpcResponse<Boolean>> call(AutopilotSetConfigRequest request, Permissions rights) {
         rights.require(Resource.OPERATOR, Access.WRITE);
         AutopilotSetConfigRequest logged =
                 new AutopilotSetConfigRequest(request.datacenter(), request.config(), request.cas(), Answers.NO_TOKEN);

@@ -11,12 +11,12 @@ import dev.praetor.model.operator.AutopilotServerStats;
 import dev.praetor.model.operator.AutopilotState;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.wire.GoTime;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.autopilot.Autopilot;
+import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.autopilot.KnownServer;
-import dev.praetor.server.autopilot.Overview;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,12 +25,12 @@ import java.util.TreeMap;
 public record OperatorAutopilotState(Autopilot autopilot) implements ServiceMethod<DCSpecificRequest, AutopilotState> {
 
     @Override
-    public Reply<Answer<AutopilotState>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<AutopilotState>> call(DCSpecificRequest request, Permissions rights) {
         rights.require(Resource.OPERATOR, Access.READ);
         return autopilot.lookNow().map(this::answer);
     }
 
-    private Answer<AutopilotState> answer(Overview overview) {
+    private RpcResponse<AutopilotState> answer(AutopilotOverview overview) {
         Map<String, AutopilotServerState> servers = new TreeMap<>();
         overview.servers().forEach((id, server) -> servers.put(id, state(server, autopilot.meta(server.known()))));
         return Answers.own(new AutopilotState(
@@ -42,7 +42,7 @@ public record OperatorAutopilotState(Autopilot autopilot) implements ServiceMeth
                 autopilot.conflictingClusters()));
     }
 
-    private static AutopilotServerState state(Overview.Server server, Map<String, String> meta) {
+    private static AutopilotServerState state(AutopilotOverview.Server server, Map<String, String> meta) {
         KnownServer known = server.known();
         return new AutopilotServerState(
                 new AutopilotServer(

@@ -8,11 +8,11 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.RaftConfigurationResponse;
 import dev.praetor.model.operator.RaftServer;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.autopilot.Autopilot;
-import dev.praetor.server.autopilot.Overview;
+import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -37,11 +37,11 @@ public final class OperatorRaftConfiguration implements ServiceMethod<DCSpecific
     }
 
     @Override
-    public Reply<Answer<RaftConfigurationResponse>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<RaftConfigurationResponse>> call(DCSpecificRequest request, Permissions rights) {
         rights.require(Resource.OPERATOR, Access.READ);
         String leader = consensus.leadership().leaderId();
         long lastIndex = consensus.stats().lastLogIndex();
-        Overview overview = autopilot.overview();
+        AutopilotOverview overview = autopilot.overview();
         List<RaftServer> servers = consensus.members().stream()
                 .map(member -> server(member, member.id().equals(leader), lastIndex(member, overview, lastIndex)))
                 .toList();
@@ -49,8 +49,8 @@ public final class OperatorRaftConfiguration implements ServiceMethod<DCSpecific
     }
 
     /** Returns the index that the server last reported, or the local index if it has not reported one. */
-    private long lastIndex(Member member, Overview overview, long own) {
-        Overview.Server known = overview.servers().get(member.id());
+    private long lastIndex(Member member, AutopilotOverview overview, long own) {
+        AutopilotOverview.Server known = overview.servers().get(member.id());
         if (known == null || known.stats().lastIndex() == 0 || autopilot.isSelf(member.id())) {
             return own;
         }

@@ -7,11 +7,11 @@ import dev.praetor.consensus.Member;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.RaftRemovePeerRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -47,7 +47,7 @@ public final class OperatorRaftRemovePeer implements ServiceMethod<RaftRemovePee
     }
 
     @Override
-    public Reply<Answer<Nothing>> call(RaftRemovePeerRequest request, Rights rights) {
+    public Reply<RpcResponse<Nothing>> call(RaftRemovePeerRequest request, Permissions rights) {
         rights.require(Resource.OPERATOR, Access.WRITE);
         String value = wanted.apply(request);
         Member found = null;

@@ -7,11 +7,11 @@ import dev.praetor.model.operator.AutopilotHealthReply;
 import dev.praetor.model.operator.AutopilotServerHealth;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.wire.GoTime;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.autopilot.Autopilot;
-import dev.praetor.server.autopilot.Overview;
+import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import java.util.List;
 
@@ -20,12 +20,12 @@ public record OperatorServerHealth(Autopilot autopilot)
         implements ServiceMethod<DCSpecificRequest, AutopilotHealthReply> {
 
     @Override
-    public Reply<Answer<AutopilotHealthReply>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<AutopilotHealthReply>> call(DCSpecificRequest request, Permissions rights) {
         rights.require(Resource.OPERATOR, Access.READ);
         return autopilot.lookNow().map(this::answer);
     }
 
-    private Answer<AutopilotHealthReply> answer(Overview overview) {
+    private RpcResponse<AutopilotHealthReply> answer(AutopilotOverview overview) {
         List<AutopilotServerHealth> servers = overview.servers().values().stream()
                 .map(OperatorServerHealth::health)
                 .toList();
@@ -33,7 +33,7 @@ public record OperatorServerHealth(Autopilot autopilot)
                 overview.healthy(), overview.failureTolerance(), servers, autopilot.conflictingClusters()));
     }
 
-    private static AutopilotServerHealth health(Overview.Server server) {
+    private static AutopilotServerHealth health(AutopilotOverview.Server server) {
         return new AutopilotServerHealth(
                 server.known().id(),
                 server.known().name(),

@@ -6,10 +6,10 @@ import dev.praetor.consensus.Member;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.LeaderTransferRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public final class OperatorTransferLeader implements ServiceMethod<LeaderTransfe
     }
 
     @Override
-    public Reply<Answer<Boolean>> call(LeaderTransferRequest request, Rights rights) {
+    public Reply<RpcResponse<Boolean>> call(LeaderTransferRequest request, Permissions rights) {
         rights.require(Resource.OPERATOR, Access.WRITE);
         String id = request.id();
         String refusal = id.isEmpty() ? refusalOfAny() : refusal(id);

@@ -10,12 +10,12 @@ import dev.praetor.model.operator.OperatorUsageRequest;
 import dev.praetor.model.operator.ServiceUsage;
 import dev.praetor.model.operator.Usage;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -42,18 +42,19 @@ public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, 
     }
 
     @Override
-    public Reply<Answer<Usage>> call(OperatorUsageRequest request, Rights rights) {
+    public Reply<RpcResponse<Usage>> call(OperatorUsageRequest request, Permissions rights) {
         rights.require(Resource.OPERATOR, Access.READ);
-        Reply<Answer<Usage>> read = watches.read(
+        Reply<RpcResponse<Usage>> read = watches.read(
                 Read.listing(new CountUsage(), (usage, meta) -> new Usage(Map.of(datacenter, usage), meta)),
                 request.request().options());
-        PendingReply<Answer<Usage>> reply = new PendingReply<>(read::cancel);
+        PendingReply<RpcResponse<Usage>> reply = new PendingReply<>(read::cancel);
         read.whenDone(outcome -> reply.complete(refused(outcome)));
         return request.global() ? reply.then(here -> everywhere(request, here, others.names())) : reply;
     }
 
     /** Queries the other datacenters in turn, skipping any that do not respond. */
-    private Reply<Answer<Usage>> everywhere(OperatorUsageRequest request, Answer<Usage> before, List<String> left) {
+    private Reply<RpcResponse<Usage>> everywhere(
+            OperatorUsageRequest request, RpcResponse<Usage> before, List<String> left) {
         if (left.isEmpty()) {
             return Reply.of(before);
         }
@@ -69,10 +70,10 @@ public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, 
                 .then(answer -> everywhere(request, answer, left.subList(1, left.size())));
     }
 
-    private static Answer<Usage> merge(Usage here, Usage there) {
+    private static RpcResponse<Usage> merge(Usage here, Usage there) {
         Map<String, ServiceUsage> all = new TreeMap<>(orEmpty(here.usage()));
         all.putAll(orEmpty(there.usage()));
-        return new Answer<>(new Usage(all, here.meta()), Encodings.NONE);
+        return new RpcResponse<>(new Usage(all, here.meta()), Encodings.NONE);
     }
 
     private static Map<String, ServiceUsage> orEmpty(@Nullable Map<String, ServiceUsage> usage) {

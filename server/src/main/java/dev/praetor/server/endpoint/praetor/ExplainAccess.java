@@ -5,19 +5,19 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLAuthorizationRequest;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.AccessCheck;
 import dev.praetor.model.acl.rule.AccessExplainer;
-import dev.praetor.model.acl.rule.AccessQuestion;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.explain.ExplainAccessRequest;
 import dev.praetor.model.explain.ExplainLimits;
 import dev.praetor.model.explain.ExplainedAccess;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.AclSettings;
-import dev.praetor.server.auth.GrantedRights;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.auth.PermissionsFactory;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
@@ -34,17 +34,17 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
     private final Watches watches;
     private final AclSettings settings;
     private final Clock clock;
-    private final GrantedRights granted;
+    private final PermissionsFactory granted;
 
     public ExplainAccess(Watches watches, AclSettings settings, Clock clock, String datacenter) {
         this.watches = watches;
         this.settings = settings;
         this.clock = clock;
-        this.granted = new GrantedRights(datacenter, settings.allowByDefault());
+        this.granted = new PermissionsFactory(datacenter, settings.allowByDefault());
     }
 
     @Override
-    public Reply<Answer<List<ExplainedAccess>>> call(ExplainAccessRequest request, Rights rights) {
+    public Reply<RpcResponse<List<ExplainedAccess>>> call(ExplainAccessRequest request, Permissions rights) {
         boolean own = request.accessorId().isEmpty();
         if (!own) {
             rights.require(Resource.ACL, Access.READ);
@@ -57,7 +57,7 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
         }
         return watches.once(
                 state -> {
-                    Function<AccessQuestion, AccessReason> reasons =
+                    Function<AccessCheck, AccessReason> reasons =
                             own ? ofOwn(request, rights, state) : ofOther(request, state);
                     return Answers.own(questions.stream()
                             .map(question -> explained(question, reasons))
@@ -67,10 +67,10 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
     }
 
     private static ExplainedAccess explained(
-            ACLAuthorizationRequest asked, Function<AccessQuestion, AccessReason> reasons) {
-        AccessQuestion question;
+            ACLAuthorizationRequest asked, Function<AccessCheck, AccessReason> reasons) {
+        AccessCheck question;
         try {
-            question = AccessQuestion.of(asked);
+            question = AccessCheck.of(asked);
         } catch (IllegalArgumentException wrong) {
             throw new RpcException(String.valueOf(wrong.getMessage()));
         }
@@ -86,8 +86,8 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
                 reason.missing());
     }
 
-    private Function<AccessQuestion, AccessReason> ofOwn(
-            ExplainAccessRequest request, Rights rights, StateSnapshot state) {
+    private Function<AccessCheck, AccessReason> ofOwn(
+            ExplainAccessRequest request, Permissions rights, StateSnapshot state) {
         if (!settings.enabled()) {
             return _ -> AccessReason.fixed(true, "ACLs are disabled, so every request is allowed.");
         }
@@ -105,12 +105,12 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
         return question -> AccessReason.of(explainer.explain(question), anonymous);
     }
 
-    private Function<AccessQuestion, AccessReason> ofOther(ExplainAccessRequest request, StateSnapshot state) {
+    private Function<AccessCheck, AccessReason> ofOther(ExplainAccessRequest request, StateSnapshot state) {
         ACLToken token = state.table(AclTables.TOKENS).rows().get(AclTables.key(request.accessorId()));
         if (token == null) {
             throw new RpcException("Requested token does not exist: ACL not found");
         }
-        if (GrantedRights.isExpired(token, Instant.ofEpochMilli(clock.wallMillis()))) {
+        if (PermissionsFactory.isExpired(token, Instant.ofEpochMilli(clock.wallMillis()))) {
             return _ -> AccessReason.fixed(false, "The token has expired.");
         }
         AccessExplainer explainer = explainer(state, token);

@@ -7,12 +7,12 @@ import dev.praetor.model.explain.ExplainHealthRequest;
 import dev.praetor.model.explain.ExplainedCheck;
 import dev.praetor.model.explain.HealthExplanation;
 import dev.praetor.model.explain.IndexedHealthExplanation;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.endpoint.Visible;
 import dev.praetor.server.endpoint.session.SessionRules;
 import dev.praetor.server.history.CheckHistory;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
@@ -40,14 +40,15 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
     }
 
     @Override
-    public Reply<Answer<IndexedHealthExplanation>> call(ExplainHealthRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedHealthExplanation>> call(ExplainHealthRequest request, Permissions rights) {
         return watches.once(state -> explain(request, rights, state), request.options());
     }
 
     /** The requested checks that the caller can read. */
     private record Checks(Collection<HealthCheck> visible, boolean hidden) {}
 
-    private Answer<IndexedHealthExplanation> explain(ExplainHealthRequest request, Rights rights, StateSnapshot state) {
+    private RpcResponse<IndexedHealthExplanation> explain(
+            ExplainHealthRequest request, Permissions rights, StateSnapshot state) {
         Checks checks =
                 request.service().isEmpty() ? ofNode(request, rights, state) : ofService(request, rights, state);
         List<ExplainedCheck> explained = checks.visible().stream()
@@ -59,21 +60,21 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
                 watches.metaSource().meta(state.index()).filteredByAcls(checks.hidden() && rights.isNamed())));
     }
 
-    private static Checks ofNode(ExplainHealthRequest request, Rights rights, StateSnapshot state) {
+    private static Checks ofNode(ExplainHealthRequest request, Permissions rights, StateSnapshot state) {
         List<HealthCheck> checks = CatalogReads.checks(state, request.node());
         if (!request.serviceId().isEmpty()) {
             checks = new ArrayList<>(CatalogReads.checks(state, request.node(), ""));
             checks.addAll(CatalogReads.checks(state, request.node(), request.serviceId()));
         }
-        List<HealthCheck> visible = Visible.CHECKS.visible().apply(rights.authorizer(), checks);
+        List<HealthCheck> visible = AclFilters.CHECKS.visible().apply(rights.authorizer(), checks);
         return new Checks(visible, visible.size() < checks.size());
     }
 
     /** Instances on the same node share its checks, so duplicates are removed. */
-    private static Checks ofService(ExplainHealthRequest request, Rights rights, StateSnapshot state) {
+    private static Checks ofService(ExplainHealthRequest request, Permissions rights, StateSnapshot state) {
         List<CheckServiceNode> instances =
                 new ListCheckServiceNodes(request.service(), false).run(state).value();
-        List<CheckServiceNode> visible = Visible.HEALTHY_INSTANCES.visible().apply(rights.authorizer(), instances);
+        List<CheckServiceNode> visible = AclFilters.HEALTHY_INSTANCES.visible().apply(rights.authorizer(), instances);
         Set<HealthCheck> checks = new LinkedHashSet<>();
         for (CheckServiceNode instance : visible) {
             checks.addAll(instance.checks() == null ? List.of() : instance.checks());
@@ -99,6 +100,6 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
                 check.output(),
                 since.exact() ? time : "",
                 since.exact() ? "" : time,
-                Cures.of(check, ofAgent == null || ofAgent.status().equals(PASSING)));
+                CheckRemedies.of(check, ofAgent == null || ofAgent.status().equals(PASSING)));
     }
 }

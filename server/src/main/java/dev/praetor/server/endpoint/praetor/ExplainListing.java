@@ -12,11 +12,11 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.explain.ExplainListingRequest;
 import dev.praetor.model.explain.IndexedListingExplanation;
 import dev.praetor.model.explain.ListingExplanation;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.session.SessionRules;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
@@ -42,7 +42,7 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
     }
 
     @Override
-    public Reply<Answer<IndexedListingExplanation>> call(ExplainListingRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedListingExplanation>> call(ExplainListingRequest request, Permissions rights) {
         rights.require(Resource.NODE, Access.READ, request.node());
         Member member = member(request.node());
         Reply<Duration> remembered = member == null ? Reply.of(Duration.ZERO) : lan.untilForgotten(member.name());
@@ -61,7 +61,11 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
     }
 
     private @Nullable ListingExplanation explain(
-            ExplainListingRequest request, Rights rights, StateSnapshot state, @Nullable Member member, Duration left) {
+            ExplainListingRequest request,
+            Permissions rights,
+            StateSnapshot state,
+            @Nullable Member member,
+            Duration left) {
         Node node = CatalogReads.node(state, request.node());
         ServiceInstance instance = CatalogReads.service(state, request.node(), request.serviceId());
         new StoredPermissions(rights, state).requireOnNode(Resource.NODE, Access.READ, request.node());

@@ -4,15 +4,15 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.search.IndexedSearchAnswer;
 import dev.praetor.model.search.SearchRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.search.Question;
 import dev.praetor.state.search.Search;
+import dev.praetor.state.search.SearchQuery;
 import java.util.List;
 
 /** Searches keys, values and names. Each request does a bounded amount of work, so that it cannot stall others. */
@@ -34,18 +34,18 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
     }
 
     @Override
-    public Reply<Answer<IndexedSearchAnswer>> call(SearchRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedSearchAnswer>> call(SearchRequest request, Permissions rights) {
         List<String> in = request.in() == null ? List.of() : request.in();
-        Question question;
+        SearchQuery question;
         try {
-            question = Question.of(request.text(), in, request.limit(), request.after());
+            question = SearchQuery.of(request.text(), in, request.limit(), request.after());
         } catch (IllegalArgumentException wrong) {
             return Reply.failed(new RpcException(String.valueOf(wrong.getMessage())));
         }
         return watches.once(state -> answer(state, question, rights), request.options());
     }
 
-    private Answer<IndexedSearchAnswer> answer(StateSnapshot state, Question question, Rights rights) {
+    private RpcResponse<IndexedSearchAnswer> answer(StateSnapshot state, SearchQuery question, Permissions rights) {
         Search.Result result = Search.run(state, question, rights.authorizer(), ofKeys, WORK_LIMIT);
         return Answers.own(new IndexedSearchAnswer(
                 result.answer(),

@@ -10,7 +10,7 @@ import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
 import dev.praetor.model.query.QueryFailoverTarget;
 import dev.praetor.model.query.ServiceQueryBuilder;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
@@ -44,7 +44,7 @@ public final class Failover {
     Reply<PreparedQueryExecuteResponse> run(
             PreparedQuery query,
             PreparedQueryExecuteRequest request,
-            Rights rights,
+            Permissions rights,
             PreparedQueryExecuteResponse here) {
         List<QueryFailoverTarget> places = FailoverPlan.of(query.service().failover(), others.nearestFirst());
         return new StaggeredAttempts<>(
@@ -66,7 +66,7 @@ public final class Failover {
     }
 
     private Reply<PreparedQueryExecuteResponse> attempt(
-            PreparedQuery query, PreparedQueryExecuteRequest request, Rights rights, QueryFailoverTarget place) {
+            PreparedQuery query, PreparedQueryExecuteRequest request, Permissions rights, QueryFailoverTarget place) {
         return ask(query, request, rights, place).otherwise(failure -> {
             LOG.warn(
                     "Failed querying for service in datacenter: service={} target={} error={}",
@@ -78,7 +78,7 @@ public final class Failover {
     }
 
     private Reply<PreparedQueryExecuteResponse> ask(
-            PreparedQuery query, PreparedQueryExecuteRequest request, Rights rights, QueryFailoverTarget place) {
+            PreparedQuery query, PreparedQueryExecuteRequest request, Permissions rights, QueryFailoverTarget place) {
         PreparedQuery there = PreparedQueryBuilder.from(query)
                 .service(ServiceQueryBuilder.from(query.service())
                         .peer(place.peer())

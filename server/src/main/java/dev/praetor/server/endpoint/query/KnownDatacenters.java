@@ -3,9 +3,9 @@ package dev.praetor.server.endpoint.query;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.query.PreparedQueryExecuteRemoteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.route.QueryMethods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -27,6 +27,6 @@ public record KnownDatacenters(String datacenter, Supplier<List<String>> all, Da
     @Override
     public Reply<PreparedQueryExecuteResponse> execute(PreparedQueryExecuteRemoteRequest request) {
         return calls.call(request.datacenter(), QueryMethods.EXECUTE_REMOTE, request)
-                .map(Answer::value);
+                .map(RpcResponse::value);
     }
 }

@@ -7,11 +7,11 @@ import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryBuilder;
 import dev.praetor.model.query.PreparedQueryCodec;
 import dev.praetor.model.query.PreparedQueryRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.query.FindPreparedQuery;
@@ -37,7 +37,7 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
     }
 
     @Override
-    public Reply<Answer<String>> call(PreparedQueryRequest request, Rights rights) {
+    public Reply<RpcResponse<String>> call(PreparedQueryRequest request, Permissions rights) {
         PreparedQuery given = request.query() == null ? PreparedQueryCodec.ZERO : request.query();
         boolean creates = request.op().equals(PreparedQueryRequest.CREATE);
         if (creates && !given.id().isEmpty()) {
@@ -65,7 +65,7 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
     }
 
     /** An unnamed query is protected only by its random ID. */
-    private static void requireWrite(PreparedQuery query, Rights rights) {
+    private static void requireWrite(PreparedQuery query, Permissions rights) {
         if (query.isNamed()) {
             rights.require(Resource.QUERY, Access.WRITE, query.name());
         }

@@ -6,10 +6,10 @@ import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Encodings;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.StateSnapshot;
 
@@ -36,12 +36,14 @@ public final class PreparedQueryExecute
     }
 
     @Override
-    public Reply<Answer<PreparedQueryExecuteResponse>> call(PreparedQueryExecuteRequest request, Rights rights) {
+    public Reply<RpcResponse<PreparedQueryExecuteResponse>> call(
+            PreparedQueryExecuteRequest request, Permissions rights) {
         Reply<Void> confirmed = request.options().requireConsistent() ? consensus.readIndex() : Reply.done();
         return confirmed.then(_ -> execute(request, rights));
     }
 
-    private Reply<Answer<PreparedQueryExecuteResponse>> execute(PreparedQueryExecuteRequest request, Rights rights) {
+    private Reply<RpcResponse<PreparedQueryExecuteResponse>> execute(
+            PreparedQueryExecuteRequest request, Permissions rights) {
         StateSnapshot state = consensus.snapshot();
         PreparedQuery query = resolution.resolve(
                 state, request.queryIdOrName(), request.agent().segment());
@@ -53,7 +55,7 @@ public final class PreparedQueryExecute
                     .build();
             if (Failover.hasInstances(here)) {
                 boolean byChance = near.isEmpty() && request.limit() <= 0;
-                return Reply.of(new Answer<>(here, byChance ? answer.encodings() : Encodings.NONE));
+                return Reply.of(new RpcResponse<>(here, byChance ? answer.encodings() : Encodings.NONE));
             }
             return failover.run(query, request, rights, here).map(Answers::own);
         });

@@ -5,9 +5,9 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.query.PreparedQueryExecuteRemoteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 
 /** Executes a query that failed over from another datacenter. It does not fail over again. */
@@ -25,7 +25,8 @@ public final class PreparedQueryExecuteRemote
     }
 
     @Override
-    public Reply<Answer<PreparedQueryExecuteResponse>> call(PreparedQueryExecuteRemoteRequest request, Rights rights) {
+    public Reply<RpcResponse<PreparedQueryExecuteResponse>> call(
+            PreparedQueryExecuteRemoteRequest request, Permissions rights) {
         Reply<Void> confirmed = request.options().requireConsistent() ? consensus.readIndex() : Reply.done();
         return confirmed
                 .then(_ -> search.run(request.query(), request.connect(), rights))

@@ -5,10 +5,10 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.query.PreparedQueryExplainResponse;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.MetaSource;
 
@@ -27,15 +27,16 @@ public final class PreparedQueryExplain
     }
 
     @Override
-    public Reply<Answer<PreparedQueryExplainResponse>> call(PreparedQueryExecuteRequest request, Rights rights) {
+    public Reply<RpcResponse<PreparedQueryExplainResponse>> call(
+            PreparedQueryExecuteRequest request, Permissions rights) {
         Reply<Void> confirmed = request.options().requireConsistent() ? consensus.readIndex() : Reply.done();
         return confirmed.map(_ -> Answers.own(explain(request, rights)));
     }
 
-    private PreparedQueryExplainResponse explain(PreparedQueryExecuteRequest request, Rights rights) {
+    private PreparedQueryExplainResponse explain(PreparedQueryExecuteRequest request, Permissions rights) {
         PreparedQuery query = resolution.resolve(
                 consensus.snapshot(), request.queryIdOrName(), request.agent().segment());
-        QuerySight sight = new QuerySight(rights.authorizer());
+        QueryAclFilter sight = new QueryAclFilter(rights.authorizer());
         if (!sight.mayRead(query)) {
             throw new RpcException("Permission denied");
         }

@@ -6,11 +6,11 @@ import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQuerySpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -29,7 +29,7 @@ public final class PreparedQueryGet implements ServiceMethod<PreparedQuerySpecif
     }
 
     @Override
-    public Reply<Answer<IndexedPreparedQueries>> call(PreparedQuerySpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedPreparedQueries>> call(PreparedQuerySpecificRequest request, Permissions rights) {
         String id = QueryIds.resolve(proposals.state(), request.queryId());
         boolean exists = QueryIds.find(proposals.state(), id) != null;
         Read<PreparedQuery, PreparedQuery, IndexedPreparedQueries> read = Read.row(
@@ -44,12 +44,12 @@ public final class PreparedQueryGet implements ServiceMethod<PreparedQuerySpecif
         return QueryOptionsBuilder.from(options).minQueryIndex(0).build();
     }
 
-    private static IndexedPreparedQueries seen(IndexedPreparedQueries found, Rights rights) {
+    private static IndexedPreparedQueries seen(IndexedPreparedQueries found, Permissions rights) {
         if (found.queries() == null) {
             throw new RpcException(Resolution.NOT_FOUND);
         }
         PreparedQuery query = found.queries().getFirst();
-        QuerySight sight = new QuerySight(rights.authorizer());
+        QueryAclFilter sight = new QueryAclFilter(rights.authorizer());
         if (query.isNamed() && !sight.mayRead(query)) {
             throw new RpcException("Permission denied");
         }

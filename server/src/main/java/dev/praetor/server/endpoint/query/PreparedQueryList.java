@@ -3,8 +3,8 @@ package dev.praetor.server.endpoint.query;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.query.IndexedPreparedQueries;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -20,12 +20,12 @@ public final class PreparedQueryList implements ServiceMethod<DCSpecificRequest,
     }
 
     @Override
-    public Reply<Answer<IndexedPreparedQueries>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedPreparedQueries>> call(DCSpecificRequest request, Permissions rights) {
         boolean named = rights.isNamed();
         return watches.read(
                 Read.listing(
                                 new ListPreparedQueries(),
-                                new QuerySight(rights.authorizer()),
+                                new QueryAclFilter(rights.authorizer()),
                                 (seen, meta) -> new IndexedPreparedQueries(
                                         seen.queries(), meta.filteredByAcls(named && seen.leavesOut())))
                         .allowedBy(rights),

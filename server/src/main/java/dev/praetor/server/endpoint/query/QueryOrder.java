@@ -5,7 +5,7 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.request.QuerySource;
-import dev.praetor.server.endpoint.Nearest;
+import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.table.Names;
@@ -29,7 +29,7 @@ public final class QueryOrder {
     /** The source node moves to the front if it is among this many nearest results. */
     private static final int FIRST = 10;
 
-    private final Nearest nearest;
+    private final DistanceSorter nearest;
     private final String datacenter;
     private final Supplier<RandomGenerator> random;
 
@@ -37,7 +37,7 @@ public final class QueryOrder {
      * @param datacenter the local datacenter
      * @param random supplies a generator for the calling thread
      */
-    public QueryOrder(Nearest nearest, String datacenter, Supplier<RandomGenerator> random) {
+    public QueryOrder(DistanceSorter nearest, String datacenter, Supplier<RandomGenerator> random) {
         this.nearest = nearest;
         this.datacenter = datacenter;
         this.random = random;

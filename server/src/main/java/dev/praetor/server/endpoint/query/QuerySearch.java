@@ -8,11 +8,11 @@ import dev.praetor.model.query.ServiceQuery;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.auth.TokenRights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListCheckServiceNodes;
@@ -24,15 +24,16 @@ public final class QuerySearch {
     private static final QueryOptions AT_ONCE = new QueryOptionsBuilder().build();
 
     private final Watches watches;
-    private final TokenRights tokens;
+    private final TokenResolver tokens;
     private final String datacenter;
-    private final MadeOfQueries<Wanted> wanted = new MadeOfQueries<>(query -> Wanted.of(query.service()));
+    private final PreparedQueryCache<QueryInstanceFilter> wanted =
+            new PreparedQueryCache<>(query -> QueryInstanceFilter.of(query.service()));
 
     /**
      * @param tokens resolves the tokens stored in queries
      * @param datacenter the local datacenter
      */
-    public QuerySearch(Watches watches, TokenRights tokens, String datacenter) {
+    public QuerySearch(Watches watches, TokenResolver tokens, String datacenter) {
         this.watches = watches;
         this.tokens = tokens;
         this.datacenter = datacenter;
@@ -44,14 +45,14 @@ public final class QuerySearch {
      * @param connect whether to return mesh endpoints regardless of the query's own setting
      * @param caller the permissions to use unless the query has a token
      */
-    Reply<Answer<PreparedQueryExecuteResponse>> run(PreparedQuery query, boolean connect, Rights caller) {
+    Reply<RpcResponse<PreparedQueryExecuteResponse>> run(PreparedQuery query, boolean connect, Permissions caller) {
         ServiceQuery service = query.service();
         if (!service.peer().isEmpty()) {
             // Nothing is imported from peers yet.
             return Reply.of(Answers.own(new PreparedQueryExecuteResponse(
                     service.service(), List.of(), query.dns(), "", service.peer(), 0, meta())));
         }
-        Rights rights = query.token().isEmpty() ? caller : tokens.of(query.token());
+        Permissions rights = query.token().isEmpty() ? caller : tokens.of(query.token());
         Read<List<CheckServiceNode>, List<CheckServiceNode>, PreparedQueryExecuteResponse> read = Read.listing(
                 new ListCheckServiceNodes(service.service(), connect || service.connect()),
                 wanted.of(query),
@@ -63,7 +64,7 @@ public final class QuerySearch {
                         "",
                         0,
                         meta().filteredByAcls(meta.resultsFilteredByAcls())));
-        return watches.read(read.seenBy(rights, Visible.HEALTHY_INSTANCES), AT_ONCE);
+        return watches.read(read.seenBy(rights, AclFilters.HEALTHY_INSTANCES), AT_ONCE);
     }
 
     /** Executions cannot block, so the index is a constant. */

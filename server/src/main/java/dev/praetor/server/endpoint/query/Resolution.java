@@ -15,8 +15,8 @@ public final class Resolution {
     public static final String NOT_FOUND = "Query not found";
 
     /** Throws {@link TemplateException} for a malformed template, which a Consul snapshot could contain. */
-    private final MadeOfQueries<QueryTemplate> templates =
-            new MadeOfQueries<>(QueryTemplate::compile, QueryTemplate::estimatedBytes);
+    private final PreparedQueryCache<QueryTemplate> templates =
+            new PreparedQueryCache<>(QueryTemplate::compile, QueryTemplate::estimatedBytes);
 
     /**
      * Returns the query to execute or explain.

@@ -5,11 +5,11 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.model.removal.RemovalDoneRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Nothing;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.command.MessageType;
 
@@ -28,10 +28,10 @@ public final class CatalogRemovalDone implements ServiceMethod<RemovalDoneReques
     }
 
     @Override
-    public Reply<Answer<Nothing>> call(RemovalDoneRequest request, Rights rights) {
+    public Reply<RpcResponse<Nothing>> call(RemovalDoneRequest request, Permissions rights) {
         rights.require(Resource.NODE, Access.WRITE, RemovalTools.spelled(proposals.state(), request.node()));
-        SystemMetadataRequest command =
-                Marks.remove(proposals.state(), datacenter, request.node(), request.serviceId(), request.index());
+        SystemMetadataRequest command = RemovalMarks.remove(
+                proposals.state(), datacenter, request.node(), request.serviceId(), request.index());
         if (command == null) {
             return Reply.of(Answers.own(Nothing.INSTANCE));
         }

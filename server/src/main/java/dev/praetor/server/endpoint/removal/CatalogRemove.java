@@ -6,11 +6,11 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.removal.RemoveReply;
 import dev.praetor.model.removal.RemoveRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.StoredPermissions;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.catalog.CatalogReads;
 
@@ -29,7 +29,7 @@ public final class CatalogRemove implements ServiceMethod<RemoveRequest, RemoveR
     }
 
     @Override
-    public Reply<Answer<RemoveReply>> call(RemoveRequest request, Rights rights) {
+    public Reply<RpcResponse<RemoveReply>> call(RemoveRequest request, Permissions rights) {
         if (request.node().isEmpty()) {
             return Reply.failed(new RpcException("Must provide node"));
         }
@@ -42,23 +42,23 @@ public final class CatalogRemove implements ServiceMethod<RemoveRequest, RemoveR
                 new StoredPermissions(rights, tools.proposals().state())
                         .requireOnStored(Resource.NODE, Access.WRITE, member.name());
             }
-            return node(node, Holder.of(member), rights).map(Answers::own);
+            return node(node, RegistrationOwner.of(member), rights).map(Answers::own);
         }
         return instances
                 .remove(node, request.serviceId(), request.force(), member, rights)
                 .map(Answers::own);
     }
 
-    private Reply<RemoveReply> node(String node, Holder holder, Rights rights) {
+    private Reply<RemoveReply> node(String node, RegistrationOwner holder, Permissions rights) {
         rights.require(Resource.NODE, Access.WRITE, node);
         if (holder.isAlive()) {
-            return Reply.of(RemoveReply.refused(Sentences.aliveNode(node, holder)));
+            return Reply.of(RemoveReply.refused(RemovalMessages.aliveNode(node, holder)));
         }
-        if (holder == Holder.FAILED) {
+        if (holder == RegistrationOwner.FAILED) {
             return tools.forceOut(node).map(applied -> RemoveReply.removed(RemoveReply.FORCE_LEAVE, ""));
         }
         if (CatalogReads.node(tools.proposals().state(), node) == null) {
-            return Reply.of(RemoveReply.unknown(Sentences.unknownNode(node)));
+            return Reply.of(RemoveReply.unknown(RemovalMessages.unknownNode(node)));
         }
         return tools.deregister(node, "").map(applied -> RemoveReply.removed(RemoveReply.CATALOG, ""));
     }

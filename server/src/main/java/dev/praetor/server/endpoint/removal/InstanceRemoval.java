@@ -5,7 +5,7 @@ import dev.praetor.gossip.Member;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.removal.RemoveReply;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.session.SessionRules;
 import dev.praetor.server.events.EventNames;
 import dev.praetor.server.members.PraetorMark;
@@ -38,20 +38,21 @@ final class InstanceRemoval {
      * @param force whether to delete the catalog entry even if the agent cannot be notified and will register it again
      * @param member the node's LAN pool member; {@code null} if there is none
      */
-    Reply<RemoveReply> remove(String node, String requestedId, boolean force, @Nullable Member member, Rights rights) {
+    Reply<RemoveReply> remove(
+            String node, String requestedId, boolean force, @Nullable Member member, Permissions rights) {
         StateSnapshot state = tools.proposals().state();
         ServiceInstance instance = CatalogReads.service(state, node, requestedId);
         if (instance == null) {
-            return Reply.of(RemoveReply.unknown(Sentences.unknownService(node, requestedId)));
+            return Reply.of(RemoveReply.unknown(RemovalMessages.unknownService(node, requestedId)));
         }
         rights.require(Resource.SERVICE, Access.WRITE, instance.service().service());
         String id = instance.service().id();
-        Holder holder = Holder.of(member);
+        RegistrationOwner holder = RegistrationOwner.of(member);
         if (holder.isAlive() && id.equals(SERVERS_SERVICE) && isServer(member)) {
-            return Reply.of(RemoveReply.refused(Sentences.runningServer(node)));
+            return Reply.of(RemoveReply.refused(RemovalMessages.runningServer(node)));
         }
-        if (holder == Holder.OTHER && !force) {
-            return Reply.of(RemoveReply.refused(Sentences.needsForce(node, id)));
+        if (holder == RegistrationOwner.OTHER && !force) {
+            return Reply.of(RemoveReply.refused(RemovalMessages.needsForce(node, id)));
         }
         Reply<?> marked = mayFetchRemovals(member, node, state) ? mark(node, id) : Reply.done();
         return marked.then(done -> tools.deregister(node, id)).then(applied -> finish(node, id, holder, rights));
@@ -74,31 +75,31 @@ final class InstanceRemoval {
     private Reply<?> mark(String node, String serviceId) {
         Instant now = Instant.ofEpochMilli(tools.clock().wallMillis());
         return tools.proposals()
-                .propose(MessageType.SYSTEM_METADATA, Marks.write(tools.datacenter(), node, serviceId, now), "");
+                .propose(MessageType.SYSTEM_METADATA, RemovalMarks.write(tools.datacenter(), node, serviceId, now), "");
     }
 
-    private Reply<RemoveReply> finish(String node, String id, Holder holder, Rights rights) {
+    private Reply<RemoveReply> finish(String node, String id, RegistrationOwner holder, Permissions rights) {
         return switch (holder) {
             case NOBODY -> Reply.of(RemoveReply.removed(RemoveReply.CATALOG, ""));
-            case OTHER -> Reply.of(RemoveReply.removed(RemoveReply.CATALOG, Sentences.comesBack(node, id)));
+            case OTHER -> Reply.of(RemoveReply.removed(RemoveReply.CATALOG, RemovalMessages.comesBack(node, id)));
             case PRAETOR -> {
                 // Best effort: the agent also finds the mark in its next full sync.
                 tools.events()
                         .send(EventNames.REMOVAL, node.getBytes(StandardCharsets.UTF_8))
                         .whenDone(outcome -> {});
-                yield Reply.of(RemoveReply.removed(RemoveReply.AGENT, Sentences.CONFIG_FILE_NOTE));
+                yield Reply.of(RemoveReply.removed(RemoveReply.AGENT, RemovalMessages.CONFIG_FILE_NOTE));
             }
             case FAILED -> finishFailed(node, rights);
         };
     }
 
     /** Also removes a failed node that has no services left, if the caller has permission. */
-    private Reply<RemoveReply> finishFailed(String node, Rights rights) {
+    private Reply<RemoveReply> finishFailed(String node, Permissions rights) {
         boolean empty = CatalogReads.services(tools.proposals().state(), node).isEmpty();
         if (!empty || !rights.allows(Resource.NODE, Access.WRITE, node)) {
-            return Reply.of(RemoveReply.removed(RemoveReply.CATALOG, Sentences.nodeStillListed(node)));
+            return Reply.of(RemoveReply.removed(RemoveReply.CATALOG, RemovalMessages.nodeStillListed(node)));
         }
         return tools.forceOut(node)
-                .map(applied -> RemoveReply.removed(RemoveReply.FORCE_LEAVE, Sentences.nodeGoneToo(node)));
+                .map(applied -> RemoveReply.removed(RemoveReply.FORCE_LEAVE, RemovalMessages.nodeGoneToo(node)));
     }
 }

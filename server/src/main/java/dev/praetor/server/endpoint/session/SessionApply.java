@@ -7,12 +7,12 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.request.SessionRequest;
 import dev.praetor.model.session.Session;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.StoredPermissions;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.session.GetSession;
@@ -50,7 +50,7 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
     }
 
     @Override
-    public Reply<Answer<String>> call(SessionRequest request, Rights rights) {
+    public Reply<RpcResponse<String>> call(SessionRequest request, Permissions rights) {
         return switch (request.op()) {
             case CREATE -> create(request, rights);
             case DESTROY -> destroy(request, rights);
@@ -58,7 +58,7 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
         };
     }
 
-    private Reply<Answer<String>> create(SessionRequest request, Rights rights) {
+    private Reply<RpcResponse<String>> create(SessionRequest request, Permissions rights) {
         Session asked = request.session();
         if (asked.node().isEmpty()) {
             throw new RpcException("Must provide Node");
@@ -83,7 +83,7 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
         });
     }
 
-    private Reply<Answer<String>> destroy(SessionRequest request, Rights rights) {
+    private Reply<RpcResponse<String>> destroy(SessionRequest request, Permissions rights) {
         String id = request.session().id();
         if (id.isEmpty()) {
             throw new RpcException("Must provide ID");

@@ -3,9 +3,9 @@ package dev.praetor.server.endpoint.session;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.IndexedSessions;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -21,9 +21,9 @@ public final class SessionList implements ServiceMethod<SessionSpecificRequest, 
     }
 
     @Override
-    public Reply<Answer<IndexedSessions>> call(SessionSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions rights) {
         return watches.read(
-                Read.listing(new ListSessions(), IndexedSessions::new).seenBy(rights, Visible.SESSIONS),
+                Read.listing(new ListSessions(), IndexedSessions::new).seenBy(rights, AclFilters.SESSIONS),
                 request.options());
     }
 }

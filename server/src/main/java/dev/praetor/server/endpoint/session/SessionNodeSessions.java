@@ -3,9 +3,9 @@ package dev.praetor.server.endpoint.session;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.session.IndexedSessions;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.endpoint.Visible;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -21,10 +21,10 @@ public final class SessionNodeSessions implements ServiceMethod<NodeSpecificRequ
     }
 
     @Override
-    public Reply<Answer<IndexedSessions>> call(NodeSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedSessions>> call(NodeSpecificRequest request, Permissions rights) {
         return watches.read(
                 Read.row(new ListNodeSessions(request.node()), IndexedSessions::new)
-                        .seenBy(rights, Visible.SESSIONS),
+                        .seenBy(rights, AclFilters.SESSIONS),
                 request.options());
     }
 }

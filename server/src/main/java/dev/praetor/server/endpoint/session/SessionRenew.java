@@ -8,9 +8,9 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.IndexedSessions;
 import dev.praetor.model.session.Session;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.session.GetSession;
@@ -30,7 +30,7 @@ public final class SessionRenew implements ServiceMethod<SessionSpecificRequest,
     }
 
     @Override
-    public Reply<Answer<IndexedSessions>> call(SessionSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions rights) {
         Indexed<@Nullable Session> found = new GetSession(SessionIds.of(request)).run(consensus.snapshot());
         QueryMeta meta = new QueryMeta(Math.max(1, found.index()), Duration.ZERO, true, "", false, 0, false);
         Session session = found.value();

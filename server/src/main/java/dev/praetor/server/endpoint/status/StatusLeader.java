@@ -4,9 +4,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 
 /** Returns the leader's address, or an empty string if there is no known leader. */
@@ -19,7 +19,7 @@ public final class StatusLeader implements ServiceMethod<DCSpecificRequest, Stri
     }
 
     @Override
-    public Reply<Answer<String>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<String>> call(DCSpecificRequest request, Permissions rights) {
         String leader = consensus.leadership().leaderId();
         for (Member member : consensus.members()) {
             if (member.id().equals(leader)) {

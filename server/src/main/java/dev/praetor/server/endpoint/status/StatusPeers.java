@@ -4,9 +4,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import java.util.List;
 
@@ -20,7 +20,7 @@ public final class StatusPeers implements ServiceMethod<DCSpecificRequest, List<
     }
 
     @Override
-    public Reply<Answer<List<String>>> call(DCSpecificRequest request, Rights rights) {
+    public Reply<RpcResponse<List<String>>> call(DCSpecificRequest request, Permissions rights) {
         return Reply.of(
                 Answers.own(consensus.members().stream().map(Member::address).toList()));
     }

@@ -3,18 +3,18 @@ package dev.praetor.server.endpoint.status;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.operator.RaftStats;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.autopilot.ServerStats;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Nothing;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 
 /** Reports this server's Raft progress. Autopilot on the other servers polls it every 2 s. */
 public record StatusRaftStats(Consensus consensus) implements ServiceMethod<Nothing, RaftStats> {
 
     @Override
-    public Reply<Answer<RaftStats>> call(Nothing request, Rights rights) {
+    public Reply<RpcResponse<RaftStats>> call(Nothing request, Permissions rights) {
         ServerStats stats =
                 ServerStats.of(consensus.stats(), consensus.leadership().leading());
         return Reply.of(Answers.own(stats.told()));

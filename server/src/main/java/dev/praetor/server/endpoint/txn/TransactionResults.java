@@ -8,7 +8,7 @@ import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnResult;
 import dev.praetor.model.txn.TxnResultCodec;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.state.kv.KeyRange;
 import dev.praetor.state.txn.TxnResults;
@@ -30,7 +30,7 @@ final class TransactionResults {
 
     private static final int ESCAPE_BYTES = 6;
 
-    private final Rights rights;
+    private final Permissions rights;
     private final List<TxnResult> visible = new ArrayList<>();
     private @Nullable AllowedNames readableKeys;
     private long bytes;
@@ -43,7 +43,7 @@ final class TransactionResults {
      */
     record Visible(TxnResponse response, boolean filtered) {}
 
-    private TransactionResults(Rights rights) {
+    private TransactionResults(Permissions rights) {
         this.rights = rights;
     }
 
@@ -53,7 +53,7 @@ final class TransactionResults {
      * @param response as the state machine returns it
      * @throws RpcException if the remaining results exceed the limit
      */
-    static Visible visible(TxnResponse response, Rights rights) {
+    static Visible visible(TxnResponse response, Permissions rights) {
         if (!(response.results() instanceof TxnResults results)) {
             return new Visible(new TxnResponse(null, response.errors()), false);
         }
@@ -96,7 +96,7 @@ final class TransactionResults {
         return entry.value() == null ? size : size + (entry.value().length() + 2L) / 3 * 4;
     }
 
-    private static boolean reads(Rights rights, TxnResult result) {
+    private static boolean reads(Permissions rights, TxnResult result) {
         if (result.kv() != null) {
             return rights.authorizer()
                     .allows(Resource.KEY, Access.READ, result.kv().key().array());

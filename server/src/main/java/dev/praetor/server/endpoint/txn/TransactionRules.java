@@ -17,12 +17,12 @@ import dev.praetor.model.txn.TxnNodeOp;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnServiceOp;
 import dev.praetor.model.txn.TxnSessionOp;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.catalog.NodeRules;
 import dev.praetor.server.endpoint.catalog.ServiceRules;
-import dev.praetor.server.endpoint.kv.KeyRights;
+import dev.praetor.server.endpoint.kv.KeyPermissions;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
@@ -70,7 +70,7 @@ final class TransactionRules {
     record Prepared(List<TxnOp> operations, List<TxnError> errors) {}
 
     /** Checks each operation against the state that the earlier ones leave behind. */
-    Prepared prepare(@Nullable List<TxnOp> operations, Rights rights, StateSnapshot state) {
+    Prepared prepare(@Nullable List<TxnOp> operations, Permissions rights, StateSnapshot state) {
         if (operations == null) {
             return new Prepared(List.of(), List.of());
         }
@@ -119,14 +119,14 @@ final class TransactionRules {
         return operation;
     }
 
-    private void requireValid(TxnKVOp operation, Rights rights) {
+    private void requireValid(TxnKVOp operation, Permissions rights) {
         DirEntry entry = operation.dirEnt();
         String verb = operation.verb();
         if (entry.key().isEmpty() && !verb.equals(DELETE_TREE)) {
             throw new RpcException("Must provide key");
         }
         requireKnown(KEY_VERBS, verb, "KV");
-        KeyRights.requireChange(rights, verb, entry.key());
+        KeyPermissions.requireChange(rights, verb, entry.key());
         if (verb.equals(LOCK) && lockDelays.remaining(entry.key()).isPositive()) {
             throw new RpcException(
                     "failed to lock key " + GoQuote.quote(entry.key().array()) + " due to lock delay");

@@ -5,12 +5,12 @@ import dev.praetor.consensus.Submission;
 import dev.praetor.model.request.TxnRequest;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnResponse;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.MessageType;
@@ -30,7 +30,7 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
     }
 
     @Override
-    public Reply<Answer<TxnResponse>> call(TxnRequest request, Rights rights) {
+    public Reply<RpcResponse<TxnResponse>> call(TxnRequest request, Permissions rights) {
         StateSnapshot state = proposals.state();
         TransactionRules.Prepared prepared = rules.prepare(request.ops(), rights, state);
         if (!prepared.errors().isEmpty()) {
@@ -57,7 +57,7 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
         return operation.service() != null ? operation.service().verb().equals(GET) : operation.check() != null;
     }
 
-    private static TxnResponse visible(TxnResponse applied, Rights rights) {
+    private static TxnResponse visible(TxnResponse applied, Permissions rights) {
         try {
             return TransactionResults.visible(applied, rights).response();
         } catch (RpcException tooLarge) {

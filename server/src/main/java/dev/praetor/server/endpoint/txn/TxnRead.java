@@ -6,10 +6,10 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.TxnReadRequest;
 import dev.praetor.model.txn.TxnReadResponse;
 import dev.praetor.model.txn.TxnResponse;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.LockDelays;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.MetaSource;
 import dev.praetor.state.txn.ReadTransaction;
@@ -31,7 +31,7 @@ public final class TxnRead implements ServiceMethod<TxnReadRequest, TxnReadRespo
     }
 
     @Override
-    public Reply<Answer<TxnReadResponse>> call(TxnReadRequest request, Rights rights) {
+    public Reply<RpcResponse<TxnReadResponse>> call(TxnReadRequest request, Permissions rights) {
         TransactionRules.Prepared prepared = rules.prepare(request.ops(), rights, consensus.snapshot());
         if (!prepared.errors().isEmpty()) {
             return Reply.of(Answers.own(new TxnReadResponse(new TxnResponse(null, prepared.errors()), REFUSED)));
@@ -42,7 +42,7 @@ public final class TxnRead implements ServiceMethod<TxnReadRequest, TxnReadRespo
         return Reply.of(run(prepared, rights));
     }
 
-    private Answer<TxnReadResponse> run(TransactionRules.Prepared prepared, Rights rights) {
+    private RpcResponse<TxnReadResponse> run(TransactionRules.Prepared prepared, Permissions rights) {
         TxnResponse response = ReadTransaction.run(consensus.snapshot(), prepared.operations());
         TransactionResults.Visible visible = TransactionResults.visible(response, rights);
         return Answers.own(new TxnReadResponse(

@@ -146,7 +146,8 @@ final class CredentialFuzzTest {
             String message = mutated(round % 2 == 0 ? answer : other);
             succeeds(
                     message,
-                    () -> new AnswerReader(new ByteArrayInputStream(message.getBytes(StandardCharsets.UTF_8))).read());
+                    () -> new WebResponseReader(new ByteArrayInputStream(message.getBytes(StandardCharsets.UTF_8)))
+                            .read());
             String document = mutated(xml);
             succeeds(document, () -> XmlElement.parse(document).text("c"));
             String url = mutated("http://user@127.0.0.1:80/path?query=%20#fragment");

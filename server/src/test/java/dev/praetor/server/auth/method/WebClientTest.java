@@ -39,8 +39,8 @@ final class WebClientTest {
         listener.close();
     }
 
-    private Answer ask() throws IOException, MethodException {
-        return client.ask(Question.get(Url.parse(url()), Map.of()));
+    private WebResponse ask() throws IOException, MethodException {
+        return client.ask(WebRequest.get(Url.parse(url()), Map.of()));
     }
 
     private String url() {
@@ -76,7 +76,7 @@ final class WebClientTest {
     void readsEveryResponseFraming(String text) throws Exception {
         answer(text);
 
-        Answer answer = ask();
+        WebResponse answer = ask();
 
         assertThat(answer.status()).isEqualTo("200 OK");
         assertThat(answer.text()).isEqualTo("hello");
@@ -101,7 +101,7 @@ final class WebClientTest {
 
     @Test
     void limitsTheBodySize() {
-        answer("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(AnswerReader.LARGEST_BODY + 1));
+        answer("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(WebResponseReader.LARGEST_BODY + 1));
 
         assertThatThrownBy(this::ask).hasMessageEndingWith("response body of more than 1048576 bytes");
     }

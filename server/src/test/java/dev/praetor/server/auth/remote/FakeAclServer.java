@@ -17,12 +17,12 @@ import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.acl.ACLTokenResponse;
 import dev.praetor.model.acl.ExpandedTokenInfoCodec;
 import dev.praetor.model.request.QueryMetaCodec;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,17 +66,17 @@ final class FakeAclServer implements Router {
 
     @Override
     @SuppressWarnings("unchecked") // the method determines the reply type
-    public <Q, R> Reply<Answer<R>> call(Method<Q, R> method, Q request, Caller caller) {
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         calls.add(method.name().substring("ACL.".length()));
         if (!holding) {
-            return (Reply<Answer<R>>) (Reply<?>) answer(request);
+            return (Reply<RpcResponse<R>>) (Reply<?>) answer(request);
         }
-        PendingReply<Answer<R>> pending = new PendingReply<>();
-        held.add(() -> ((Reply<Answer<R>>) (Reply<?>) answer(request)).whenDone(pending::complete));
+        PendingReply<RpcResponse<R>> pending = new PendingReply<>();
+        held.add(() -> ((Reply<RpcResponse<R>>) (Reply<?>) answer(request)).whenDone(pending::complete));
         return pending;
     }
 
-    private Reply<Answer<Object>> answer(Object request) {
+    private Reply<RpcResponse<Object>> answer(Object request) {
         if (failure != null) {
             return Reply.failed(new RpcException(failure));
         }
@@ -110,7 +110,7 @@ final class FakeAclServer implements Router {
         return links == null ? List.of() : links.stream().map(ACLLink::id).toList();
     }
 
-    private Reply<Answer<Object>> token(ACLTokenGetRequest read) {
+    private Reply<RpcResponse<Object>> token(ACLTokenGetRequest read) {
         ACLToken token = tokens.get(read.tokenId());
         return token == null
                 ? Reply.failed(new RpcException("rpc error making call: token does not exist: ACL not found"))
@@ -123,7 +123,7 @@ final class FakeAclServer implements Router {
                 : ids.stream().filter(all::containsKey).map(all::get).toList();
     }
 
-    private static Reply<Answer<Object>> answered(Object value) {
-        return Reply.of(new Answer<>(value, Encodings.NONE));
+    private static Reply<RpcResponse<Object>> answered(Object value) {
+        return Reply.of(new RpcResponse<>(value, Encodings.NONE));
     }
 }

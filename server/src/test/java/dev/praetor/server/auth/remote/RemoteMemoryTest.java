@@ -7,8 +7,8 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.server.auth.AclLookup;
-import dev.praetor.server.auth.Rights;
-import dev.praetor.server.auth.TokenRights;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.auth.TokenResolver;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,20 +20,20 @@ class RemoteMemoryTest {
     void rejectsALongTokenWithoutARequestToThePrimary() {
         ManualClock clock = new ManualClock();
         FakeAclServer primary = new FakeAclServer();
-        RemoteRights remote = new RemoteRights(
-                new RemoteSettings(false, "extend-cache", AnswerTimes.DEFAULT),
+        RemoteTokenResolver remote = new RemoteTokenResolver(
+                new RemoteSettings(false, "extend-cache", AclTtls.DEFAULT),
                 new AclCalls(primary, "dc2", "dc1", Runnable::run),
                 () -> AclLookup.NOTHING,
                 RemoteObserver.NONE,
                 clock);
-        PrimaryRights rights = new PrimaryRights(() -> false, TokenRights.OFF, remote, clock);
+        SecondaryTokenResolver rights = new SecondaryTokenResolver(() -> false, TokenResolver.OFF, remote, clock);
         String token = "x".repeat(4097);
         String error = "ACL not found: the token has 4097 characters, the limit is 4096";
         List<String> errors = new ArrayList<>();
 
-        for (Reply<Rights> reply : List.of(remote.of(token), rights.ask(token))) {
+        for (Reply<Permissions> reply : List.of(remote.of(token), rights.ask(token))) {
             reply.whenDone(outcome ->
-                    errors.add(((Outcome.Failure<Rights>) outcome).cause().getMessage()));
+                    errors.add(((Outcome.Failure<Permissions>) outcome).cause().getMessage()));
         }
 
         assertThat(errors).containsExactly(error, error);
@@ -43,7 +43,7 @@ class RemoteMemoryTest {
 
     @Test
     void evictsTheLeastRecentlyUsedEntryWhenTheBytesRunOut() {
-        Remembered<String> cache = new Remembered<>(String::length, 10_000);
+        AclCache<String> cache = new AclCache<>(String::length, 10_000);
         cache.put("a", "x".repeat(4_000), 0);
         cache.put("a", "x".repeat(4_000), 0);
         cache.put("b", "x".repeat(4_000), 0);

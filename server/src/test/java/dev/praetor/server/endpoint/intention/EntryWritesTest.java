@@ -6,9 +6,9 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.config.intention.SourceIntention;
 import dev.praetor.model.config.intention.SourceIntentionBuilder;
-import dev.praetor.model.intention.ChangedEntry;
+import dev.praetor.model.intention.IntentionEntryEdits;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.config.FindIntentions;
 import java.util.ArrayDeque;
@@ -33,7 +33,7 @@ class EntryWritesTest {
     }
 
     private static ServiceIntentionsConfigEntry with(@Nullable ServiceIntentionsConfigEntry present, String source) {
-        return ChangedEntry.adding(
+        return IntentionEntryEdits.adding(
                 present,
                 "db",
                 new SourceIntentionBuilder().name(source).action("allow").build());
@@ -43,10 +43,10 @@ class EntryWritesTest {
     void preservesConcurrentChanges() {
         Deque<String> others = new ArrayDeque<>(List.of("b", "c"));
         List<Outcome<Void>> outcomes = new ArrayList<>();
-        writes.change("db", false, Rights.UNLIMITED, present -> {
+        writes.change("db", false, Permissions.UNLIMITED, present -> {
                     String other = others.poll();
                     if (other != null) {
-                        writes.change("db", false, Rights.UNLIMITED, now -> with(now, other))
+                        writes.change("db", false, Permissions.UNLIMITED, now -> with(now, other))
                                 .whenDone(outcomes::add);
                     }
                     return with(present, "a");

@@ -107,7 +107,7 @@ class ExplainHealthTest {
                 .serviceId("a b")
                 .interval("10s")
                 .build();
-        assertThat(Cures.of(check, answered)).contains(part).endsWith(".");
+        assertThat(CheckRemedies.of(check, answered)).contains(part).endsWith(".");
     }
 
     @Test

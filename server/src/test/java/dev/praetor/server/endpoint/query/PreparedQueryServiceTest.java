@@ -20,11 +20,11 @@ import dev.praetor.model.query.ServiceQueryBuilder;
 import dev.praetor.model.request.QuerySource;
 import dev.praetor.model.request.RegisterRequestBuilder;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.QueryMethods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -156,7 +156,7 @@ class PreparedQueryServiceTest {
         server.node
                 .router()
                 .call(QueryMethods.EXECUTE, request.build(), Caller.SELF)
-                .map(Answer::encodings)
+                .map(RpcResponse::encodings)
                 .whenDone(outcome -> encodings.add(((Outcome.Success<Encodings>) outcome).value()));
         return encodings.getFirst();
     }

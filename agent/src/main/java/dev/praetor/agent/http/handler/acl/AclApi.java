@@ -1,16 +1,16 @@
 package dev.praetor.agent.http.handler.acl;
 
-import dev.praetor.agent.http.Answers;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonBody;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.WriteRequest;
@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param guard guards the locally served endpoints
  */
-record AclApi(Api api, CommonParameters common, Guard guard) {
+record AclApi(Api api, CommonParameters common, AclGuard guard) {
 
     /** The prefix of body decoding errors. */
     static final String BODY = "Failed to decode request body: ";
 
     private static final String NAMESPACE = "json: unknown field \"Namespace\"";
 
-    AclApi(Api api, Guard guard) {
+    AclApi(Api api, AclGuard guard) {
         this(api, api.parameters(), guard);
     }
 
@@ -78,7 +78,7 @@ record AclApi(Api api, CommonParameters common, Guard guard) {
      * @param headers the query metadata
      */
     static <T> Response list(@Nullable List<T> objects, Codec<T> codec, QueryMeta headers) {
-        return Response.json(JsonLists.encode(objects, codec)).with(Meta.headers(headers));
+        return Response.json(JsonLists.encode(objects, codec)).with(QueryMetaHeaders.headers(headers));
     }
 
     /**
@@ -91,7 +91,7 @@ record AclApi(Api api, CommonParameters common, Guard guard) {
         if (object == null) {
             throw new HttpError(404, "Requested " + kind + " does not exist: ACL not found");
         }
-        return json(object, codec).with(Meta.headers(headers));
+        return json(object, codec).with(QueryMetaHeaders.headers(headers));
     }
 
     /** Writes an object and responds with the stored version. */
@@ -110,7 +110,7 @@ record AclApi(Api api, CommonParameters common, Guard guard) {
                         String.valueOf(cause.getMessage()).endsWith("does not exist: ACL not found")
                                 ? new HttpError(404, "Cannot find " + kind + " to delete")
                                 : cause))
-                .map(_ -> Answers.TRUE);
+                .map(_ -> Responses.TRUE);
     }
 
     /** Returns the ID in the path of an update. An ID in the body must match it. */

@@ -1,12 +1,12 @@
 package dev.praetor.agent.http.handler.acl;
 
-import dev.praetor.agent.http.Answers;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLAuthorizationRequest;
@@ -48,7 +48,7 @@ public final class AclRoutes {
      *
      * @param guard guards the locally served endpoints
      */
-    public static void register(Routes routes, Api api, Guard guard) {
+    public static void register(Routes routes, Api api, AclGuard guard) {
         AclApi acl = new AclApi(api, guard);
         AclRoutes own = new AclRoutes(acl);
         routes.route("/v1/acl/bootstrap", List.of("PUT"), acl.endpoint(own::bootstrap))
@@ -97,7 +97,7 @@ public final class AclRoutes {
             throw new HttpError(401, "Supplied token does not exist");
         }
         ACLLogoutRequest call = new ACLLogoutRequest(acl.common().datacenter(request), writer);
-        return acl.call(AclMethods.LOGOUT, call, request).map(_ -> Answers.TRUE);
+        return acl.call(AclMethods.LOGOUT, call, request).map(_ -> Responses.TRUE);
     }
 
     private Reply<Response> replication(Request request) {

@@ -1,6 +1,6 @@
 package dev.praetor.agent.http.handler.acl;
 
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -30,7 +30,7 @@ record AuthMethodEndpoints(AclApi acl) {
         QueryOptions options = acl.common().options(request);
         ACLAuthMethodListRequest call =
                 new ACLAuthMethodListRequest(acl.common().datacenter(request), options);
-        return Meta.onFailure(acl.call(AclMethods.AUTH_METHOD_LIST, call, request)
+        return QueryMetaHeaders.onFailure(acl.call(AclMethods.AUTH_METHOD_LIST, call, request)
                 .map(answer -> AclApi.list(answer.authMethods(), ACLAuthMethodListStubCodec.INSTANCE, answer.meta())));
     }
 
@@ -47,7 +47,7 @@ record AuthMethodEndpoints(AclApi acl) {
         QueryOptions options = acl.common().options(request);
         ACLAuthMethodGetRequest call =
                 new ACLAuthMethodGetRequest(name, acl.common().datacenter(request), options);
-        return Meta.onFailure(acl.call(AclMethods.AUTH_METHOD_READ, call, request)
+        return QueryMetaHeaders.onFailure(acl.call(AclMethods.AUTH_METHOD_READ, call, request)
                 .map(answer ->
                         AclApi.one(answer.authMethod(), ACLAuthMethodCodec.INSTANCE, answer.meta(), "auth method")));
     }

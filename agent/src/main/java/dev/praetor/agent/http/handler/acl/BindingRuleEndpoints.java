@@ -1,6 +1,6 @@
 package dev.praetor.agent.http.handler.acl;
 
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -29,7 +29,7 @@ record BindingRuleEndpoints(AclApi acl) {
         QueryOptions options = acl.common().options(request);
         ACLBindingRuleListRequest call = new ACLBindingRuleListRequest(
                 request.parameters().text("authmethod"), acl.common().datacenter(request), options);
-        return Meta.onFailure(acl.call(AclMethods.BINDING_RULE_LIST, call, request)
+        return QueryMetaHeaders.onFailure(acl.call(AclMethods.BINDING_RULE_LIST, call, request)
                 .map(answer -> AclApi.list(answer.bindingRules(), ACLBindingRuleCodec.INSTANCE, answer.meta())));
     }
 
@@ -46,7 +46,7 @@ record BindingRuleEndpoints(AclApi acl) {
         QueryOptions options = acl.common().options(request);
         ACLBindingRuleGetRequest call =
                 new ACLBindingRuleGetRequest(id, acl.common().datacenter(request), options);
-        return Meta.onFailure(acl.call(AclMethods.BINDING_RULE_READ, call, request)
+        return QueryMetaHeaders.onFailure(acl.call(AclMethods.BINDING_RULE_READ, call, request)
                 .map(answer ->
                         AclApi.one(answer.bindingRule(), ACLBindingRuleCodec.INSTANCE, answer.meta(), "binding rule")));
     }

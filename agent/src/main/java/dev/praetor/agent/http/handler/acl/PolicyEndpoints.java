@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.acl;
 
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -38,7 +38,7 @@ record PolicyEndpoints(AclApi acl) {
     private Reply<Response> list(Request request) {
         QueryOptions options = acl.common().options(request);
         ACLPolicyListRequest call = new ACLPolicyListRequest(acl.common().datacenter(request), options);
-        return Meta.onFailure(acl.call(AclMethods.POLICY_LIST, call, request)
+        return QueryMetaHeaders.onFailure(acl.call(AclMethods.POLICY_LIST, call, request)
                 .map(answer -> AclApi.list(answer.policies(), ACLPolicyListStubCodec.INSTANCE, answer.meta())));
     }
 
@@ -59,7 +59,7 @@ record PolicyEndpoints(AclApi acl) {
         QueryOptions options = acl.common().options(request);
         ACLPolicyGetRequest call =
                 new ACLPolicyGetRequest(id, name, acl.common().datacenter(request), options);
-        return Meta.onFailure(acl.call(AclMethods.POLICY_READ, call, request)
+        return QueryMetaHeaders.onFailure(acl.call(AclMethods.POLICY_READ, call, request)
                 .map(answer -> AclApi.one(answer.policy(), ACLPolicyCodec.INSTANCE, answer.meta(), "policy")));
     }
 

@@ -1,6 +1,6 @@
 package dev.praetor.agent.http.handler.acl;
 
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -33,7 +33,7 @@ record RoleEndpoints(AclApi acl) {
         QueryOptions options = acl.common().options(request);
         ACLRoleListRequest call = new ACLRoleListRequest(
                 request.parameters().text("policy"), acl.common().datacenter(request), options);
-        return Meta.onFailure(acl.call(AclMethods.ROLE_LIST, call, request)
+        return QueryMetaHeaders.onFailure(acl.call(AclMethods.ROLE_LIST, call, request)
                 .map(answer -> AclApi.list(answer.roles(), ACLRoleCodec.INSTANCE, answer.meta())));
     }
 
@@ -49,7 +49,7 @@ record RoleEndpoints(AclApi acl) {
     private Reply<Response> read(Request request, String id, String name) {
         QueryOptions options = acl.common().options(request);
         ACLRoleGetRequest call = new ACLRoleGetRequest(id, name, acl.common().datacenter(request), options);
-        return Meta.onFailure(acl.call(AclMethods.ROLE_READ, call, request)
+        return QueryMetaHeaders.onFailure(acl.call(AclMethods.ROLE_READ, call, request)
                 .map(answer -> AclApi.one(answer.role(), ACLRoleCodec.INSTANCE, answer.meta(), "role")));
     }
 

@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.acl;
 
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -45,7 +45,7 @@ record TokenEndpoints(AclApi acl) {
                 request.parameters().text("servicename"),
                 acl.common().datacenter(request),
                 options);
-        return Meta.onFailure(acl.call(AclMethods.TOKEN_LIST, call, request)
+        return QueryMetaHeaders.onFailure(acl.call(AclMethods.TOKEN_LIST, call, request)
                 .map(answer -> AclApi.list(answer.tokens(), ACLTokenListStubCodec.INSTANCE, answer.meta())));
     }
 
@@ -78,7 +78,8 @@ record TokenEndpoints(AclApi acl) {
         QueryOptions options = acl.common().options(request);
         ACLTokenGetRequest call =
                 new ACLTokenGetRequest(id, type, expanded, acl.common().datacenter(request), options);
-        return Meta.onFailure(acl.call(AclMethods.TOKEN_READ, call, request).map(answer -> shown(answer, expanded)));
+        return QueryMetaHeaders.onFailure(
+                acl.call(AclMethods.TOKEN_READ, call, request).map(answer -> shown(answer, expanded)));
     }
 
     private static Response shown(ACLTokenResponse answer, boolean expanded) {
@@ -89,7 +90,7 @@ record TokenEndpoints(AclApi acl) {
         Response response = expanded
                 ? AclApi.json(new ACLTokenExpanded(token, answer.expanded()), ACLTokenExpandedCodec.INSTANCE)
                 : AclApi.json(token, ACLTokenCodec.INSTANCE);
-        return response.with(Meta.headers(answer.meta()));
+        return response.with(QueryMetaHeaders.headers(answer.meta()));
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.praetor.agent.http.handler.agent;
 
 import dev.praetor.agent.acl.AgentTokens;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.CommonParameters;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.metrics.Metrics;
@@ -21,7 +21,7 @@ public final class AgentRoutes {
 
     /** Registers the service and check endpoints. */
     public static void registerLocal(Routes routes, LocalApi api) {
-        Guard guard = api.guard();
+        AclGuard guard = api.guard();
         routes.listing("/v1/agent/services", GET, guard.by(new ServiceList(api)))
                 .route("/v1/agent/service/", GET, guard.by(new ServiceRead(api)))
                 .route("/v1/agent/service/register", PUT, guard.by(new ServiceRegister(api)))
@@ -56,11 +56,11 @@ public final class AgentRoutes {
             Executor blocking,
             Leave.Action leave,
             Reload.Action reload) {
-        Guard guard = api.guard();
+        AclGuard guard = api.guard();
         CommonParameters parameters = api.parameters();
         routes.listing("/v1/agent/self", GET, guard.agentRead(new OnceInPools(pools, new Self(agent))))
                 .route("/v1/agent/host", GET, guard.operatorRead(new Host(blocking)))
-                .route("/v1/agent/version", GET, Guard.open(new VersionInfo()))
+                .route("/v1/agent/version", GET, AclGuard.open(new VersionInfo()))
                 .listing("/v1/agent/members", GET, guard.by(OnceInPools.before(pools, new Members(parameters, agent))))
                 .listing("/v1/agent/metrics", GET, guard.agentRead(new MetricsRead(metrics)))
                 .route(

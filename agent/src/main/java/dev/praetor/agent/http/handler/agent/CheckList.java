@@ -2,7 +2,7 @@ package dev.praetor.agent.http.handler.agent;
 
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.LocalHandler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.LocalCheck;
@@ -16,7 +16,7 @@ import dev.praetor.model.catalog.HealthCheckSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.filter.FilterException;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.List;
 import java.util.function.Function;
 
@@ -30,7 +30,7 @@ public final class CheckList implements LocalHandler {
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         api.parameters().refuseEnterprise(request);
         return rights -> {
             Filter<HealthCheck> filter = filter(request);
@@ -46,11 +46,11 @@ public final class CheckList implements LocalHandler {
                 }
             }
             out.endObject();
-            return Reply.of(Meta.filtered(Response.json(out.toByteArray()), rights, hidden));
+            return Reply.of(QueryMetaHeaders.filtered(Response.json(out.toByteArray()), rights, hidden));
         };
     }
 
-    private static boolean mayRead(Rights rights, HealthCheck check) {
+    private static boolean mayRead(Permissions rights, HealthCheck check) {
         return check.serviceName().isEmpty()
                 ? rights.allows(Resource.NODE, Access.READ, check.node())
                 : rights.allows(Resource.SERVICE, Access.READ, check.serviceName());

@@ -7,15 +7,15 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.CheckDefinition;
 import dev.praetor.agent.local.CheckDefinitionCodec;
 import dev.praetor.agent.local.CheckRules;
+import dev.praetor.agent.local.DefinitionRejectedException;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.Origin;
-import dev.praetor.agent.local.RefusedException;
 import dev.praetor.agent.local.UnknownServiceException;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.JsonMode;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code PUT /v1/agent/check/register}: responds after the check is synced to the catalog. */
@@ -28,7 +28,7 @@ public final class CheckRegister implements LocalHandler {
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         api.parameters().refuseEnterprise(request);
         CheckDefinition definition = Bodies.read(request, CheckDefinitionCodec.INSTANCE, JsonMode.STRICT);
         if (definition.name().isEmpty()) {
@@ -40,7 +40,7 @@ public final class CheckRegister implements LocalHandler {
         return rights -> register(request, definition, rights);
     }
 
-    private Reply<Response> register(Request request, CheckDefinition definition, Rights rights) {
+    private Reply<Response> register(Request request, CheckDefinition definition, Permissions rights) {
         String violation = CheckRules.violation(definition.type());
         if (violation != null) {
             throw new HttpError(400, "Invalid check: " + violation);
@@ -50,13 +50,13 @@ public final class CheckRegister implements LocalHandler {
             return LocalApi.emptyAfter(api.registrar().registerCheck(definition, api.token(request), Origin.API));
         } catch (UnknownServiceException cause) {
             throw new HttpError(404, String.valueOf(cause.getMessage()));
-        } catch (RefusedException cause) {
+        } catch (DefinitionRejectedException cause) {
             throw new HttpError(500, String.valueOf(cause.getMessage()));
         }
     }
 
     /** Requires write permission on the new check and on any check that it replaces. */
-    private void require(Rights rights, CheckDefinition definition) {
+    private void require(Permissions rights, CheckDefinition definition) {
         LocalSnapshot snapshot = api.state().snapshot();
         String service = "";
         if (!definition.serviceId().isEmpty()) {

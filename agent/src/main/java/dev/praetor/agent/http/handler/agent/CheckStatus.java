@@ -4,7 +4,7 @@ import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code PUT /v1/agent/check/pass|warn|fail/<id>}. Each status has its own instance. */
@@ -19,7 +19,7 @@ public final class CheckStatus implements LocalHandler {
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         return TtlUpdates.update(api, request, status, request.parameters().text("note"));
     }
 }

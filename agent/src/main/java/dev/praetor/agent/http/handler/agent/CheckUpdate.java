@@ -7,7 +7,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.CheckRules;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.JsonMode;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code PUT /v1/agent/check/update/<id>}. */
@@ -20,7 +20,7 @@ public final class CheckUpdate implements LocalHandler {
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         CheckUpdateBody update = Bodies.read(request, CheckUpdateBodyCodec.INSTANCE, JsonMode.STRICT);
         if (!CheckRules.isExplicitStatus(update.status())) {
             throw new HttpError(400, "Invalid check status: '" + update.status() + "'");

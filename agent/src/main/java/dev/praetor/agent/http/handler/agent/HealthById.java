@@ -11,7 +11,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.List;
 import java.util.function.Function;
 
@@ -25,7 +25,7 @@ public final class HealthById implements LocalHandler {
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         String id = request.argumentText();
         if (id.isEmpty()) {
             throw new HttpError(500, "Missing serviceID");
@@ -34,7 +34,7 @@ public final class HealthById implements LocalHandler {
         return rights -> Reply.of(answer(request, id, rights));
     }
 
-    private Response answer(Request request, String id, Rights rights) {
+    private Response answer(Request request, String id, Permissions rights) {
         LocalSnapshot snapshot = api.state().snapshot();
         LocalService service = snapshot.service(id);
         if (service == null) {

@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.agent;
 
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.CommonParameters;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 /** The dependencies of the local service and check endpoints. */
 public record LocalApi(
         CommonParameters parameters,
-        Guard guard,
+        AclGuard guard,
         NodeIdentity node,
         LocalState state,
         Registrar registrar,

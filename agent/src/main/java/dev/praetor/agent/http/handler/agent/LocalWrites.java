@@ -8,7 +8,7 @@ import dev.praetor.agent.local.ServiceDefinition;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 
 /**
  * The permissions required to change local services and checks (http-api.md rows 55 to 63). Each method throws Consul's
@@ -21,12 +21,12 @@ final class LocalWrites {
     private LocalWrites() {}
 
     /** Requires write permission on a service. */
-    static void service(Rights rights, String name) {
+    static void service(Permissions rights, String name) {
         rights.require(Resource.SERVICE, Access.WRITE, name);
     }
 
     /** Registering a service also needs permission on the service and the checks that it replaces, and on a proxy's destination. */
-    static void registration(Rights rights, LocalSnapshot snapshot, ServiceDefinition definition) {
+    static void registration(Permissions rights, LocalSnapshot snapshot, ServiceDefinition definition) {
         service(rights, definition.name());
         LocalService replaced = snapshot.service(definition.effectiveId());
         if (replaced != null) {
@@ -44,14 +44,14 @@ final class LocalWrites {
     }
 
     /** Requires write permission on the check's service, or on the node for a node check. */
-    static void check(Rights rights, HealthCheck check) {
+    static void check(Permissions rights, HealthCheck check) {
         check(rights, check.serviceName(), check.node());
     }
 
     /**
      * @param service empty for a node check
      */
-    static void check(Rights rights, String service, String node) {
+    static void check(Permissions rights, String service, String node) {
         if (service.isEmpty()) {
             rights.require(Resource.NODE, Access.WRITE, node);
         } else {

@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.agent;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.LocalHandler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -13,7 +13,7 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.members.RaftClusters;
 import java.util.List;
 import java.util.function.Function;
@@ -33,7 +33,7 @@ public final class Members implements LocalHandler {
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         boolean wan = !request.parameters().text("wan").isEmpty();
         String segment = request.parameters().text("segment");
         if (wan && !segment.isEmpty() && !segment.equals("_all")) {
@@ -46,7 +46,7 @@ public final class Members implements LocalHandler {
         return rights -> Reply.of(answer(request, wan, rights));
     }
 
-    private Response answer(Request request, boolean wan, Rights rights) {
+    private Response answer(Request request, boolean wan, Permissions rights) {
         Pool pool = wan ? agent.pools().wan() : agent.pools().lan();
         List<Member> all = pool == null ? List.of() : pool.members();
         List<Member> visible = all.stream()
@@ -60,7 +60,8 @@ public final class Members implements LocalHandler {
                 .toList();
         JsonWriter out = new JsonWriter();
         out.list(pool == null && !agent.server() ? null : shown, MemberViewCodec.INSTANCE);
-        Response response = Meta.filtered(Response.json(out.toByteArray()), rights, visible.size() < all.size());
+        Response response =
+                QueryMetaHeaders.filtered(Response.json(out.toByteArray()), rights, visible.size() < all.size());
         return clusters == 0 ? response : response.with("X-Praetor-Raft-Clusters", Integer.toString(clusters));
     }
 }

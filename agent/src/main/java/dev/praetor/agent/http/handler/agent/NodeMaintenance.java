@@ -6,7 +6,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code PUT /v1/agent/maintenance}. */
@@ -19,7 +19,7 @@ public final class NodeMaintenance implements LocalHandler {
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         MaintenanceParameters wanted = MaintenanceParameters.of(request);
         return rights -> {
             rights.require(Resource.NODE, Access.WRITE, api.node().name());

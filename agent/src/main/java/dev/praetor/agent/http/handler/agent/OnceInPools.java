@@ -5,7 +5,7 @@ import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -19,7 +19,7 @@ record OnceInPools(Supplier<? extends Reply<?>> pools, Handler handler) implemen
     /** Wraps a {@link LocalHandler} in the same way. */
     static LocalHandler before(Supplier<? extends Reply<?>> pools, LocalHandler handler) {
         return request -> {
-            Function<Rights, Reply<Response>> answer = handler.handle(request);
+            Function<Permissions, Reply<Response>> answer = handler.handle(request);
             return rights -> pools.get().then(opened -> answer.apply(rights));
         };
     }

@@ -5,7 +5,7 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.Done;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code PUT /v1/agent/service/deregister/<id>}. */
@@ -18,7 +18,7 @@ public final class ServiceDeregister implements LocalHandler {
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         api.parameters().refuseEnterprise(request);
         String id = request.argumentText();
         return rights -> {

@@ -2,7 +2,7 @@ package dev.praetor.agent.http.handler.agent;
 
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.LocalHandler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.LocalService;
@@ -13,7 +13,7 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code GET /v1/agent/services}: all services of this agent by ID. */
@@ -26,7 +26,7 @@ public final class ServiceList implements LocalHandler {
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         api.parameters().refuseEnterprise(request);
         return rights -> {
             Filter<NodeService> filter = CommonParameters.filter(request, NodeServiceSelectors.ALL);
@@ -43,7 +43,7 @@ public final class ServiceList implements LocalHandler {
                 }
             }
             out.endObject();
-            return Reply.of(Meta.filtered(Response.json(out.toByteArray()), rights, hidden));
+            return Reply.of(QueryMetaHeaders.filtered(Response.json(out.toByteArray()), rights, hidden));
         };
     }
 }

@@ -9,7 +9,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.time.Duration;
 import java.util.function.Function;
 
@@ -25,7 +25,7 @@ public final class ServiceRead implements LocalHandler {
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         Duration wait = wait(request);
         api.parameters().refuseEnterprise(request);
         String id = request.argumentText();
@@ -43,7 +43,7 @@ public final class ServiceRead implements LocalHandler {
         };
     }
 
-    private LocalService find(String id, Rights rights) {
+    private LocalService find(String id, Permissions rights) {
         LocalService service = api.state().snapshot().service(id);
         if (service == null) {
             throw new HttpError(404, "unknown service ID: " + id);

@@ -4,14 +4,14 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.local.DefinitionRejectedException;
 import dev.praetor.agent.local.Origin;
-import dev.praetor.agent.local.RefusedException;
 import dev.praetor.agent.local.ServiceDefinition;
 import dev.praetor.agent.local.ServiceDefinitionCodec;
 import dev.praetor.agent.local.ServiceRules;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.JsonMode;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public final class ServiceRegister implements LocalHandler {
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         api.parameters().refuseEnterprise(request);
         ServiceDefinition definition = Bodies.read(request, ServiceDefinitionCodec.INSTANCE, JsonMode.STRICT);
         refuse(ServiceRules.firstViolation(definition));
@@ -35,7 +35,7 @@ public final class ServiceRegister implements LocalHandler {
             try {
                 return LocalApi.emptyAfter(api.registrar()
                         .registerService(definition, api.token(request), Origin.API, replacesChecks(request)));
-            } catch (RefusedException cause) {
+            } catch (DefinitionRejectedException cause) {
                 throw new HttpError(500, String.valueOf(cause.getMessage()));
             }
         };

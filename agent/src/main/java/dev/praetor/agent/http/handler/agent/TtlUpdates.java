@@ -5,7 +5,7 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.Done;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.util.function.Function;
 
 /** Updates the status of TTL checks. */
@@ -14,7 +14,7 @@ final class TtlUpdates {
     private TtlUpdates() {}
 
     /** Fails with 404 if the check does not exist, or 500 if it is not a TTL check. */
-    static Function<Rights, Reply<Response>> update(LocalApi api, Request request, String status, String output) {
+    static Function<Permissions, Reply<Response>> update(LocalApi api, Request request, String status, String output) {
         api.parameters().refuseEnterprise(request);
         String id = request.argumentText();
         return rights -> {

@@ -1,12 +1,12 @@
 package dev.praetor.agent.http.handler.catalog;
 
-import dev.praetor.agent.cache.Question;
+import dev.praetor.agent.cache.CacheRequest;
 import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.CachedReads;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Reads;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -25,8 +25,8 @@ import java.util.List;
  * With {@code cached}, returns the cached list while it is fresh.
  */
 final class CatalogDatacenters implements Handler {
-    private static final Question<DatacentersRequest, List<String>> QUESTION =
-            Question.simple(Methods.CATALOG_LIST_DATACENTERS, DatacentersRequest::new);
+    private static final CacheRequest<DatacentersRequest, List<String>> QUESTION =
+            CacheRequest.simple(Methods.CATALOG_LIST_DATACENTERS, DatacentersRequest::new);
 
     private final Api api;
     private final CommonParameters common;
@@ -55,7 +55,7 @@ final class CatalogDatacenters implements Handler {
     private Reply<Response> ask(Request request, QueryOptions options) {
         QueryOptions asked =
                 QueryOptionsBuilder.from(options).token(common.token(request)).build();
-        return Reads.answer(
+        return CachedReads.answer(
                 api,
                 QUESTION,
                 asked,

@@ -1,6 +1,5 @@
 package dev.praetor.agent.http.handler.catalog;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
@@ -8,6 +7,7 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonBody;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.DeregisterRequestBuilder;
@@ -35,7 +35,7 @@ final class CatalogDeregister implements Handler {
                 .build();
         return api.router()
                 .call(Methods.CATALOG_DEREGISTER, call, common.caller(request))
-                .map(answer -> Answers.TRUE);
+                .map(answer -> Responses.TRUE);
     }
 
     private static DeregisterRequest read(Request request) {

@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.catalog;
 
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.Routes;
 import java.util.List;
 
@@ -9,7 +9,7 @@ import java.util.List;
 public final class CatalogEndpoints {
     private CatalogEndpoints() {}
 
-    public static void register(Routes routes, Api api, Guard guard) {
+    public static void register(Routes routes, Api api, AclGuard guard) {
         routes.route("/v1/catalog/register", List.of("PUT"), new CatalogRegister(api));
         routes.route("/v1/catalog/deregister", List.of("PUT"), new CatalogDeregister(api));
         routes.route("/v1/catalog/datacenters", List.of("GET"), new CatalogDatacenters(api));

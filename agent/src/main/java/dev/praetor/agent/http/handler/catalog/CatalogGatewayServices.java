@@ -1,14 +1,14 @@
 package dev.praetor.agent.http.handler.catalog;
 
 import dev.praetor.agent.http.Absent;
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
@@ -40,8 +40,9 @@ final class CatalogGatewayServices implements Handler {
                 .serviceName(Absent.NAME)
                 .options(options)
                 .build();
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.CATALOG_SERVICE_NODES, call, common.caller(request))
-                .map(answer -> Answers.NO_LIST.with(Meta.headers(answer.value().meta(), options))));
+                .map(answer -> Responses.NO_LIST.with(
+                        QueryMetaHeaders.headers(answer.value().meta(), options))));
     }
 }

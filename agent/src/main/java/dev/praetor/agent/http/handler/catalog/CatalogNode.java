@@ -3,8 +3,8 @@ package dev.praetor.agent.http.handler.catalog;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
 import dev.praetor.agent.http.NodeRead;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Response;
 import dev.praetor.model.catalog.IndexedNodeServices;
 import dev.praetor.model.catalog.NodeService;
@@ -12,8 +12,8 @@ import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.NodeServicesCodec;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +31,12 @@ final class CatalogNode {
         return new NodeRead<>(api, Methods.CATALOG_NODE_SERVICES, CatalogNode::answer);
     }
 
-    private static Response answer(Answer<IndexedNodeServices> answer, QueryOptions options) {
+    private static Response answer(RpcResponse<IndexedNodeServices> answer, QueryOptions options) {
         return Response.json(
                         answer.encodings(),
                         Form.NODE,
                         () -> encode(answer.value().nodeServices()))
-                .with(Meta.headers(answer.value().meta(), options));
+                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
     }
 
     private static byte[] encode(@Nullable NodeServices services) {

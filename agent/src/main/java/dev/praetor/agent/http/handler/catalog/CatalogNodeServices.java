@@ -3,8 +3,8 @@ package dev.praetor.agent.http.handler.catalog;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
 import dev.praetor.agent.http.NodeRead;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Response;
 import dev.praetor.model.catalog.IndexedNodeServiceList;
 import dev.praetor.model.catalog.NodeService;
@@ -12,8 +12,8 @@ import dev.praetor.model.catalog.NodeServiceList;
 import dev.praetor.model.catalog.NodeServiceListCodec;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 
 /** {@code GET /v1/catalog/node-services/<node>}: a node by name or ID with its services as a list; row 76. */
@@ -29,12 +29,12 @@ final class CatalogNodeServices {
         return new NodeRead<>(api, Methods.CATALOG_NODE_SERVICE_LIST, CatalogNodeServices::answer);
     }
 
-    private static Response answer(Answer<IndexedNodeServiceList> answer, QueryOptions options) {
+    private static Response answer(RpcResponse<IndexedNodeServiceList> answer, QueryOptions options) {
         return Response.json(
                         answer.encodings(),
                         Form.NODE_SERVICES,
                         () -> JsonWriter.encode(withTags(answer.value().nodeServices()), NodeServiceListCodec.INSTANCE))
-                .with(Meta.headers(answer.value().meta(), options));
+                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
     }
 
     private static NodeServiceList withTags(NodeServiceList list) {

@@ -4,7 +4,7 @@ import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -12,8 +12,8 @@ import dev.praetor.model.catalog.IndexedNodes;
 import dev.praetor.model.catalog.NodeCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 
 /** {@code GET /v1/catalog/nodes}: all nodes; row 71. Ignores a namespace and rejects a partition. */
 final class CatalogNodes implements Handler {
@@ -35,16 +35,16 @@ final class CatalogNodes implements Handler {
         QueryOptions options = common.options(request);
         DCSpecificRequest call = new DCSpecificRequest(
                 common.datacenter(request), CommonParameters.nodeMeta(request), common.source(request), "", options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.CATALOG_LIST_NODES, call, common.caller(request))
                 .map(answer -> answer(answer, options)));
     }
 
-    private static Response answer(Answer<IndexedNodes> answer, QueryOptions options) {
+    private static Response answer(RpcResponse<IndexedNodes> answer, QueryOptions options) {
         return Response.json(
                         answer.encodings(),
                         Form.NODES,
                         () -> JsonLists.encode(answer.value().nodes(), NodeCodec.INSTANCE))
-                .with(Meta.headers(answer.value().meta(), options));
+                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
     }
 }

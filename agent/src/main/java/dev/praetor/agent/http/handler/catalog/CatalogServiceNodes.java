@@ -1,13 +1,13 @@
 package dev.praetor.agent.http.handler.catalog;
 
-import dev.praetor.agent.cache.Question;
+import dev.praetor.agent.cache.CacheRequest;
 import dev.praetor.agent.http.Absent;
 import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.CachedReads;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
-import dev.praetor.agent.http.Reads;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -18,8 +18,8 @@ import dev.praetor.model.catalog.ServiceNodeCodec;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import java.util.Map;
 
@@ -56,22 +56,22 @@ final class CatalogServiceNodes implements Handler {
                 .mergeCentralConfig(request.parameters().has("merge-central-config"))
                 .options(options)
                 .build();
-        Question<ServiceSpecificRequest, IndexedServiceNodes> question = Question.refreshed(
+        CacheRequest<ServiceSpecificRequest, IndexedServiceNodes> question = CacheRequest.refreshed(
                 Methods.CATALOG_SERVICE_NODES,
                 with -> ServiceSpecificRequestBuilder.from(call).options(with).build(),
                 nodes -> nodes.meta().index(),
                 service);
-        return Meta.onFailure(
-                Reads.answer(api, question, options, common.caller(request), answer -> answer(answer, options)));
+        return QueryMetaHeaders.onFailure(
+                CachedReads.answer(api, question, options, common.caller(request), answer -> answer(answer, options)));
     }
 
-    private static Response answer(Answer<IndexedServiceNodes> answer, QueryOptions options) {
+    private static Response answer(RpcResponse<IndexedServiceNodes> answer, QueryOptions options) {
         List<ServiceNode> nodes = answer.value().serviceNodes();
         return Response.json(
                         answer.encodings(),
                         Form.SERVICE_NODES,
                         () -> JsonLists.encode(nodes, ServiceNodeCodec.INSTANCE, CatalogServiceNodes::shown))
-                .with(Meta.headers(answer.value().meta(), options));
+                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
     }
 
     /** Replaces null tags and metadata with empty ones. */

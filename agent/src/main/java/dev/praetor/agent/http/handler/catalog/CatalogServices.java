@@ -1,11 +1,11 @@
 package dev.praetor.agent.http.handler.catalog;
 
-import dev.praetor.agent.cache.Question;
+import dev.praetor.agent.cache.CacheRequest;
 import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.CachedReads;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
-import dev.praetor.agent.http.Reads;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -14,8 +14,8 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -40,21 +40,21 @@ final class CatalogServices implements Handler {
         QueryOptions options = common.options(request);
         DCSpecificRequest call = new DCSpecificRequest(
                 common.datacenter(request), CommonParameters.nodeMeta(request), common.source(request), "", options);
-        Question<DCSpecificRequest, IndexedServices> question = Question.refreshed(
+        CacheRequest<DCSpecificRequest, IndexedServices> question = CacheRequest.refreshed(
                 Methods.CATALOG_LIST_SERVICES,
                 with -> new DCSpecificRequest(call.datacenter(), call.nodeMetaFilters(), call.source(), "", with),
                 services -> services.meta().index(),
                 "");
-        return Meta.onFailure(
-                Reads.answer(api, question, options, common.caller(request), answer -> answer(answer, options)));
+        return QueryMetaHeaders.onFailure(
+                CachedReads.answer(api, question, options, common.caller(request), answer -> answer(answer, options)));
     }
 
-    private static Response answer(Answer<IndexedServices> answer, QueryOptions options) {
+    private static Response answer(RpcResponse<IndexedServices> answer, QueryOptions options) {
         return Response.json(
                         answer.encodings(),
                         Form.SERVICES,
                         () -> encode(answer.value().services()))
-                .with(Meta.headers(answer.value().meta(), options));
+                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
     }
 
     private static byte[] encode(@Nullable Map<String, List<String>> services) {

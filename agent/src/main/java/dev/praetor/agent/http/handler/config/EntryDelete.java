@@ -1,12 +1,12 @@
 package dev.praetor.agent.http.handler.config;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Unsigned64;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryRequest;
@@ -53,6 +53,6 @@ final class EntryDelete implements Handler {
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(ConfigMethods.DELETE, call, common.caller(request))
-                .map(answer -> compares ? Answers.of(answer.value().deleted()) : Response.json(EMPTY_OBJECT));
+                .map(answer -> compares ? Responses.of(answer.value().deleted()) : Response.json(EMPTY_OBJECT));
     }
 }

@@ -4,16 +4,16 @@ import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.config.AnyEntryCodec;
 import dev.praetor.model.config.ConfigEntryQuery;
-import dev.praetor.model.config.EntryForm;
 import dev.praetor.model.config.IndexedConfigEntries;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.ConfigMethods;
+import dev.praetor.server.route.RpcResponse;
 
 /** {@code GET /v1/config/<kind>}: the entries of a kind, by name; row 137. */
 final class EntryList implements Handler {
@@ -41,10 +41,12 @@ final class EntryList implements Handler {
                 .map(EntryList::answer);
     }
 
-    private static Response answer(Answer<IndexedConfigEntries> answer) {
+    private static Response answer(RpcResponse<IndexedConfigEntries> answer) {
         IndexedConfigEntries found = answer.value();
         return Response.json(
-                        answer.encodings(), Form.ENTRIES, () -> JsonLists.encode(found.entries(), EntryForm.INSTANCE))
-                .with(Meta.headers(found.meta()));
+                        answer.encodings(),
+                        Form.ENTRIES,
+                        () -> JsonLists.encode(found.entries(), AnyEntryCodec.INSTANCE))
+                .with(QueryMetaHeaders.headers(found.meta()));
     }
 }

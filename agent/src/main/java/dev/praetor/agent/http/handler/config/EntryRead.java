@@ -3,19 +3,19 @@ package dev.praetor.agent.http.handler.config;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.config.AnyEntryCodec;
 import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.ConfigEntryResponse;
-import dev.praetor.model.config.EntryForm;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.ConfigMethods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.Objects;
 
 /** {@code GET /v1/config/<kind>/<name>}: one entry; row 138. */
@@ -45,14 +45,14 @@ final class EntryRead implements Handler {
                 .map(answer -> answer(answer, call));
     }
 
-    private static Response answer(Answer<ConfigEntryResponse> answer, ConfigEntryQuery call) {
+    private static Response answer(RpcResponse<ConfigEntryResponse> answer, ConfigEntryQuery call) {
         ConfigEntryResponse found = answer.value();
         ConfigEntry entry = found.entry();
         Response response = entry == null
                 ? Response.text(
                         404,
                         "Config entry not found for " + GoQuote.quote(call.kind()) + " / " + GoQuote.quote(call.name()))
-                : Response.json(answer.encodings(), Form.ENTRY, () -> JsonWriter.encode(entry, EntryForm.INSTANCE));
-        return response.with(Meta.headers(found.meta()));
+                : Response.json(answer.encodings(), Form.ENTRY, () -> JsonWriter.encode(entry, AnyEntryCodec.INSTANCE));
+        return response.with(QueryMetaHeaders.headers(found.meta()));
     }
 }

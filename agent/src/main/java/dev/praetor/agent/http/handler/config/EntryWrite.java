@@ -1,6 +1,5 @@
 package dev.praetor.agent.http.handler.config;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
@@ -8,6 +7,7 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonBody;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Unsigned64;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryRequest;
@@ -46,7 +46,7 @@ final class EntryWrite implements Handler {
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(ConfigMethods.APPLY, call, common.caller(request))
-                .map(answer -> Answers.of(answer.value()));
+                .map(answer -> Responses.of(answer.value()));
     }
 
     private static ConfigEntry entry(Request request) {

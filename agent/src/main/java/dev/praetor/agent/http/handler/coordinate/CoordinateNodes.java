@@ -4,7 +4,7 @@ import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -13,8 +13,8 @@ import dev.praetor.model.catalog.CoordinateCodec;
 import dev.praetor.model.coordinate.IndexedCoordinates;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,17 +38,17 @@ final class CoordinateNodes implements Handler {
         String segment = request.parameters().text("segment");
         DCSpecificRequest call =
                 new DCSpecificRequest(common.datacenter(request), null, common.source(request), "", options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.COORDINATE_LIST_NODES, call, common.caller(request))
                 .map(answer -> answer(answer, segment)));
     }
 
-    private static Response answer(Answer<IndexedCoordinates> answer, String segment) {
+    private static Response answer(RpcResponse<IndexedCoordinates> answer, String segment) {
         return Response.json(
                         answer.encodings(),
                         new Form(segment),
                         () -> JsonLists.encode(in(segment, answer.value().coordinates()), CoordinateCodec.INSTANCE))
-                .with(Meta.headers(answer.value().meta()));
+                .with(QueryMetaHeaders.headers(answer.value().meta()));
     }
 
     /** Returns the coordinates in a segment, or all of them if the segment is empty. */

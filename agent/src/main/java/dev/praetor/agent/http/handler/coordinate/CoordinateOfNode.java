@@ -4,7 +4,7 @@ import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -35,7 +35,7 @@ final class CoordinateOfNode implements Handler {
         QueryOptions options = common.options(request);
         String node = request.argumentText();
         NodeSpecificRequest call = new NodeSpecificRequest(common.datacenter(request), node, "", false, options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.COORDINATE_NODE, call, common.caller(request))
                 .map(answer -> answer(request, answer.value(), node)));
     }
@@ -44,13 +44,13 @@ final class CoordinateOfNode implements Handler {
         String segment = request.parameters().text("segment");
         List<Coordinate> shown = CoordinateNodes.in(segment, found.coordinates());
         if (shown.isEmpty()) {
-            return Meta.missing(request, found.meta());
+            return QueryMetaHeaders.missing(request, found.meta());
         }
         return Response.json(JsonLists.encode(
                         shown,
                         CoordinateCodec.INSTANCE,
                         coordinate ->
                                 new Coordinate(node, coordinate.segment(), coordinate.partition(), coordinate.coord())))
-                .with(Meta.headers(found.meta()));
+                .with(QueryMetaHeaders.headers(found.meta()));
     }
 }

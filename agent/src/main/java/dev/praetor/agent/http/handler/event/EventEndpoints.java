@@ -1,8 +1,8 @@
 package dev.praetor.agent.http.handler.event;
 
 import dev.praetor.agent.event.UserEvents;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.Routes;
 import java.util.List;
 
@@ -15,7 +15,7 @@ public final class EventEndpoints {
      *
      * @param events the events that this agent has received
      */
-    public static void register(Routes routes, Api api, UserEvents events, Guard guard) {
+    public static void register(Routes routes, Api api, UserEvents events, AclGuard guard) {
         routes.route("/v1/event/fire/", List.of("PUT"), new EventFire(api));
         routes.route(
                 "/v1/event/list",

@@ -14,7 +14,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.event.EventFireRequest;
 import dev.praetor.model.event.UserEvent;
 import dev.praetor.model.event.UserEventCodec;
-import dev.praetor.model.event.UserEventForm;
+import dev.praetor.model.event.UserEventEncoding;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.route.Methods;
@@ -36,7 +36,7 @@ final class EventFire implements Handler {
         EventFireRequest call = new EventFireRequest(
                 common.datacenter(request),
                 event.name(),
-                Bytes.wrap(UserEventForm.encode(event)),
+                Bytes.wrap(UserEventEncoding.encode(event)),
                 new QueryOptionsBuilder().token(common.token(request)).build());
         return api.router()
                 .call(Methods.INTERNAL_EVENT_FIRE, call, common.caller(request))

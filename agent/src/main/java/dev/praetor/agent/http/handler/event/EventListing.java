@@ -1,11 +1,11 @@
 package dev.praetor.agent.http.handler.event;
 
 import dev.praetor.agent.event.UserEvents;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.CommonParameters;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.http.LocalHandler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -13,7 +13,7 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.event.UserEventCodec;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.QueryTimes;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -25,16 +25,16 @@ import java.util.function.Predicate;
 final class EventListing implements LocalHandler {
     private final UserEvents events;
     private final QueryTimes times;
-    private final Guard guard;
+    private final AclGuard guard;
 
-    EventListing(UserEvents events, QueryTimes times, Guard guard) {
+    EventListing(UserEvents events, QueryTimes times, AclGuard guard) {
         this.events = events;
         this.times = times;
         this.guard = guard;
     }
 
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         QueryOptions options = CommonParameters.blocking(request);
         String name = request.parameters().text("name");
         if (options.minQueryIndex() == 0) {
@@ -45,14 +45,14 @@ final class EventListing implements LocalHandler {
                 .map(now -> answer(name, now));
     }
 
-    private static Predicate<String> visible(Rights rights) {
+    private static Predicate<String> visible(Permissions rights) {
         return name -> rights.allows(Resource.EVENT, Access.READ, name);
     }
 
-    private Response answer(String name, Rights rights) {
+    private Response answer(String name, Permissions rights) {
         UserEvents.Found found = events.find(name, visible(rights));
         Response answer = Response.json(JsonLists.encode(found.events(), UserEventCodec.INSTANCE))
                 .with("X-Consul-Index", Long.toUnsignedString(found.index()));
-        return Meta.filtered(answer, rights, found.hidden());
+        return QueryMetaHeaders.filtered(answer, rights, found.hidden());
     }
 }

@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.federation;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -46,16 +46,16 @@ public final class FederationEndpoints {
         String name = request.requiredArgument("Missing datacenter name");
         FederationStateQuery query =
                 new FederationStateQuery(name, common.datacenter(request), common.options(request));
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(FederationMethods.GET, query, common.caller(request))
                 .map(answer -> one(request, answer.value())));
     }
 
     private static Response one(Request request, FederationStateResponse found) {
         return found.state() == null
-                ? Meta.missing(request, found.meta())
+                ? QueryMetaHeaders.missing(request, found.meta())
                 : Response.json(JsonWriter.encode(found, FederationStateResponseCodec.INSTANCE))
-                        .with(Meta.headers(found.meta()));
+                        .with(QueryMetaHeaders.headers(found.meta()));
     }
 
     private DCSpecificRequest question(Request request) {
@@ -64,17 +64,17 @@ public final class FederationEndpoints {
     }
 
     private Reply<Response> all(Request request) {
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(FederationMethods.LIST, question(request), common.caller(request))
                 .map(answer -> Response.json(JsonLists.encode(answer.value().states(), FederationStateCodec.INSTANCE))
-                        .with(Meta.headers(answer.value().meta()))));
+                        .with(QueryMetaHeaders.headers(answer.value().meta()))));
     }
 
     private Reply<Response> gateways(Request request) {
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(FederationMethods.LIST_MESH_GATEWAYS, question(request), common.caller(request))
                 .map(answer -> Response.json(encoded(answer.value()))
-                        .with(Meta.headers(answer.value().meta()))));
+                        .with(QueryMetaHeaders.headers(answer.value().meta()))));
     }
 
     private static byte[] encoded(DatacenterIndexedCheckServiceNodes found) {

@@ -1,12 +1,12 @@
 package dev.praetor.agent.http.handler.health;
 
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Response;
 import dev.praetor.model.catalog.HealthCheckCodec;
 import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 
 /** Builds responses that list health checks. */
 final class CheckLists {
@@ -17,12 +17,12 @@ final class CheckLists {
 
     private CheckLists() {}
 
-    static Response answer(Answer<IndexedHealthChecks> answer, QueryOptions options) {
+    static Response answer(RpcResponse<IndexedHealthChecks> answer, QueryOptions options) {
         return Response.json(
                         answer.encodings(),
                         Form.CHECKS,
                         () -> JsonLists.encode(
                                 answer.value().healthChecks(), HealthCheckCodec.INSTANCE, JsonLists::withTags))
-                .with(Meta.headers(answer.value().meta(), options));
+                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
     }
 }

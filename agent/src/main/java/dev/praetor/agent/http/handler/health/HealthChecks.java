@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.health;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -34,7 +34,7 @@ final class HealthChecks implements Handler {
                 .source(common.source(request))
                 .options(options)
                 .build();
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.HEALTH_SERVICE_CHECKS, call, common.caller(request))
                 .map(answer -> CheckLists.answer(answer, options)));
     }

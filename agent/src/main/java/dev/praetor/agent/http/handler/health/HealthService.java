@@ -1,15 +1,15 @@
 package dev.praetor.agent.http.handler.health;
 
-import dev.praetor.agent.cache.Question;
+import dev.praetor.agent.cache.CacheRequest;
 import dev.praetor.agent.http.Absent;
 import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.CachedReads;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
 import dev.praetor.agent.http.Parameters;
-import dev.praetor.agent.http.Reads;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.stream.StreamedHealth;
@@ -26,8 +26,8 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import java.util.Set;
 
@@ -90,12 +90,12 @@ final class HealthService implements Handler {
         if (mayStream(parameters) && (options.useCache() || options.minQueryIndex() != 0)) {
             checkFilter(options);
         }
-        Question<ServiceSpecificRequest, IndexedCheckServiceNodes> question = Question.refreshed(
+        CacheRequest<ServiceSpecificRequest, IndexedCheckServiceNodes> question = CacheRequest.refreshed(
                 Methods.HEALTH_SERVICE_NODES,
                 with -> ServiceSpecificRequestBuilder.from(call).options(with).build(),
                 nodes -> nodes.meta().index(),
                 new CacheVariant(kind, service, streaming));
-        return Reads.answer(api, question, options, common.caller(request), answer -> answer(answer, options));
+        return CachedReads.answer(api, question, options, common.caller(request), answer -> answer(answer, options));
     }
 
     /** Whether Consul would use its streaming backend and report that in the headers (semantics.md 1.12). */
@@ -134,7 +134,7 @@ final class HealthService implements Handler {
         throw new HttpError(400, "Invalid value for ?passing");
     }
 
-    private static Response answer(Answer<IndexedCheckServiceNodes> answer, QueryOptions options) {
+    private static Response answer(RpcResponse<IndexedCheckServiceNodes> answer, QueryOptions options) {
         List<CheckServiceNode> nodes = answer.value().nodes();
         QueryMeta meta = answer.value().meta();
         return Response.json(
@@ -143,8 +143,8 @@ final class HealthService implements Handler {
                         () -> JsonLists.encode(nodes, CheckServiceNodeCodec.INSTANCE, HealthService::shown))
                 .with(
                         meta.backend() == StreamedHealth.STREAMING
-                                ? Meta.streaming(meta, options)
-                                : Meta.headers(meta, options));
+                                ? QueryMetaHeaders.streaming(meta, options)
+                                : QueryMetaHeaders.headers(meta, options));
     }
 
     /** Replaces null lists with empty ones. */

@@ -4,7 +4,7 @@ import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -12,8 +12,8 @@ import dev.praetor.model.intention.IndexedIntentions;
 import dev.praetor.model.intention.IntentionCodec;
 import dev.praetor.model.intention.IntentionListRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.IntentionMethods;
+import dev.praetor.server.route.RpcResponse;
 
 /** {@code GET /v1/connect/intentions}: all intentions; row 126. */
 final class AllRead implements Handler {
@@ -35,17 +35,17 @@ final class AllRead implements Handler {
         QueryOptions options = common.options(request);
         common.refuseEnterprise(request);
         IntentionListRequest call = new IntentionListRequest(common.datacenter(request), false, options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(IntentionMethods.LIST, call, common.caller(request))
                 .map(AllRead::answer));
     }
 
-    private static Response answer(Answer<IndexedIntentions> answer) {
+    private static Response answer(RpcResponse<IndexedIntentions> answer) {
         IndexedIntentions found = answer.value();
         return Response.json(
                         answer.encodings(),
                         Form.INTENTIONS,
                         () -> JsonLists.encode(found.intentions(), IntentionCodec.INSTANCE))
-                .with(Meta.headers(found.meta()));
+                .with(QueryMetaHeaders.headers(found.meta()));
     }
 }

@@ -32,7 +32,7 @@ final class CheckRead implements Handler {
         common.refuseEnterprise(request);
         List<String> types = request.parameters().all("source-type");
         String type = types.isEmpty() ? Intention.CONSUL : types.getFirst();
-        Ends ends = Ends.of(request);
+        SourceAndDestination ends = SourceAndDestination.of(request);
         // Other source types may have slashes in their names. The servers reject those types.
         NamedService source =
                 type.equals(Intention.CONSUL) ? ends.source(false) : new NamedService("", "", "", ends.source());

@@ -1,11 +1,11 @@
 package dev.praetor.agent.http.handler.intention;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionRequest;
@@ -24,11 +24,11 @@ final class ExactDelete implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         common.refuseEnterprise(request);
-        Ends ends = Ends.named(request);
+        SourceAndDestination ends = SourceAndDestination.named(request);
         IntentionBuilder names = new IntentionBuilder()
                 .sourceName(ends.source(false).name())
                 .destinationName(ends.target().name());
         return IntentionCalls.apply(api, common, request, IntentionRequest.DELETE, names.build())
-                .map(_ -> Answers.TRUE);
+                .map(_ -> Responses.TRUE);
     }
 }

@@ -26,7 +26,7 @@ final class ExactRead implements Handler {
     public Reply<Response> handle(Request request) {
         common.refuseEnterprise(request);
         QueryOptions options = common.options(request);
-        Ends ends = Ends.of(request);
+        SourceAndDestination ends = SourceAndDestination.of(request);
         NamedService source = ends.source(true);
         NamedService destination = ends.target();
         IntentionQueryExact names = new IntentionQueryExactBuilder()

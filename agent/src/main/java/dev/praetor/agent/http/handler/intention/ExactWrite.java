@@ -1,12 +1,12 @@
 package dev.praetor.agent.http.handler.intention;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonBody;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionBuilder;
@@ -29,7 +29,7 @@ final class ExactWrite implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         common.refuseEnterprise(request);
-        Ends ends = Ends.named(request);
+        SourceAndDestination ends = SourceAndDestination.named(request);
         String source = ends.source(false).name();
         String destination = ends.target().name();
         IntentionBody body = JsonBody.strict(request, IntentionBodyCodec.INSTANCE, JsonBody.DECODE_FAILED);
@@ -39,6 +39,6 @@ final class ExactWrite implements Handler {
                 .destinationName(destination)
                 .build();
         return IntentionCalls.apply(api, common, request, IntentionRequest.UPSERT, intention)
-                .map(_ -> Answers.TRUE);
+                .map(_ -> Responses.TRUE);
     }
 }

@@ -1,11 +1,11 @@
 package dev.praetor.agent.http.handler.intention;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionBuilder;
@@ -26,6 +26,6 @@ final class IdDelete implements Handler {
     public Reply<Response> handle(Request request) {
         Intention named = new IntentionBuilder().id(request.argumentText()).build();
         return IntentionCalls.apply(api, common, request, IntentionRequest.DELETE, named)
-                .map(_ -> Answers.TRUE);
+                .map(_ -> Responses.TRUE);
     }
 }

@@ -1,12 +1,12 @@
 package dev.praetor.agent.http.handler.intention;
 
-import dev.praetor.agent.cache.Question;
+import dev.praetor.agent.cache.CacheRequest;
 import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.CachedReads;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.Meta;
-import dev.praetor.agent.http.Reads;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -20,8 +20,8 @@ import dev.praetor.model.intention.MatchLimits;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.IntentionMethods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,13 +57,13 @@ final class MatchRead implements Handler {
         IntentionQueryMatch match = new IntentionQueryMatch(
                 type, names.stream().map(MatchRead::service).toList(), false);
         String datacenter = common.datacenter(request);
-        Question<IntentionQueryRequest, IndexedIntentionMatches> question = Question.refreshed(
+        CacheRequest<IntentionQueryRequest, IndexedIntentionMatches> question = CacheRequest.refreshed(
                 IntentionMethods.MATCH,
                 with -> new IntentionQueryRequest(datacenter, "", match, null, null, with),
                 matches -> matches.meta().index(),
                 "");
-        return Meta.onFailure(
-                Reads.answer(api, question, options, common.caller(request), answer -> answer(answer, names, options)));
+        return QueryMetaHeaders.onFailure(CachedReads.answer(
+                api, question, options, common.caller(request), answer -> answer(answer, names, options)));
     }
 
     private static String type(List<String> by) {
@@ -82,13 +82,14 @@ final class MatchRead implements Handler {
         return new IntentionMatchEntry(service.partition(), service.namespace(), service.name());
     }
 
-    private static Response answer(Answer<IndexedIntentionMatches> answer, List<String> names, QueryOptions options) {
+    private static Response answer(
+            RpcResponse<IndexedIntentionMatches> answer, List<String> names, QueryOptions options) {
         List<@Nullable List<Intention>> matches = answer.value().matches();
         if (matches == null || matches.size() != names.size()) {
             throw new HttpError(500, "internal error: match response count didn't match input count");
         }
         return Response.json(answer.encodings(), new Form(names), () -> encode(names, matches))
-                .with(Meta.headers(answer.value().meta(), options));
+                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
     }
 
     private static byte[] encode(List<String> names, List<@Nullable List<Intention>> matches) {

@@ -1,6 +1,5 @@
 package dev.praetor.agent.http.handler.kv;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
@@ -8,6 +7,7 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Parameters;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Unsigned64;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
@@ -46,6 +46,6 @@ final class KvDelete implements Handler {
                 new KVSRequest(common.datacenter(request), operation, entry, new WriteRequest(common.token(request)));
         return api.router()
                 .call(Methods.KVS_APPLY, call, common.caller(request))
-                .map(answer -> Answers.of(cas == null || answer.value()));
+                .map(answer -> Responses.of(cas == null || answer.value()));
     }
 }

@@ -1,16 +1,16 @@
 package dev.praetor.agent.http.handler.kv;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.Body;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
 import dev.praetor.agent.http.Parameters;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.kv.DirEntry;
@@ -22,9 +22,9 @@ import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Codecs;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 
 /** {@code GET /v1/kv/<key>}: one key, a prefix ({@code recurse}) or key names ({@code keys}); http-api.md row 84. */
@@ -87,17 +87,17 @@ final class KvGet implements Handler {
         return separator == null ? Bytes.EMPTY : Bytes.wrap(separator);
     }
 
-    private static Response names(Answer<IndexedKeyList> answer, Bytes prefix) {
+    private static Response names(RpcResponse<IndexedKeyList> answer, Bytes prefix) {
         List<Bytes> keys = answer.value().keys();
         QueryMeta meta = answer.value().meta();
         if (keys == null || keys.isEmpty()) {
-            return prefix.isEmpty() ? Answers.NO_LIST.with(Meta.headers(meta)) : miss(meta);
+            return prefix.isEmpty() ? Responses.NO_LIST.with(QueryMetaHeaders.headers(meta)) : miss(meta);
         }
         return Response.json(answer.encodings(), Form.KEYS, () -> JsonLists.encode(keys, Codecs.RAW_STRING))
-                .with(Meta.headers(meta));
+                .with(QueryMetaHeaders.headers(meta));
     }
 
-    private static Response entries(Answer<IndexedDirEntries> answer) {
+    private static Response entries(RpcResponse<IndexedDirEntries> answer) {
         List<DirEntry> entries = answer.value().entries();
         QueryMeta meta = answer.value().meta();
         if (entries == null || entries.isEmpty()) {
@@ -106,13 +106,13 @@ final class KvGet implements Handler {
         if (entries.size() == 1 && answer.encodings().equals(Encodings.NONE)) {
             // Encode now, so that the server knows the length and can compress a large value on a worker.
             return Response.json(JsonLists.encode(entries, DirEntryCodec.INSTANCE))
-                    .with(Meta.headers(meta));
+                    .with(QueryMetaHeaders.headers(meta));
         }
         return Response.json(answer.encodings(), Form.ENTRIES, () -> JsonLists.encode(entries, DirEntryCodec.INSTANCE))
-                .with(Meta.headers(meta));
+                .with(QueryMetaHeaders.headers(meta));
     }
 
-    private static Response raw(Answer<IndexedDirEntries> answer) {
+    private static Response raw(RpcResponse<IndexedDirEntries> answer) {
         List<DirEntry> entries = answer.value().entries();
         QueryMeta meta = answer.value().meta();
         if (entries == null || entries.isEmpty()) {
@@ -120,10 +120,10 @@ final class KvGet implements Handler {
         }
         Bytes value = entries.getFirst().value();
         Body body = Body.of(value == null ? NOTHING : value.array());
-        return new Response(200, "text/plain", RAW_HEADERS, body).with(Meta.headers(meta));
+        return new Response(200, "text/plain", RAW_HEADERS, body).with(QueryMetaHeaders.headers(meta));
     }
 
     private static Response miss(QueryMeta meta) {
-        return new Response(404, null, Meta.headers(meta), Body.EMPTY);
+        return new Response(404, null, QueryMetaHeaders.headers(meta), Body.EMPTY);
     }
 }

@@ -1,6 +1,5 @@
 package dev.praetor.agent.http.handler.kv;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
@@ -8,6 +7,7 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Parameters;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Unsigned64;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
@@ -41,7 +41,7 @@ final class KvPut implements Handler {
         long modifyIndex = number(parameters, "cas");
         long limit = api.settings().kvMaxValueSize();
         if (request.bodyLength() > limit) {
-            throw Answers.tooLarge(request.bodyLength(), limit, "kv_max_value_size");
+            throw Responses.tooLarge(request.bodyLength(), limit, "kv_max_value_size");
         }
         String operation = operation(parameters);
         String session = parameters.text(operation.equals("lock") ? "acquire" : "release");
@@ -52,7 +52,7 @@ final class KvPut implements Handler {
         boolean conditional = !operation.equals("set");
         return api.router()
                 .call(Methods.KVS_APPLY, call, common.caller(request))
-                .map(answer -> Answers.of(!conditional || answer.value()));
+                .map(answer -> Responses.of(!conditional || answer.value()));
     }
 
     private static String operation(Parameters parameters) {

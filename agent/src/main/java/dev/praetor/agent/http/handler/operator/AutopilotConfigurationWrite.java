@@ -1,6 +1,5 @@
 package dev.praetor.agent.http.handler.operator;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
@@ -8,6 +7,7 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonBody;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Unsigned64;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.operator.AutopilotConfig;
@@ -43,7 +43,7 @@ final class AutopilotConfigurationWrite implements Handler {
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(Methods.OPERATOR_AUTOPILOT_SET_CONFIGURATION, call, common.caller(request))
-                .map(answer -> Answers.of(cas == null || answer.value()));
+                .map(answer -> Responses.of(cas == null || answer.value()));
     }
 
     private static long index(byte[] cas) {

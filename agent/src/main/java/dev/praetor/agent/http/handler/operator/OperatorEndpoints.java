@@ -37,10 +37,10 @@ public final class OperatorEndpoints {
                 .route(
                         "/v1/operator/autopilot/health",
                         List.of("GET"),
-                        new DatacenterRead<>(api, Methods.OPERATOR_SERVER_HEALTH, AutopilotHealthForm::answer))
+                        new DatacenterRead<>(api, Methods.OPERATOR_SERVER_HEALTH, AutopilotHealthJson::answer))
                 .route(
                         "/v1/operator/autopilot/state",
                         List.of("GET"),
-                        new DatacenterRead<>(api, Methods.OPERATOR_AUTOPILOT_STATE, AutopilotStateForm::answer));
+                        new DatacenterRead<>(api, Methods.OPERATOR_AUTOPILOT_STATE, AutopilotStateJson::answer));
     }
 }

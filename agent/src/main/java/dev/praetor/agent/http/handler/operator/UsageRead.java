@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.operator;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -34,7 +34,7 @@ final class UsageRead implements Handler {
         OperatorUsageRequest call = new OperatorUsageRequest(
                 new DCSpecificRequest(api.datacenter(), null, QuerySourceCodec.ZERO, "", options),
                 request.parameters().has("global"));
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.OPERATOR_USAGE, call, common.caller(request))
                 .map(answer -> answer(answer.value(), options)));
     }
@@ -50,7 +50,7 @@ final class UsageRead implements Handler {
                 meta.backend(),
                 meta.resultsFilteredByAcls());
         return Response.json(JsonWriter.encode(new Usage(usage.usage(), told), UsageCodec.INSTANCE))
-                .with(Meta.headers(meta, options));
+                .with(QueryMetaHeaders.headers(meta, options));
     }
 
     private static String consistency(QueryOptions options) {

@@ -10,7 +10,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLAuthorizationRequest;
 import dev.praetor.model.acl.ACLAuthorizationRequestCodec;
-import dev.praetor.model.acl.rule.AccessQuestion;
+import dev.praetor.model.acl.rule.AccessCheck;
 import dev.praetor.model.explain.ExplainAccessRequest;
 import dev.praetor.model.explain.ExplainLimits;
 import dev.praetor.model.explain.ExplainedAccess;
@@ -24,7 +24,7 @@ import java.util.List;
  * {@code /v1/praetor/explain/access}: explains why a token is allowed or denied access. A body may hold several
  * queries.
  */
-record ExplainAccess(OwnCalls calls) implements Handler {
+record ExplainAccess(PraetorCalls calls) implements Handler {
 
     private static final String UNKNOWN_TOKEN = "does not exist: ACL not found";
 
@@ -60,7 +60,7 @@ record ExplainAccess(OwnCalls calls) implements Handler {
     private static void check(List<ACLAuthorizationRequest> questions) {
         try {
             ExplainLimits.check(questions);
-            questions.forEach(AccessQuestion::of);
+            questions.forEach(AccessCheck::of);
         } catch (IllegalArgumentException wrong) {
             throw new HttpError(400, String.valueOf(wrong.getMessage()));
         }

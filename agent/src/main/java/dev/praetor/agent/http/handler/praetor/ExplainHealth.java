@@ -2,8 +2,8 @@ package dev.praetor.agent.http.handler.praetor;
 
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.Meta;
 import dev.praetor.agent.http.Parameters;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -14,7 +14,7 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.route.PraetorMethods;
 
 /** {@code GET /v1/praetor/explain/health}: why a service or node is not passing. */
-record ExplainHealth(OwnCalls calls) implements Handler {
+record ExplainHealth(PraetorCalls calls) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
@@ -28,12 +28,12 @@ record ExplainHealth(OwnCalls calls) implements Handler {
         if (question.service().isEmpty() == question.node().isEmpty()) {
             throw new HttpError(400, "Must name either a service or a node");
         }
-        return Meta.onFailure(
+        return QueryMetaHeaders.onFailure(
                 calls.call(PraetorMethods.EXPLAIN_HEALTH, question, request).map(ExplainHealth::shown));
     }
 
     private static Response shown(IndexedHealthExplanation answer) {
         return Response.json(JsonWriter.encode(answer.explanation(), HealthExplanationCodec.INSTANCE))
-                .with(Meta.headers(answer.meta()));
+                .with(QueryMetaHeaders.headers(answer.meta()));
     }
 }

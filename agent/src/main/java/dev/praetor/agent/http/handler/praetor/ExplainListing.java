@@ -2,8 +2,8 @@ package dev.praetor.agent.http.handler.praetor;
 
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.Meta;
 import dev.praetor.agent.http.Parameters;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -15,7 +15,7 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.route.PraetorMethods;
 
 /** {@code GET /v1/praetor/explain/listing}: why a node or an instance is still in the catalog. */
-record ExplainListing(OwnCalls calls) implements Handler {
+record ExplainListing(PraetorCalls calls) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
@@ -28,7 +28,7 @@ record ExplainListing(OwnCalls calls) implements Handler {
         if (question.node().isEmpty()) {
             throw new HttpError(400, "Missing node name");
         }
-        return Meta.onFailure(
+        return QueryMetaHeaders.onFailure(
                 calls.call(PraetorMethods.EXPLAIN_LISTING, question, request).map(answer -> shown(question, answer)));
     }
 
@@ -40,6 +40,6 @@ record ExplainListing(OwnCalls calls) implements Handler {
             throw new HttpError(404, "The catalog has no node \"" + question.node() + "\"" + instance);
         }
         return Response.json(JsonWriter.encode(listing, ListingExplanationCodec.INSTANCE))
-                .with(Meta.headers(answer.meta()));
+                .with(QueryMetaHeaders.headers(answer.meta()));
     }
 }

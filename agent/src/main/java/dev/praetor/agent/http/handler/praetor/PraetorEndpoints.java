@@ -12,7 +12,7 @@ public final class PraetorEndpoints {
     private PraetorEndpoints() {}
 
     public static void register(Routes routes, Api api) {
-        OwnCalls calls = new OwnCalls(api);
+        PraetorCalls calls = new PraetorCalls(api);
         routes.route(PREFIX + "search", GET, new Search(calls));
         routes.route(PREFIX + "explain/health", GET, new ExplainHealth(calls));
         routes.route(PREFIX + "explain/listing", GET, new ExplainListing(calls));

@@ -2,8 +2,8 @@ package dev.praetor.agent.http.handler.praetor;
 
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.Meta;
 import dev.praetor.agent.http.Parameters;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -13,11 +13,11 @@ import dev.praetor.model.search.SearchAnswerCodec;
 import dev.praetor.model.search.SearchRequest;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.route.PraetorMethods;
-import dev.praetor.state.search.Question;
+import dev.praetor.state.search.SearchQuery;
 import java.util.List;
 
 /** {@code GET /v1/praetor/search}: finds objects that contain a string. */
-record Search(OwnCalls calls) implements Handler {
+record Search(PraetorCalls calls) implements Handler {
 
     private static final int DEFAULT_LIMIT = 50;
 
@@ -31,7 +31,7 @@ record Search(OwnCalls calls) implements Handler {
         String after = parameters.text("after");
         check(text, in, limit, after);
         SearchRequest question = new SearchRequest(calls.common().datacenter(request), text, in, limit, after, options);
-        return Meta.onFailure(
+        return QueryMetaHeaders.onFailure(
                 calls.call(PraetorMethods.SEARCH, question, request).map(Search::shown));
     }
 
@@ -50,7 +50,7 @@ record Search(OwnCalls calls) implements Handler {
     /** The servers validate this too, but their error would become a 500. */
     private static void check(String text, List<String> in, int limit, String after) {
         try {
-            Question.of(text, in, limit, after);
+            SearchQuery.of(text, in, limit, after);
         } catch (IllegalArgumentException wrong) {
             throw new HttpError(400, String.valueOf(wrong.getMessage()));
         }
@@ -58,6 +58,6 @@ record Search(OwnCalls calls) implements Handler {
 
     private static Response shown(IndexedSearchAnswer answer) {
         return Response.json(JsonWriter.encode(answer.answer(), SearchAnswerCodec.INSTANCE))
-                .with(Meta.headers(answer.meta()));
+                .with(QueryMetaHeaders.headers(answer.meta()));
     }
 }

@@ -4,7 +4,7 @@ import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.go.GoNumbers;
@@ -16,7 +16,7 @@ import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySource;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 
 /** Helpers shared by the prepared query endpoints. */
@@ -27,11 +27,11 @@ final class Queries {
 
     private Queries() {}
 
-    static Response answer(Answer<IndexedPreparedQueries> answer, QueryOptions options) {
+    static Response answer(RpcResponse<IndexedPreparedQueries> answer, QueryOptions options) {
         List<PreparedQuery> queries = answer.value().queries();
         return Response.json(
                         answer.encodings(), Form.QUERIES, () -> JsonLists.encode(queries, PreparedQueryCodec.INSTANCE))
-                .with(Meta.headers(answer.value().meta(), options));
+                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
     }
 
     /**
@@ -47,7 +47,7 @@ final class Queries {
                 named.endsWith(ending) ? named.substring(0, named.length() - ending.length()) : named,
                 limit(request),
                 false,
-                Asker.source(api, common, request),
+                QueryOrigin.source(api, common, request),
                 new QuerySource(api.datacenter(), "", api.nodeName(), "", false, ""),
                 options);
     }

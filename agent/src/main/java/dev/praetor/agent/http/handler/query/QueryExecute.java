@@ -1,12 +1,12 @@
 package dev.praetor.agent.http.handler.query;
 
-import dev.praetor.agent.cache.Question;
+import dev.praetor.agent.cache.CacheRequest;
 import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.CachedReads;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.Meta;
-import dev.praetor.agent.http.Reads;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.go.GoNumbers;
@@ -43,15 +43,15 @@ final class QueryExecute implements Handler {
                 .connect(connect(request.parameters().text("connect")))
                 .build();
         // The result depends on the token, so tokens do not share cache entries.
-        Question<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> question = new Question<>(
+        CacheRequest<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> question = new CacheRequest<>(
                 QueryMethods.EXECUTE,
                 with -> PreparedQueryExecuteRequestBuilder.from(call)
                         .options(with)
                         .build(),
                 _ -> 0,
-                Question.Kind.SIMPLE,
+                CacheRequest.Kind.SIMPLE,
                 options.token());
-        return Meta.onFailure(Reads.answer(
+        return QueryMetaHeaders.onFailure(CachedReads.answer(
                 api, question, options, common.caller(request), answer -> answer(answer.value(), options)));
     }
 
@@ -82,6 +82,6 @@ final class QueryExecute implements Handler {
                 .meta(meta)
                 .build();
         return Response.json(JsonWriter.encode(shown, PreparedQueryExecuteResponseCodec.INSTANCE))
-                .with(Meta.headers(meta, options));
+                .with(QueryMetaHeaders.headers(meta, options));
     }
 }

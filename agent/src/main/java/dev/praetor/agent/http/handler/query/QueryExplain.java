@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.query;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -29,7 +29,7 @@ final class QueryExplain implements Handler {
     public Reply<Response> handle(Request request) {
         QueryOptions options = common.options(request);
         PreparedQueryExecuteRequest call = Queries.execution(api, common, request, QueryEndpoints.EXPLAIN, options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(QueryMethods.EXPLAIN, call, common.caller(request))
                 .map(answer -> answer(answer.value(), options)));
     }
@@ -39,6 +39,6 @@ final class QueryExplain implements Handler {
         return Response.json(JsonWriter.encode(
                         new PreparedQueryExplainResponse(explained.query(), meta),
                         PreparedQueryExplainResponseCodec.INSTANCE))
-                .with(Meta.headers(meta, options));
+                .with(QueryMetaHeaders.headers(meta, options));
     }
 }

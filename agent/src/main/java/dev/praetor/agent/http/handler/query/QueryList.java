@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.query;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -25,7 +25,7 @@ final class QueryList implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         QueryOptions options = common.options(request);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(
                         QueryMethods.LIST,
                         new DCSpecificRequest(common.datacenter(request), null, QuerySourceCodec.ZERO, "", options),

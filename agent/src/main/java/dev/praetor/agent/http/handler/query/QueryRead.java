@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.query;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -26,7 +26,7 @@ final class QueryRead implements Handler {
         QueryOptions options = common.options(request);
         PreparedQuerySpecificRequest call =
                 new PreparedQuerySpecificRequest(common.datacenter(request), request.argumentText(), options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(QueryMethods.GET, call, common.caller(request))
                 .map(answer -> Queries.answer(answer, options)));
     }

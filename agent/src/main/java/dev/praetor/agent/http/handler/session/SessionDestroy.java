@@ -1,11 +1,11 @@
 package dev.praetor.agent.http.handler.session;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.SessionRequest;
 import dev.praetor.model.request.WriteRequest;
@@ -33,6 +33,6 @@ final class SessionDestroy implements Handler {
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(Methods.SESSION_APPLY, call, common.caller(request))
-                .map(answer -> Answers.TRUE);
+                .map(answer -> Responses.TRUE);
     }
 }

@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.session;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -27,7 +27,7 @@ final class SessionInfo implements Handler {
         common.refuseEnterprise(request);
         String id = request.requiredArgument("Missing session");
         SessionSpecificRequest call = new SessionSpecificRequest(common.datacenter(request), id, id, options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.SESSION_GET, call, common.caller(request))
                 .map(Sessions::answer));
     }

@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.session;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -26,7 +26,7 @@ final class SessionList implements Handler {
         QueryOptions options = common.options(request);
         common.refuseEnterprise(request);
         SessionSpecificRequest call = new SessionSpecificRequest(common.datacenter(request), "", "", options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.SESSION_LIST, call, common.caller(request))
                 .map(Sessions::answer));
     }

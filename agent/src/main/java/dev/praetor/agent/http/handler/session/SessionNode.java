@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.session;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -27,7 +27,7 @@ final class SessionNode implements Handler {
         common.refuseEnterprise(request);
         String node = request.requiredArgument("Missing node name");
         NodeSpecificRequest call = new NodeSpecificRequest(common.datacenter(request), node, "", false, options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.SESSION_NODE_SESSIONS, call, common.caller(request))
                 .map(Sessions::answer));
     }

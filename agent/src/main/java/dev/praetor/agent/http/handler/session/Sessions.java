@@ -1,12 +1,12 @@
 package dev.praetor.agent.http.handler.session;
 
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Response;
 import dev.praetor.model.session.IndexedSessions;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionCodec;
-import dev.praetor.server.route.Answer;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +18,10 @@ final class Sessions {
 
     private Sessions() {}
 
-    static Response answer(Answer<IndexedSessions> answer) {
+    static Response answer(RpcResponse<IndexedSessions> answer) {
         List<Session> sessions = answer.value().sessions();
         return Response.json(answer.encodings(), Form.SESSIONS, () -> encode(sessions))
-                .with(Meta.headers(answer.value().meta()));
+                .with(QueryMetaHeaders.headers(answer.value().meta()));
     }
 
     static byte[] encode(@Nullable List<Session> sessions) {

@@ -5,7 +5,7 @@ import dev.praetor.agent.http.Body;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Gzip;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -51,11 +51,11 @@ public final class SnapshotEndpoint implements Handler {
 
     /** Consul compresses a snapshot a second time for clients that accept gzip. Praetor only adds the gzip framing. */
     private static Response answer(SavedSnapshot saved, boolean wrapped) {
-        List<Response.Header> headers = new ArrayList<>(Meta.headers(saved.meta()));
+        List<Response.Header> headers = new ArrayList<>(QueryMetaHeaders.headers(saved.meta()));
         if (wrapped) {
             headers.add(new Response.Header("Content-Encoding", "gzip"));
         }
-        return new Response(200, GZIP, headers, Body.EMPTY, new ArchiveStream(saved.archive(), wrapped));
+        return new Response(200, GZIP, headers, Body.EMPTY, new SnapshotResponseStream(saved.archive(), wrapped));
     }
 
     private Reply<Response> restore(Request request) {

@@ -1,14 +1,14 @@
 package dev.praetor.agent.http.handler.txn;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.Body;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryMeta;
@@ -53,7 +53,7 @@ public final class TransactionEndpoint implements Handler {
     public Reply<Response> handle(Request request) {
         long limit = api.settings().txnMaxRequestLength();
         if (request.bodyLength() > limit) {
-            throw Answers.tooLarge(request.bodyLength(), limit, "txn_max_req_len");
+            throw Responses.tooLarge(request.bodyLength(), limit, "txn_max_req_len");
         }
         List<TxnOp> given = read(request);
         if (given.size() > MAX_OPERATIONS) {
@@ -91,7 +91,7 @@ public final class TransactionEndpoint implements Handler {
             TxnResponse shown = shown(value.response());
             TxnReadResponse read = new TxnReadResponse(shown, meta(value.meta()));
             return response(shown, JsonWriter.encode(read, TxnReadResponseCodec.INSTANCE))
-                    .with(Meta.contact(value.meta()));
+                    .with(QueryMetaHeaders.contact(value.meta()));
         });
     }
 

@@ -1,9 +1,9 @@
 package dev.praetor.agent.http.handler.ui;
 
 import dev.praetor.agent.config.UiConfig;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
-import dev.praetor.agent.http.Guard;
 import dev.praetor.agent.http.Routes;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -22,9 +22,9 @@ public final class UiEndpoints {
      * @param ui supplies the current configuration
      * @param blocking reads responses from the metrics server
      */
-    public static void register(Routes routes, Api api, Supplier<UiConfig> ui, Executor blocking, Guard guard) {
+    public static void register(Routes routes, Api api, Supplier<UiConfig> ui, Executor blocking, AclGuard guard) {
         // A token in the query is meant for the metrics server.
-        Guard ofHeaders = guard.withToken(CommonParameters::headerToken);
+        AclGuard ofHeaders = guard.withToken(CommonParameters::headerToken);
         routes.listing(PREFIX + "nodes", GET, new UiNodes(api))
                 .listing(PREFIX + "node/", GET, new UiNode(api))
                 .listing(PREFIX + "services", GET, new UiServices(api))

@@ -1,12 +1,12 @@
 package dev.praetor.agent.http.handler.ui;
 
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceDumpRequest;
@@ -37,8 +37,9 @@ final class UiExportedServices implements Handler {
                 common.source(request),
                 request.parameters().text("peer"),
                 options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.INTERNAL_EXPORTED_SERVICES_FOR_PEER, call, common.caller(request))
-                .map(answer -> Answers.NO_LIST.with(Meta.headers(answer.value().meta()))));
+                .map(answer -> Responses.NO_LIST.with(
+                        QueryMetaHeaders.headers(answer.value().meta()))));
     }
 }

@@ -15,7 +15,7 @@ import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.auth.Rights;
+import dev.praetor.server.auth.Permissions;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -98,7 +98,7 @@ final class UiMetricsProxy implements LocalHandler {
 
     /** Requires read permission on all nodes and services, because metrics cover all of them. */
     @Override
-    public Function<Rights, Reply<Response>> handle(Request request) {
+    public Function<Permissions, Reply<Response>> handle(Request request) {
         return rights -> {
             requireAll(rights, Resource.NODE, "all nodes");
             requireAll(rights, Resource.SERVICE, "all services");
@@ -106,7 +106,7 @@ final class UiMetricsProxy implements LocalHandler {
         };
     }
 
-    private static void requireAll(Rights rights, Resource resource, String all) {
+    private static void requireAll(Permissions rights, Resource resource, String all) {
         if (!rights.authorizer().allowsAll(resource, Access.READ)) {
             throw rights.refusal(resource, Access.READ, all);
         }

@@ -4,7 +4,7 @@ import dev.praetor.agent.http.Absent;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -14,8 +14,8 @@ import dev.praetor.model.catalog.NodeInfoCodec;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 
 /** {@code GET /v1/internal/ui/node/<name>}: a node with its services and checks, or 404; row 152. */
@@ -39,20 +39,20 @@ final class UiNode implements Handler {
         String node = request.requiredArgument("Missing node name");
         NodeSpecificRequest call =
                 new NodeSpecificRequest(common.datacenter(request), Absent.orName(request, node), "", false, options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.INTERNAL_NODE_INFO, call, common.caller(request))
                 .map(answer -> answer(request, answer)));
     }
 
-    private static Response answer(Request request, Answer<IndexedNodeDump> answer) {
+    private static Response answer(Request request, RpcResponse<IndexedNodeDump> answer) {
         List<NodeInfo> found = answer.value().dump();
         if (found == null || found.isEmpty()) {
-            return Meta.missing(request, answer.value().meta());
+            return QueryMetaHeaders.missing(request, answer.value().meta());
         }
         return Response.json(
                         answer.encodings(),
                         Form.NODE,
                         () -> JsonWriter.encode(found.getFirst(), NodeInfoCodec.INSTANCE))
-                .with(Meta.headers(answer.value().meta()));
+                .with(QueryMetaHeaders.headers(answer.value().meta()));
     }
 }

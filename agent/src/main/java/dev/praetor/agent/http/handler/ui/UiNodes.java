@@ -4,7 +4,7 @@ import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -12,8 +12,8 @@ import dev.praetor.model.catalog.IndexedNodeDump;
 import dev.praetor.model.catalog.NodeInfoCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 
 /** {@code GET /v1/internal/ui/nodes}: all nodes with their services and checks; row 151. */
 final class UiNodes implements Handler {
@@ -35,16 +35,16 @@ final class UiNodes implements Handler {
         QueryOptions options = common.options(request);
         DCSpecificRequest call =
                 new DCSpecificRequest(common.datacenter(request), null, common.source(request), "", options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.INTERNAL_NODE_DUMP, call, common.caller(request))
                 .map(UiNodes::answer));
     }
 
-    private static Response answer(Answer<IndexedNodeDump> answer) {
+    private static Response answer(RpcResponse<IndexedNodeDump> answer) {
         return Response.json(
                         answer.encodings(),
                         Form.NODES,
                         () -> JsonLists.encode(answer.value().dump(), NodeInfoCodec.INSTANCE))
-                .with(Meta.headers(answer.value().meta()));
+                .with(QueryMetaHeaders.headers(answer.value().meta()));
     }
 }

@@ -1,14 +1,14 @@
 package dev.praetor.agent.http.handler.ui;
 
 import dev.praetor.agent.http.Absent;
-import dev.praetor.agent.http.Answers;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -41,8 +41,9 @@ final class UiOfGateway implements Handler {
                 .serviceName(Absent.NAME)
                 .options(QueryOptionsBuilder.from(options).filter("").build())
                 .build();
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.CATALOG_SERVICE_NODES, call, common.caller(request))
-                .map(answer -> Answers.NO_LIST.with(Meta.headers(answer.value().meta()))));
+                .map(answer -> Responses.NO_LIST.with(
+                        QueryMetaHeaders.headers(answer.value().meta()))));
     }
 }

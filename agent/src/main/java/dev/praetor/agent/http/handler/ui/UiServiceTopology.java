@@ -4,7 +4,7 @@ import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -14,9 +14,9 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceDumpRequest;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +57,7 @@ final class UiServiceTopology implements Handler {
                 common.source(request),
                 "",
                 QueryOptionsBuilder.from(options).filter("").build());
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.INTERNAL_SERVICE_DUMP, call, common.caller(request))
                 .map(answer -> answer(answer, service, kind)));
     }
@@ -72,7 +72,7 @@ final class UiServiceTopology implements Handler {
         return kind;
     }
 
-    private static Response answer(Answer<IndexedNodesWithGateways> answer, String service, String kind) {
+    private static Response answer(RpcResponse<IndexedNodesWithGateways> answer, String service, String kind) {
         if (kind.equals(API)) {
             throw new RpcException("not an APIGateway");
         }
@@ -85,6 +85,6 @@ final class UiServiceTopology implements Handler {
                                         .around(service, kind.equals(INGRESS)),
                                 TopologySummaryCodec.INSTANCE))
                 // The rows that ACLs removed from the dump may be unrelated to this service.
-                .with(Meta.headers(answer.value().meta().filteredByAcls(false)));
+                .with(QueryMetaHeaders.headers(answer.value().meta().filteredByAcls(false)));
     }
 }

@@ -4,7 +4,7 @@ import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.Meta;
+import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
@@ -12,8 +12,8 @@ import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedNodesWithGateways;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceDumpRequest;
-import dev.praetor.server.route.Answer;
 import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 
 /** {@code GET /v1/internal/ui/services}: summaries of all services; row 153. A filter applies to their instances. */
@@ -42,12 +42,12 @@ final class UiServices implements Handler {
                 common.source(request),
                 request.parameters().text("peer"),
                 options);
-        return Meta.onFailure(api.router()
+        return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.INTERNAL_SERVICE_DUMP, call, common.caller(request))
                 .map(UiServices::answer));
     }
 
-    private static Response answer(Answer<IndexedNodesWithGateways> answer) {
+    private static Response answer(RpcResponse<IndexedNodesWithGateways> answer) {
         List<CheckServiceNode> instances = answer.value().nodes();
         return Response.json(
                         answer.encodings(),
@@ -55,6 +55,6 @@ final class UiServices implements Handler {
                         () -> JsonLists.encode(
                                 ServiceSummaries.of(instances == null ? List.of() : instances),
                                 ServiceSummaryCodec.INSTANCE))
-                .with(Meta.headers(answer.value().meta()));
+                .with(QueryMetaHeaders.headers(answer.value().meta()));
     }
 }

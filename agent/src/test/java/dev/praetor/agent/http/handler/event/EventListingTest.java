@@ -3,9 +3,9 @@ package dev.praetor.agent.http.handler.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.praetor.agent.acl.LocalRights;
+import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.event.UserEvents;
-import dev.praetor.agent.http.Guard;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.InternalCalls;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -17,7 +17,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.event.UserEvent;
-import dev.praetor.model.event.UserEventForm;
+import dev.praetor.model.event.UserEventEncoding;
 import dev.praetor.server.route.QueryTimes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class EventListingTest {
 
     private final SleepingTimers timers = new SleepingTimers("test-timers");
     private final UserEvents events = new UserEvents("golden", new LocalState(), timers, Runnable::run);
-    private final Guard guard = new Guard(LocalRights.OFF, request -> "", "golden");
+    private final AclGuard guard = new AclGuard(LocalPermissions.OFF, request -> "", "golden");
     private final InternalCalls calls = new InternalCalls(new Routes()
             .route("/v1/event/list", List.of("GET"), guard.by(new EventListing(events, QueryTimes.DEFAULT, guard))));
     private long time = 1;
@@ -48,7 +48,7 @@ class EventListingTest {
 
     private void deliver(String id, String name) {
         UserEvent event = new UserEvent(id, name, Bytes.of("p"), "", "", "", 1, 0);
-        events.deliver(++time, "consul:event:" + name, UserEventForm.encode(event));
+        events.deliver(++time, "consul:event:" + name, UserEventEncoding.encode(event));
     }
 
     /** Sends a request with alternating parameter names and values. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.praetor.agent.acl.LocalRights;
+import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.UiConfig;
-import dev.praetor.agent.http.Guard;
+import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.InternalCalls;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -43,7 +43,7 @@ class UiMetricsProxyTest {
                 .route(
                         "/v1/internal/ui/metrics-proxy/",
                         List.of("GET"),
-                        new Guard(LocalRights.OFF, request -> "", "n")
+                        new AclGuard(LocalPermissions.OFF, request -> "", "n")
                                 .by(new ConfiguredMetrics(() -> config, executor))));
     }
 

@@ -4,9 +4,9 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ public final class BindingRuleCreateCommand implements Command {
     private final BindingFlags binding =
             new BindingFlags(own, "Type of grant: service, node, role, policy or templated-policy.");
     private final AclOutput output = new AclOutput(own, META);
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

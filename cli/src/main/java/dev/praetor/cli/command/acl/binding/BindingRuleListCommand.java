@@ -4,9 +4,9 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import java.util.List;
@@ -17,7 +17,7 @@ public final class BindingRuleListCommand implements Command {
     private final FlagSet own = new FlagSet();
     private final Setting<String> method = own.string("method", "", "Lists only the rules of this auth method.");
     private final AclOutput output = new AclOutput(own, BindingRuleCreateCommand.META);
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

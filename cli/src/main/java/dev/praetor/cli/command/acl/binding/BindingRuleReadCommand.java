@@ -3,9 +3,9 @@ package dev.praetor.cli.command.acl.binding;
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.flag.FlagSet;
 import java.util.List;
 
@@ -15,7 +15,7 @@ public final class BindingRuleReadCommand implements Command {
     private final FlagSet own = new FlagSet();
     private final BindingRuleId id = new BindingRuleId(own, "read");
     private final AclOutput output = new AclOutput(own, BindingRuleCreateCommand.META);
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -3,7 +3,7 @@ package dev.praetor.cli.command.acl.binding;
 import dev.praetor.cli.command.acl.AclView;
 import dev.praetor.cli.command.acl.Metadata;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.JsonForm;
+import dev.praetor.cli.format.JsonLayout;
 import dev.praetor.cli.format.LabelledLines;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** Formats binding rules. */
 final class BindingRuleView implements AclView {
 
-    private static final JsonForm VARIABLES = JsonForm.ofTexts("Name");
-    private static final JsonForm FORM = JsonForm.ofTexts(
+    private static final JsonLayout VARIABLES = JsonLayout.ofTexts("Name");
+    private static final JsonLayout FORM = JsonLayout.ofTexts(
                     "ID", "Description", "AuthMethod", "Selector", "BindType", "BindName")
             .optional("BindVars", VARIABLES)
             .with(0, "CreateIndex", "ModifyIndex");
 
     @Override
-    public JsonForm form() {
+    public JsonLayout form() {
         return FORM;
     }
 

@@ -5,9 +5,9 @@ import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.command.acl.PolicyView;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
@@ -33,7 +33,7 @@ public final class PolicyCreateCommand implements Command {
     private final Setting<String> rules = own.string("rules", "", RULES);
     private final Setting<List<String>> datacenters = own.list("valid-datacenter", DATACENTERS);
     private final AclOutput output = new AclOutput(own, META);
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

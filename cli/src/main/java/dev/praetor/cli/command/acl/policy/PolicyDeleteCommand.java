@@ -4,8 +4,8 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.flag.FlagSet;
 import java.util.List;
 
@@ -13,8 +13,8 @@ import java.util.List;
 public final class PolicyDeleteCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final PolicyChoice choice = new PolicyChoice(own, "delete", "Name of the policy to delete.");
-    private final AclSteps steps = new AclSteps(own);
+    private final PolicySelector choice = new PolicySelector(own, "delete", "Name of the policy to delete.");
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
@@ -23,7 +23,7 @@ public final class PolicyDeleteCommand implements Command {
 
     private void delete(AclAgent agent) throws AclFailure {
         String id = choice.id(agent);
-        agent.delete(new Target(PolicyChoice.PATH, id), "Error deleting policy \"" + id + "\"");
+        agent.delete(new Target(PolicySelector.PATH, id), "Error deleting policy \"" + id + "\"");
         agent.terminal().out().println("Policy \"" + id + "\" deleted successfully");
     }
 

@@ -4,9 +4,9 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.command.acl.PolicyView;
 import dev.praetor.cli.flag.FlagSet;
 import java.util.List;
@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class PolicyReadCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final PolicyChoice choice = new PolicyChoice(own, "read", "Name of the policy to show.");
+    private final PolicySelector choice = new PolicySelector(own, "read", "Name of the policy to show.");
     private final AclOutput output = new AclOutput(own, PolicyCreateCommand.META);
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
@@ -41,7 +41,7 @@ public final class PolicyReadCommand implements Command {
 
     private Map<String, @Nullable Object> byId(AclAgent agent) throws AclFailure {
         String id = choice.id(agent);
-        return agent.read(new Target(PolicyChoice.PATH, id), "Error reading policy \"id:" + id + "\"");
+        return agent.read(new Target(PolicySelector.PATH, id), "Error reading policy \"id:" + id + "\"");
     }
 
     @Override

@@ -5,9 +5,9 @@ import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.command.acl.PolicyView;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
 public final class PolicyUpdateCommand implements Command {
 
     private final FlagSet own = new FlagSet();
-    private final PolicyChoice choice =
-            new PolicyChoice(own, "update", "Name of the policy to update, or its new name if -id is given.");
+    private final PolicySelector choice =
+            new PolicySelector(own, "update", "Name of the policy to update, or its new name if -id is given.");
     private final Setting<String> description = own.string("description", "", "A description of the policy");
     private final Setting<String> rules = own.string("rules", "", PolicyCreateCommand.RULES);
     private final Setting<List<String>> datacenters = own.list("valid-datacenter", PolicyCreateCommand.DATACENTERS);
     private final Setting<Boolean> replaces = own.bool(
             "no-merge", "Replaces the whole policy instead of merging. Omitted fields are cleared; the ID is kept.");
     private final AclOutput output = new AclOutput(own, PolicyCreateCommand.META);
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
@@ -42,13 +42,13 @@ public final class PolicyUpdateCommand implements Command {
         Map<String, @Nullable Object> changes = changes(agent);
         Map<String, @Nullable Object> policy = new LinkedHashMap<>();
         if (!replaces.get()) {
-            policy.putAll(agent.read(new Target(PolicyChoice.PATH, id), "Error reading policy \"" + id + "\""));
+            policy.putAll(agent.read(new Target(PolicySelector.PATH, id), "Error reading policy \"" + id + "\""));
         }
         policy.put("ID", id);
         policy.putAll(changes);
         output.print(
                 agent,
-                agent.write(new Target(PolicyChoice.PATH, id), policy, "Error updating policy \"" + id + "\""),
+                agent.write(new Target(PolicySelector.PATH, id), policy, "Error updating policy \"" + id + "\""),
                 new PolicyView());
         PolicyWarnings.print(agent.terminal(), rules.get(), policy);
     }

@@ -4,9 +4,9 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclKind;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
@@ -22,7 +22,7 @@ public final class RoleDeleteCommand implements Command {
     private final FlagSet own = new FlagSet();
     private final Setting<String> id = own.string("id", "", "ID of the role to delete. A unique prefix is accepted.");
     private final Setting<String> name = own.string("name", "", "Name of the role to delete.");
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

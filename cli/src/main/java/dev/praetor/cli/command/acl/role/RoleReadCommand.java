@@ -4,10 +4,10 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclKind;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.command.acl.RoleView;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
@@ -22,7 +22,7 @@ public final class RoleReadCommand implements Command {
     private final Setting<String> id = own.string("id", "", "ID of the role to show. A unique prefix is accepted.");
     private final Setting<String> name = own.string("name", "", "Name of the role to show.");
     private final AclOutput output = new AclOutput(own, RoleCreateCommand.META);
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -4,10 +4,10 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclKind;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.command.acl.GrantFlags;
 import dev.praetor.cli.command.acl.Identities;
 import dev.praetor.cli.command.acl.LinkFlags;
@@ -44,7 +44,7 @@ public final class RoleUpdateCommand implements Command {
     private final Setting<Boolean> replaces = own.bool(
             "no-merge", "Replaces the whole role instead of merging. Omitted fields are cleared; the ID is kept.");
     private final AclOutput output = new AclOutput(own, RoleCreateCommand.META);
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

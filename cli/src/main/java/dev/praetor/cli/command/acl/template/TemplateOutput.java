@@ -7,7 +7,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
-import dev.praetor.cli.format.JsonForm;
+import dev.praetor.cli.format.JsonLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemplateOutput {
 
-    private static final JsonForm FORM = JsonForm.ofTexts("TemplateName", "Schema", "Template", "Description");
+    private static final JsonLayout FORM = JsonLayout.ofTexts("TemplateName", "Schema", "Template", "Description");
 
     private final Setting<String> format;
 

@@ -4,9 +4,9 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.command.acl.GrantFlags;
 import dev.praetor.cli.command.acl.PolicyView;
 import dev.praetor.cli.command.acl.TemplatedPolicies;
@@ -28,7 +28,7 @@ public final class TemplatedPolicyPreviewCommand implements Command {
             own.string("file", "", "HCL or JSON file that contains one templated policy and its variables.");
     private final Setting<List<String>> variables = GrantFlags.variables(own, "-name flag");
     private final AclOutput output = new AclOutput(own);
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

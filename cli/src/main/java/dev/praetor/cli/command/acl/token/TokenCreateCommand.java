@@ -4,9 +4,9 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.command.acl.GrantFlags;
 import dev.praetor.cli.command.acl.TokenView;
 import dev.praetor.cli.flag.FlagSet;
@@ -34,7 +34,7 @@ public final class TokenCreateCommand implements Command {
             own.duration("expires-ttl", Duration.ZERO, "Time after which the token expires.");
     private final GrantFlags grants = GrantFlags.ofToken(own);
     private final AclOutput output = new AclOutput(own, META);
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

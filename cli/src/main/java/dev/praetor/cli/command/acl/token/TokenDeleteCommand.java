@@ -3,8 +3,8 @@ package dev.praetor.cli.command.acl.token;
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.flag.FlagSet;
 import java.util.List;
 
@@ -13,7 +13,7 @@ public final class TokenDeleteCommand implements Command {
 
     private final FlagSet own = new FlagSet();
     private final AccessorFlags accessor = new AccessorFlags(own, "delete", "");
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -4,9 +4,9 @@ import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.command.acl.ExpandedTokenView;
 import dev.praetor.cli.command.acl.TokenView;
 import dev.praetor.cli.flag.FlagSet;
@@ -23,7 +23,7 @@ public final class TokenReadCommand implements Command {
     private final Setting<Boolean> expanded =
             own.bool("expanded", "Also shows the rules of the token's policies, roles and identities.");
     private final AclOutput output = new AclOutput(own, "Also shows the token's hash and Raft indexes.");
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -3,10 +3,10 @@ package dev.praetor.cli.command.acl.token;
 import dev.praetor.cli.Command;
 import dev.praetor.cli.Terminal;
 import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclKind;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.command.acl.AclSteps;
 import dev.praetor.cli.command.acl.GrantFlags;
 import dev.praetor.cli.command.acl.Identities;
 import dev.praetor.cli.command.acl.TemplateChanges;
@@ -42,7 +42,7 @@ public final class TokenUpdateCommand implements Command {
                     "-append-templated-policy or -replace-templated-policy flag",
                     "-"));
     private final AclOutput output = new AclOutput(own, TokenCreateCommand.META);
-    private final AclSteps steps = new AclSteps(own);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

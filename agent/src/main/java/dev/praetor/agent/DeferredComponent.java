@@ -1,0 +1,57 @@
+package dev.praetor.agent;
+
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A component that may still be starting when the HTTP port opens. Callers wait until it is available. Thread-safe; the
+ * waiter list is guarded by this object's lock.
+ */
+final class DeferredComponent<T> {
+
+    private volatile @Nullable T made;
+    private List<PendingReply<T>> waiting = new ArrayList<>();
+
+    /** Returns a reply that completes when the component is available. */
+    Reply<T> get() {
+        T there = made;
+        return there != null ? Reply.of(there) : later();
+    }
+
+    private Reply<T> later() {
+        PendingReply<T> reply = new PendingReply<>();
+        synchronized (this) {
+            if (made == null) {
+                waiting.add(reply);
+                return reply;
+            }
+        }
+        return get();
+    }
+
+    /** Returns the component, or {@code null} if it is still starting. */
+    @Nullable
+    T ifMade() {
+        return made;
+    }
+
+    /** Returns the component, which must have started. */
+    T made() {
+        return Objects.requireNonNull(made, "component has not started yet");
+    }
+
+    /** Publishes the component and completes all waiters on this thread. Call only once. */
+    void become(T part) {
+        List<PendingReply<T>> all;
+        synchronized (this) {
+            made = part;
+            all = waiting;
+            waiting = List.of();
+        }
+        all.forEach(reply -> reply.succeed(part));
+    }
+}

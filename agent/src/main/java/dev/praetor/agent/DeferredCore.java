@@ -1,0 +1,36 @@
+package dev.praetor.agent;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.snapshot.SnapshotRequest;
+import dev.praetor.server.route.Caller;
+import dev.praetor.server.route.Method;
+import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.snapshot.SavedSnapshot;
+import dev.praetor.server.snapshot.SnapshotService;
+import java.io.InputStream;
+
+/**
+ * Forwards RPCs and snapshot requests to the core, holding them while it starts so that the HTTP port can open early.
+ * Thread-safe.
+ */
+record DeferredCore(DeferredComponent<Core> core) implements Router, SnapshotService {
+
+    @Override
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        Core made = core.ifMade();
+        return made != null
+                ? made.router().call(method, request, caller)
+                : core.get().then(there -> there.router().call(method, request, caller));
+    }
+
+    @Override
+    public Reply<SavedSnapshot> save(SnapshotRequest request) {
+        return core.get().then(made -> made.snapshots().save(request));
+    }
+
+    @Override
+    public Reply<Restored> restore(SnapshotRequest request, InputStream archive) {
+        return core.get().then(made -> made.snapshots().restore(request, archive));
+    }
+}

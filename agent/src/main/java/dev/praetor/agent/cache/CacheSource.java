@@ -1,0 +1,78 @@
+package dev.praetor.agent.cache;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.server.route.Caller;
+import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
+import java.time.Duration;
+
+/**
+ * Fetches the responses for one cache entry, using a fixed request and token. Immutable.
+ *
+ * @param filter the request's filter expression
+ */
+record CacheSource<Q, R>(Router router, CacheRequest<Q, R> question, String token, String filter) {
+
+    /** Fetches the current state. Stale reads are allowed, because cached responses can be stale anyway. */
+    Reply<RpcResponse<R>> now() {
+        return after(0, Duration.ZERO);
+    }
+
+    /** Blocks until the index exceeds {@code index}. Fetches the current state if {@code index} is 0. */
+    Reply<RpcResponse<R>> since(long index) {
+        return index == 0 ? now() : after(index, Freshness.BACKGROUND_WAIT);
+    }
+
+    private Reply<RpcResponse<R>> after(long index, Duration wait) {
+        return send(new QueryOptions(
+                token,
+                index,
+                wait,
+                true,
+                false,
+                // Tells the RPC layer that the caller caches the response and will repeat the query.
+                true,
+                Duration.ZERO,
+                Duration.ZERO,
+                false,
+                Duration.ZERO,
+                filter,
+                false));
+    }
+
+    /** Bypasses the cache, using the reader's own options. */
+    Reply<Cached<R>> unshared(QueryOptions options) {
+        return send(options).map(Cached::missed);
+    }
+
+    private Reply<RpcResponse<R>> send(QueryOptions options) {
+        return router.call(question.method(), question.request().apply(options), Caller.SELF);
+    }
+
+    /** The size of the request's msgpack, which includes the token and the filter, in bytes. */
+    long requestSize() {
+        QueryOptions options =
+                new QueryOptionsBuilder().token(token).filter(filter).build();
+        return MsgpackWriter.sizeOf(
+                question.request().apply(options), question.method().requestCodec());
+    }
+
+    /** The size of a response's msgpack, in bytes. */
+    long sizeOf(RpcResponse<R> answer) {
+        return MsgpackWriter.sizeOf(answer.value(), question.method().replyCodec());
+    }
+
+    long indexOf(RpcResponse<R> answer) {
+        long index = question.index().applyAsLong(answer.value());
+        return index == 0 ? 1 : index;
+    }
+
+    /** Omits the token and responses. */
+    @Override
+    public String toString() {
+        return "Source[" + question.method().name() + "]";
+    }
+}

@@ -1,0 +1,38 @@
+package dev.praetor.agent.dns.answer;
+
+import dev.praetor.agent.dns.message.DnsName;
+import dev.praetor.agent.dns.message.UnwritableException;
+
+/** Builds the domain names used in responses. Pure. */
+final class RecordNames {
+
+    private RecordNames() {}
+
+    static DnsName node(String node, String datacenter, DnsName domain) throws UnwritableException {
+        return below(domain, node + ".node." + datacenter);
+    }
+
+    static DnsName service(String service, String datacenter, DnsName domain) throws UnwritableException {
+        return below(domain, service + ".service." + datacenter);
+    }
+
+    static DnsName address(byte[] address, String datacenter, DnsName domain) throws UnwritableException {
+        return below(domain, Ip.label(address) + ".addr." + datacenter);
+    }
+
+    static DnsName host(String host) throws UnwritableException {
+        DnsName name = DnsName.parse(host);
+        if (name == null) {
+            throw new UnwritableException("invalid domain name: " + host);
+        }
+        return name;
+    }
+
+    private static DnsName below(DnsName domain, String labels) throws UnwritableException {
+        DnsName name = domain.under(labels);
+        if (name == null) {
+            throw new UnwritableException("invalid domain name: " + labels);
+        }
+        return name;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.praetor.agent.dns.edge;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.EventLoop;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Per-address UDP sockets next to a wildcard socket. Clients drop responses that do not come from the address they
+ * queried, but a wildcard socket's source address is chosen by routing. So the first query to an address opens a socket
+ * bound to it, which also receives later queries. Beyond {@link #MOST} addresses, responses use the wildcard socket.
+ * Owned by one event loop.
+ */
+final class PerAddressSockets {
+
+    /** More addresses than a machine normally has, apart from 127.0.0.0/8. */
+    static final int MOST = 256;
+
+    private final EventLoop loop;
+    private final Function<InetSocketAddress, ChannelFuture> opener;
+    private final Map<InetSocketAddress, ChannelFuture> sockets = new HashMap<>();
+
+    /**
+     * @param opener binds a socket of this loop to an address
+     */
+    PerAddressSockets(EventLoop loop, Function<InetSocketAddress, ChannelFuture> opener) {
+        this.loop = loop;
+        this.opener = opener;
+    }
+
+    /**
+     * Passes the socket for an address to the callback, on the event loop, as soon as it is open.
+     *
+     * @param asked the destination address of the query
+     * @param otherwise the fallback if the address has no socket of its own
+     */
+    void answering(InetSocketAddress asked, Channel otherwise, Consumer<Channel> then) {
+        ChannelFuture socket = sockets.get(asked);
+        if (socket == null) {
+            if (sockets.size() >= MOST) {
+                then.accept(otherwise);
+                return;
+            }
+            socket = opener.apply(asked);
+            sockets.put(asked, socket);
+        }
+        if (socket.isDone()) {
+            then.accept(socket.isSuccess() ? socket.channel() : otherwise);
+            return;
+        }
+        socket.addListener(done ->
+                loop.execute(() -> then.accept(done.isSuccess() ? ((ChannelFuture) done).channel() : otherwise)));
+    }
+}

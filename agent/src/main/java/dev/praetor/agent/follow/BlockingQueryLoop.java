@@ -1,0 +1,168 @@
+package dev.praetor.agent.follow;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import java.time.Duration;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches a result with consecutive blocking queries. After a failure it reads the current state again, with
+ * exponential backoff from 1 s to one minute plus up to 50% jitter. A query that returns immediately with the same
+ * index also causes a backoff.
+ *
+ * <p>Each query is started by a timer, not by the previous completion, so a burst of changes costs one query per tick
+ * and ready replies do not recurse. Thread-safe; state is guarded by this object's lock, which is never held during
+ * callbacks.
+ */
+public final class BlockingQueryLoop<R> implements AutoCloseable {
+
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+    private static final Duration LAST_RETRY = Duration.ofMinutes(1);
+    private static final Duration SUSPICIOUSLY_SHORT = Duration.ofSeconds(1);
+
+    /**
+     * The query to watch.
+     *
+     * @param read starts a query that blocks on the given index, or returns the current state for index 0
+     * @param index extracts the index from a response
+     */
+    public record Subject<R>(LongFunction<Reply<R>> read, ToLongFunction<R> index) {}
+
+    /** Receives the outcome of each query. Must not block, but may close the follower. */
+    public interface Listener<R> {
+
+        void answered(R answer);
+
+        /** Called on failure. The follower retries automatically. */
+        void failed(Throwable cause);
+    }
+
+    private final Subject<R> subject;
+    private final Duration between;
+    private final Listener<R> listener;
+    private final Clock clock;
+    private final Timers timers;
+    private final RandomGenerator random;
+
+    private long index;
+    private int failures;
+    private boolean closed;
+    private @Nullable Reply<R> running;
+    private Timers.@Nullable Timeout next;
+
+    /**
+     * Creates a follower that is idle until {@link #begin}.
+     *
+     * @param between the minimum delay from a response to the next query
+     */
+    public BlockingQueryLoop(
+            Subject<R> subject,
+            Duration between,
+            Listener<R> listener,
+            Clock clock,
+            Timers timers,
+            RandomGenerator random) {
+        this.subject = subject;
+        this.between = between;
+        this.listener = listener;
+        this.clock = clock;
+        this.timers = timers;
+        this.random = random;
+    }
+
+    /** Starts the first query. Call only once. */
+    public void begin() {
+        long after;
+        synchronized (this) {
+            next = null;
+            if (closed) {
+                return;
+            }
+            after = index;
+        }
+        long started = clock.nanoTime();
+        Reply<R> reply = subject.read().apply(after);
+        boolean abandoned;
+        synchronized (this) {
+            abandoned = closed;
+            running = abandoned ? null : reply;
+        }
+        if (abandoned) {
+            reply.cancel();
+            return;
+        }
+        reply.whenDone(outcome -> {
+            switch (outcome) {
+                case Outcome.Success<R>(R answer) -> answered(answer, Duration.ofNanos(clock.nanoTime() - started));
+                case Outcome.Failure<R>(Throwable cause) -> failed(cause);
+            }
+        });
+    }
+
+    private void answered(R answer, Duration took) {
+        long answered = subject.index().applyAsLong(answer);
+        Duration pause;
+        synchronized (this) {
+            running = null;
+            if (closed) {
+                return;
+            }
+            boolean hasty = answered == index && took.compareTo(SUSPICIOUSLY_SHORT) < 0;
+            // The index goes backward after a restore. Reset it, or the next query could block indefinitely.
+            index = Long.compareUnsigned(answered, index) < 0 ? 0 : answered;
+            failures = 0;
+            pause = hasty ? pause(1) : between;
+        }
+        listener.answered(answer);
+        continueAfter(pause);
+    }
+
+    private void failed(Throwable cause) {
+        Duration pause;
+        synchronized (this) {
+            running = null;
+            if (closed) {
+                return;
+            }
+            index = 0;
+            failures++;
+            pause = pause(failures);
+        }
+        listener.failed(cause);
+        continueAfter(pause);
+    }
+
+    private Duration pause(int attempts) {
+        long doubled = FIRST_RETRY.toNanos() << Math.clamp(attempts - 1L, 0, 10);
+        long pause = Math.min(doubled, LAST_RETRY.toNanos());
+        return Duration.ofNanos(pause + random.nextLong(pause / 2));
+    }
+
+    private synchronized void continueAfter(Duration pause) {
+        if (!closed) {
+            next = timers.schedule(pause, this::begin);
+        }
+    }
+
+    /** Stops watching and cancels the current query. Idempotent. */
+    @Override
+    public void close() {
+        Reply<R> open;
+        synchronized (this) {
+            closed = true;
+            open = running;
+            running = null;
+            if (next != null) {
+                next.cancel();
+            }
+        }
+        if (open != null) {
+            open.cancel();
+        }
+    }
+}

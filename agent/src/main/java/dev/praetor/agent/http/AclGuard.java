@@ -1,0 +1,154 @@
+package dev.praetor.agent.http;
+
+import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Timers;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.server.auth.Permissions;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Enforces ACLs on the endpoints that the agent serves locally. Every such endpoint must be registered through one of
+ * these methods, so none is left open by accident. Immutable.
+ */
+public final class AclGuard {
+
+    private final LocalPermissions rights;
+    private final Function<Request, String> token;
+    private final String nodeName;
+
+    /**
+     * Creates a guard.
+     *
+     * @param token returns the token of a request, or an empty string
+     * @param nodeName this agent's node name
+     */
+    public AclGuard(LocalPermissions rights, Function<Request, String> token, String nodeName) {
+        this.rights = rights;
+        this.token = token;
+        this.nodeName = nodeName;
+    }
+
+    /** Returns a guard that gets the token in a different way. */
+    public AclGuard withToken(Function<Request, String> other) {
+        return new AclGuard(rights, other, nodeName);
+    }
+
+    /** Marks a handler as guarded. */
+    record Guarded(Handler handler) implements Handler {
+
+        @Override
+        public Reply<Response> handle(Request request) {
+            return handler.handle(request);
+        }
+    }
+
+    /** Requires no permission. */
+    public static Handler open(Handler handler) {
+        return new Guarded(handler);
+    }
+
+    /** Responds with 401 if ACLs are disabled. */
+    public Handler unlessOff(Handler handler) {
+        return isOff()
+                ? open(_ -> {
+                    throw new HttpError(401, "ACL support disabled");
+                })
+                : handler;
+    }
+
+    /** Requires {@code agent:read} on this agent. */
+    public Handler agentRead(Handler handler) {
+        return requiring(own -> own.require(Resource.AGENT, Access.READ, nodeName), handler);
+    }
+
+    /** Like {@link #agentRead}, for a streamed response. The stream ends when the token loses the permission. */
+    public Handler agentReadStream(Timers timers, Handler handler) {
+        return agentRead(request -> handler.handle(request).map(response -> guarded(response, request, timers)));
+    }
+
+    private Response guarded(Response response, Request request, Timers timers) {
+        Streaming source = response.stream();
+        if (source == null || isOff()) {
+            return response;
+        }
+        String secret = token.apply(request);
+        Supplier<Reply<Permissions>> authorize = () -> rights.of(secret).map(now -> {
+            now.require(Resource.AGENT, Access.READ, nodeName);
+            return now;
+        });
+        return new Response(
+                response.status(),
+                response.contentType(),
+                response.headers(),
+                response.body(),
+                new GuardedStream(source, authorize, timers));
+    }
+
+    /** Requires {@code agent:write} on this agent. */
+    public Handler agentWrite(Handler handler) {
+        return requiring(own -> own.require(Resource.AGENT, Access.WRITE, nodeName), handler);
+    }
+
+    /** Requires {@code service:read} on the service in the path. The handler must reject a path without a service. */
+    public Handler serviceRead(Handler handler) {
+        return by(request -> own -> {
+            String service = request.argumentText();
+            if (!service.isEmpty()) {
+                own.require(Resource.SERVICE, Access.READ, service);
+            }
+            return handler.handle(request);
+        });
+    }
+
+    /** Requires {@code acl:read}. */
+    public Handler aclRead(Handler handler) {
+        return requiring(own -> own.require(Resource.ACL, Access.READ), handler);
+    }
+
+    /** Requires {@code operator:read}. */
+    public Handler operatorRead(Handler handler) {
+        return requiring(own -> own.require(Resource.OPERATOR, Access.READ), handler);
+    }
+
+    /** Requires {@code operator:write}. */
+    public Handler operatorWrite(Handler handler) {
+        return requiring(own -> own.require(Resource.OPERATOR, Access.WRITE), handler);
+    }
+
+    private Handler requiring(Consumer<Permissions> rule, Handler handler) {
+        return by(request -> own -> {
+            rule.accept(own);
+            return handler.handle(request);
+        });
+    }
+
+    /** Passes the permissions to a handler that checks them itself, based on the request. */
+    public Handler by(LocalHandler handler) {
+        return new Guarded(request -> {
+            Function<Permissions, Reply<Response>> answer = handler.handle(request);
+            return isOff()
+                    ? answer.apply(Permissions.UNLIMITED)
+                    : rights(request).then(answer);
+        });
+    }
+
+    /** Resolves the request's token again, for a handler that has blocked. Fails if the token does not exist. */
+    public Reply<Permissions> rights(Request request) {
+        return rights.of(token.apply(request));
+    }
+
+    /** Whether the request's token has the given access to an unnamed resource. An unknown token has none. */
+    public Reply<Boolean> permits(Request request, Resource resource, Access access) {
+        return rights(request).map(own -> own.allows(resource, access, "")).otherwise(_ -> Reply.of(false));
+    }
+
+    /** Whether ACLs are disabled. */
+    @SuppressWarnings("ReferenceEquality") // the constant is a sentinel
+    public boolean isOff() {
+        return rights == LocalPermissions.OFF;
+    }
+}

@@ -1,0 +1,19 @@
+package dev.praetor.agent.http;
+
+import dev.praetor.base.time.Clock;
+
+/** The state shared by all connections of a server. */
+record HttpServerContext(
+        Dispatcher dispatcher,
+        LiveSettings settings,
+        ConnectionLimits limits,
+        BodyMemory memory,
+        Workers workers,
+        Clock clock) {
+    /** The body size limit for endpoints without their own, in bytes. */
+    static final long MAX_BODY = 8 * 1024 * 1024;
+
+    long bodyLimit(Route route) {
+        return route.bodyLimit() == Route.NO_LIMIT ? MAX_BODY : route.bodyLimit();
+    }
+}

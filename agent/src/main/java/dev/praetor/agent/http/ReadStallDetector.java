@@ -1,0 +1,59 @@
+package dev.praetor.agent.http;
+
+import io.netty.channel.EventLoop;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Detects a client that stalls in the middle of a large request and so holds memory that others may need. Confined to
+ * the connection's event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the task is not needed once the loop shuts down
+final class ReadStallDetector {
+    static final long PATIENCE_SECONDS = 30;
+
+    private final EventLoop loop;
+    private final BooleanSupplier unfinished;
+    private final Runnable giveUp;
+    private boolean active;
+    private long received;
+
+    /**
+     * Creates a watch.
+     *
+     * @param unfinished whether the connection is waiting for the rest of a large request
+     * @param giveUp called when no byte has arrived for {@link #PATIENCE_SECONDS}
+     */
+    ReadStallDetector(EventLoop loop, BooleanSupplier unfinished, Runnable giveUp) {
+        this.loop = loop;
+        this.unfinished = unfinished;
+        this.giveUp = giveUp;
+    }
+
+    void received(int bytes) {
+        received += bytes;
+    }
+
+    /** Starts watching if a large request is incomplete. */
+    void afterRead() {
+        if (!active && unfinished.getAsBoolean()) {
+            active = true;
+            checkLater();
+        }
+    }
+
+    private void checkLater() {
+        long before = received;
+        loop.schedule(() -> check(before), PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void check(long before) {
+        if (!unfinished.getAsBoolean()) {
+            active = false;
+        } else if (received == before) {
+            giveUp.run();
+        } else {
+            checkLater();
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package dev.praetor.agent.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Serializes responses as HTTP/1.x. Confined to one event loop because it caches the Date header. */
+final class ResponseWriter {
+    /** Bodies up to this size are written in the same buffer as the head. */
+    static final int INLINE_BODY = 32 * 1024;
+
+    /** The initial capacity for a response head, in characters; enough for most responses. */
+    private static final int USUAL_HEAD = 384;
+
+    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
+                    "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+
+    private static final String POLICY = "X-Consul-Default-Acl-Policy";
+
+    private final LiveSettings settings;
+    private @Nullable HttpSettings prepared;
+    private List<Response.Header> configured = List.of();
+    private String endpointHeaders = "";
+    private boolean ownDate = true;
+    private long dateSecond = Long.MIN_VALUE;
+    private String date = "";
+
+    ResponseWriter(LiveSettings settings) {
+        this.settings = settings;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // identity detects a reload and is cheaper per response than equals
+    private void prepare() {
+        HttpSettings current = settings.get();
+        if (current == prepared) {
+            return;
+        }
+        prepared = current;
+        configured = current.responseHeaders();
+        ownDate = !isConfigured("Date");
+        endpointHeaders = (isConfigured("Vary") ? "" : "Vary: Accept-Encoding\r\n") + POLICY + ": "
+                + current.defaultAclPolicy() + "\r\n"
+                + (current.translateWanAddresses() ? "X-Consul-Translate-Addresses: true\r\n" : "");
+    }
+
+    private boolean isConfigured(String name) {
+        return configured.stream().anyMatch(each -> each.name().equals(name));
+    }
+
+    /**
+     * Serializes the response head, and the body if it is small.
+     *
+     * @param wallMillis the time for the Date header
+     * @param withBody false for a HEAD request
+     */
+    ByteBuf write(
+            ByteBufAllocator allocator,
+            RequestHead request,
+            EncodedResponse answer,
+            boolean keepAlive,
+            long wallMillis,
+            boolean withBody) {
+        prepare();
+        byte[] body = answer.body();
+        boolean inline = withBody && body.length <= INLINE_BODY;
+        // Build a string first, because direct buffers copy text one character at a time.
+        byte[] head = head(request, answer, keepAlive, wallMillis).getBytes(StandardCharsets.ISO_8859_1);
+        ByteBuf out =
+                allocator.directBuffer(head.length + (inline ? body.length : 0)).writeBytes(head);
+        return inline ? out.writeBytes(body) : out;
+    }
+
+    private String head(RequestHead request, EncodedResponse answer, boolean keepAlive, long wallMillis) {
+        StringBuilder out = new StringBuilder(USUAL_HEAD);
+        out.append(request.http10() ? "HTTP/1.0 " : "HTTP/1.1 ").append(StatusLine.of(answer.status()));
+        if (answer.contentType() != null) {
+            header(out, "Content-Type", answer.contentType());
+        }
+        if (answer.scope() == EncodedResponse.Scope.ENDPOINT) {
+            out.append(endpointHeaders);
+        }
+        if (answer.scope() != EncodedResponse.Scope.BARE) {
+            writeConfigured(out, answer);
+        }
+        if (answer.compressed()) {
+            header(out, "Content-Encoding", "gzip");
+        }
+        for (Response.Header header : answer.headers()) {
+            header(out, header.name(), header.value());
+        }
+        if (ownDate || answer.scope() == EncodedResponse.Scope.BARE) {
+            out.append(date(wallMillis));
+        }
+        if (answer.stream() == null && answer.status() != 304) {
+            header(out, "Content-Length", Integer.toString(answer.body().length));
+        } else if (answer.stream() != null && !request.http10()) {
+            header(out, "Transfer-Encoding", "chunked");
+        }
+        if (keepAlive == request.http10()) {
+            header(out, "Connection", keepAlive ? "keep-alive" : "close");
+        }
+        return out.append("\r\n").toString();
+    }
+
+    /** Writes the configured headers, except those that the response sets itself. */
+    private void writeConfigured(StringBuilder out, EncodedResponse answer) {
+        for (Response.Header header : configured) {
+            if (!isSet(answer, header.name())) {
+                header(out, header.name(), header.value());
+            }
+        }
+    }
+
+    private static boolean isSet(EncodedResponse answer, String name) {
+        if (name.equals("Content-Type")) {
+            return answer.contentType() != null;
+        }
+        if (name.equals(POLICY)) {
+            return answer.scope() == EncodedResponse.Scope.ENDPOINT;
+        }
+        for (Response.Header own : answer.headers()) {
+            // Consul appends X-Consul-Reason instead of replacing it.
+            if (own.name().equalsIgnoreCase(name) && !name.equals("X-Consul-Reason")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static void header(StringBuilder out, String name, String value) {
+        out.append(name).append(": ").append(value).append("\r\n");
+    }
+
+    private String date(long wallMillis) {
+        long second = Math.floorDiv(wallMillis, 1000);
+        if (second != dateSecond) {
+            dateSecond = second;
+            date = "Date: " + DATE.format(Instant.ofEpochSecond(second)) + "\r\n";
+        }
+        return date;
+    }
+}

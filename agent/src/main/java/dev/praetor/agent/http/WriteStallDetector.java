@@ -1,0 +1,83 @@
+package dev.praetor.agent.http;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Closes a connection whose client has read none of the pending bytes for 30 seconds. A slow client keeps its
+ * connection however long the response takes.
+ *
+ * <p>Created the first time a write has to wait. It sits between TLS and the socket, so it counts the bytes on the
+ * wire. Confined to the connection's event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // nothing waits for the channel to close
+final class WriteStallDetector extends ChannelOutboundHandlerAdapter {
+    static final long PATIENCE_SECONDS = 30;
+
+    private final Channel channel;
+    /** The total bytes queued for the socket since this watch was created, sent or not. */
+    private long queued;
+
+    private boolean active;
+
+    private WriteStallDetector(Channel channel) {
+        this.channel = channel;
+        this.queued = waiting(channel);
+    }
+
+    /** Whether the channel has pending writes. */
+    static boolean isNeeded(Channel channel) {
+        return waiting(channel) > 0;
+    }
+
+    /** Creates a watch and adds it to the channel's pipeline. */
+    static WriteStallDetector of(Channel channel) {
+        WriteStallDetector watch = new WriteStallDetector(channel);
+        channel.pipeline().addFirst(watch);
+        return watch;
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        long before = waiting(channel);
+        context.write(message, promise);
+        queued += waiting(channel) - before;
+    }
+
+    /** Starts watching if bytes are still pending after a flush. */
+    void afterFlush() {
+        if (!active && waiting(channel) > 0) {
+            active = true;
+            checkLater(sent());
+        }
+    }
+
+    private void checkLater(long sentBefore) {
+        channel.eventLoop().schedule(() -> check(sentBefore), PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void check(long sentBefore) {
+        if (waiting(channel) == 0) {
+            active = false;
+        } else if (sent() == sentBefore) {
+            channel.close();
+        } else {
+            checkLater(sent());
+        }
+    }
+
+    /** Returns a counter that grows with every byte written to the socket. */
+    private long sent() {
+        ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
+        return queued - waiting(channel) + (buffer == null ? 0 : buffer.currentProgress());
+    }
+
+    private static long waiting(Channel channel) {
+        ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
+        return buffer == null ? 0 : buffer.totalPendingWriteBytes();
+    }
+}

@@ -1,0 +1,43 @@
+package dev.praetor.agent.http.handler.praetor;
+
+import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.CommonParameters;
+import dev.praetor.agent.http.HttpError;
+import dev.praetor.agent.http.Request;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.server.route.Method;
+import dev.praetor.server.route.RpcResponse;
+
+/** Calls Praetor-only RPC methods, which Consul servers and older Praetor servers reject. */
+record PraetorCalls(Api api, CommonParameters common) {
+
+    private static final String UNKNOWN = "rpc: can't find ";
+
+    PraetorCalls(Api api) {
+        this(api, api.parameters());
+    }
+
+    /** Returns the options of a non-blocking query. */
+    QueryOptions options(Request request) {
+        common.refuseEnterprise(request);
+        return QueryOptionsBuilder.from(common.options(request))
+                .minQueryIndex(0)
+                .build();
+    }
+
+    <Q, R> Reply<R> call(Method<Q, R> method, Q question, Request request) {
+        return api.router()
+                .call(method, question, common.caller(request))
+                .map(RpcResponse::value)
+                .otherwise(cause ->
+                        Reply.failed(String.valueOf(cause.getMessage()).contains(UNKNOWN) ? missing(method) : cause));
+    }
+
+    private static HttpError missing(Method<?, ?> method) {
+        return new HttpError(
+                501,
+                "The servers of this datacenter do not support " + method.name() + "; it requires Praetor servers");
+    }
+}

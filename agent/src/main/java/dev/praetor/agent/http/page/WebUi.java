@@ -1,0 +1,116 @@
+package dev.praetor.agent.http.page;
+
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.UiConfig;
+import dev.praetor.agent.http.HttpError;
+import dev.praetor.agent.http.LiveSettings;
+import dev.praetor.agent.http.Request;
+import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Routes;
+import dev.praetor.base.reply.Reply;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the web UI under {@code ui_config.content_path}. Its files are loaded on a blocking thread at first use, and
+ * again after a reload changes {@code ui_config}. Thread-safe.
+ */
+public final class WebUi {
+
+    private static final Logger log = LoggerFactory.getLogger("agent.http");
+
+    private static final String FILES = "dev/praetor/ui/";
+
+    private static final String ROBOTS = "robots.txt";
+    private static final String NO_ROBOTS = "# http://www.robotstxt.org\nUser-agent: *\nDisallow: /\n";
+
+    /** The sites built for one configuration. */
+    private record Made(UiConfig config, Site page, Site scripts) {
+
+        Site at(PageAddress address) {
+            return address.name().equals(ProviderScripts.NAME) ? scripts : page;
+        }
+    }
+
+    private final RuntimeConfig agent;
+    private final Supplier<UiConfig> ui;
+    private final UiResponses answers;
+    private final Executor blocking;
+    private volatile @Nullable Made made;
+
+    private WebUi(RuntimeConfig agent, Supplier<UiConfig> ui, LiveSettings settings, Executor blocking) {
+        this.agent = agent;
+        this.ui = ui;
+        this.answers = new UiResponses(settings, blocking);
+        this.blocking = blocking;
+    }
+
+    /**
+     * Registers the web UI if it is enabled.
+     *
+     * @param agent the startup configuration; a reload cannot enable, disable or move the UI
+     * @param ui supplies the current UI configuration
+     */
+    public static void register(
+            Routes routes, RuntimeConfig agent, Supplier<UiConfig> ui, LiveSettings settings, Executor blocking) {
+        if (agent.ui().isServed()) {
+            String address = agent.ui().address();
+            WebUi page = new WebUi(agent, ui, settings, blocking);
+            routes.page(address, request -> page.answer(request, PageAddress.of(request.argumentText())))
+                    .page("/" + ROBOTS, page::robots)
+                    .home(address);
+        }
+    }
+
+    /** Disallows all crawlers, unless a custom UI has its own robots.txt. */
+    private Reply<Response> robots(Request request) {
+        return ui.get().directory().isEmpty()
+                ? Reply.of(Response.text(200, NO_ROBOTS))
+                : answer(request, PageAddress.of(ROBOTS));
+    }
+
+    private Reply<Response> answer(Request request, PageAddress address) {
+        UiConfig current = ui.get();
+        Made last = made;
+        if (last != null && last.config().equals(current) && last.at(address).isInMemory()) {
+            return Reply.of(find(request, address, last.at(address)));
+        }
+        return Reply.by(blocking, () -> find(request, address, made(current).at(address)));
+    }
+
+    private Response find(Request request, PageAddress address, Site site) {
+        try {
+            return answers.answer(request, site.find(address), site.headers());
+        } catch (IOException e) {
+            log.atError().addKeyValue("error", e.getMessage()).log("Failed to read a file of the web UI");
+            throw new HttpError(500, "UI server is misconfigured.\n");
+        }
+    }
+
+    private Made made(UiConfig current) throws IOException {
+        Made last = made;
+        if (last == null || !last.config().equals(current)) {
+            last = new Made(current, page(current), new ProviderScripts(current.metricsProviderFiles()));
+            made = last;
+        }
+        return last;
+    }
+
+    private Site page(UiConfig current) throws IOException {
+        IndexHtml document = new IndexHtml(agent, current);
+        if (current.directory().isEmpty()) {
+            return new BuiltInSite(BuiltInFiles.read(FILES), document);
+        }
+        Path folder = Path.of(current.directory());
+        if (!Files.exists(folder.resolve(Site.DOCUMENT))) {
+            log.warn("ui_config.dir does not contain an index.html, so only its files are served: dir={}", folder);
+        }
+        return new DirectorySite(folder, document);
+    }
+}

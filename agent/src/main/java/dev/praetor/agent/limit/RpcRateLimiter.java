@@ -1,0 +1,123 @@
+package dev.praetor.agent.limit;
+
+import dev.praetor.agent.config.RequestLimits;
+import dev.praetor.base.metrics.Label;
+import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.time.Clock;
+import dev.praetor.grpc.PublicMethods;
+import dev.praetor.grpc.ServerMethods;
+import dev.praetor.server.route.AllMethods;
+import dev.praetor.server.route.Method;
+import dev.praetor.server.route.RateClass;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies {@code limits.request_limits} to calls to a server from any source, with separate limits for reads and
+ * writes. Emits the {@code rpc.rate_limit.exceeded} metric. Thread-safe.
+ */
+public final class RpcRateLimiter {
+
+    private static final Logger log = LoggerFactory.getLogger("agent.server.rpc-rate-limit");
+
+    private static final String RETRY_ELSEWHERE = "rate limit exceeded, try again later or against a different server";
+    static final String LATER =
+            "rate limit exceeded for operation that can only be performed by the leader, try again later";
+
+    /** RPC methods declare their own class; see {@link Method#rateClass}. */
+    private static final Map<String, RateClass> GRPC = Map.of(
+            ServerMethods.SUBSCRIBE, RateClass.READ,
+            PublicMethods.DNS_QUERY, RateClass.READ,
+            PublicMethods.WATCH_SERVERS, RateClass.READ,
+            PublicMethods.LOGIN, RateClass.WRITE,
+            PublicMethods.LOGOUT, RateClass.WRITE);
+
+    private final Supplier<RequestLimits> configured;
+    private final BooleanSupplier leading;
+    private final Metrics metrics;
+    private final Clock clock;
+    private volatile Buckets buckets;
+
+    private record Buckets(RequestLimits limits, TokenBucket reads, TokenBucket writes) {}
+
+    /**
+     * @param configured supplies the current limits, which can change on reload
+     * @param leading whether this server is the leader, in which case a write cannot be retried on another server
+     */
+    public RpcRateLimiter(Supplier<RequestLimits> configured, BooleanSupplier leading, Metrics metrics, Clock clock) {
+        this.configured = configured;
+        this.leading = leading;
+        this.metrics = metrics;
+        this.clock = clock;
+        this.buckets = fill(configured.get());
+    }
+
+    private Buckets fill(RequestLimits limits) {
+        long now = clock.nanoTime();
+        return new Buckets(limits, new TokenBucket(limits.readRate(), now), new TokenBucket(limits.writeRate(), now));
+    }
+
+    /**
+     * Counts a call against its rate limit.
+     *
+     * @param method the method name, such as {@code KVS.Apply}; unknown and exempt methods are not counted
+     * @param source the client's address
+     * @return the error message if the call is rejected, or {@code null} if it is allowed
+     */
+    @Nullable
+    String refusal(String method, String source) {
+        RequestLimits limits = configured.get();
+        if (limits.mode() == RequestLimits.Mode.DISABLED) {
+            return null;
+        }
+        Method<?, ?> declared = AllMethods.find(method);
+        RateClass rateClass = declared == null ? GRPC.getOrDefault(method, RateClass.EXEMPT) : declared.rateClass();
+        if (rateClass == RateClass.EXEMPT) {
+            return null;
+        }
+        boolean writes = rateClass == RateClass.WRITE;
+        Buckets current = current(limits);
+        if ((writes ? current.writes() : current.reads()).take(clock.nanoTime())) {
+            return null;
+        }
+        boolean enforced = limits.mode() == RequestLimits.Mode.ENFORCING;
+        reportExceeded(method, source, writes ? "global/write" : "global/read", limits.mode(), enforced);
+        if (!enforced) {
+            return null;
+        }
+        return writes && leading.getAsBoolean() ? LATER : RETRY_ELSEWHERE;
+    }
+
+    private Buckets current(RequestLimits limits) {
+        Buckets known = buckets;
+        if (known.limits().equals(limits)) {
+            return known;
+        }
+        synchronized (this) {
+            if (!buckets.limits().equals(limits)) {
+                buckets = fill(limits);
+            }
+            return buckets;
+        }
+    }
+
+    private void reportExceeded(String method, String source, String type, RequestLimits.Mode mode, boolean enforced) {
+        metrics.counter(
+                        "rpc.rate_limit.exceeded",
+                        new Label("limit_type", type),
+                        new Label("op", method),
+                        new Label("mode", mode.name().toLowerCase(Locale.ROOT)))
+                .increment();
+        log.atDebug()
+                .addKeyValue("rpc", method)
+                .addKeyValue("source_addr", source)
+                .addKeyValue("limit_type", type)
+                .addKeyValue("limit_enforced", enforced)
+                .log("RPC exceeded allowed rate limit");
+    }
+}

@@ -1,0 +1,45 @@
+package dev.praetor.agent.start;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * File fingerprints for change detection: modification time, size and identity. Follows symbolic links, because
+ * Kubernetes updates mounted files by swapping links. A directory is represented by its files. Immutable.
+ */
+record FileFingerprints(Map<Path, String> marks) {
+
+    /** Fingerprints files and directories, including missing ones. */
+    static FileFingerprints of(List<Path> paths) {
+        Map<Path, String> marks = new TreeMap<>();
+        for (Path path : paths) {
+            if (!Files.isDirectory(path)) {
+                marks.put(path, mark(path));
+                continue;
+            }
+            try (Stream<Path> files = Files.list(path)) {
+                files.forEach(file -> marks.put(file, mark(file)));
+            } catch (IOException e) {
+                marks.put(path, "unreadable");
+            }
+        }
+        return new FileFingerprints(marks);
+    }
+
+    private static String mark(Path file) {
+        try {
+            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            return attributes.isDirectory()
+                    ? "directory"
+                    : attributes.lastModifiedTime() + " " + attributes.size() + " " + attributes.fileKey();
+        } catch (IOException e) {
+            return "absent";
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.praetor.agent.start;
+
+import dev.praetor.agent.AgentTls;
+import dev.praetor.agent.check.ScriptPermission;
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.local.CheckDefinition;
+import dev.praetor.agent.local.CheckKind;
+import dev.praetor.agent.local.CheckType;
+import dev.praetor.agent.local.ConfiguredDefinitions;
+import dev.praetor.agent.local.Origin;
+import dev.praetor.agent.local.ServiceDefinition;
+import dev.praetor.agent.watch.ConfiguredWatch;
+import dev.praetor.agent.watch.WatchException;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.tls.TlsException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A dry run of agent startup. Finds errors in the configuration and its files, such as unknown log levels, short gossip
+ * keys, unreadable certificates and invalid definitions or watches. Changes nothing and opens no ports.
+ */
+public final class StartupDryRun {
+
+    private final RuntimeConfig config;
+
+    private StartupDryRun(RuntimeConfig config) {
+        this.config = config;
+    }
+
+    /**
+     * Validates the configuration.
+     *
+     * @throws StartException for the first error, with the message that the agent would print
+     */
+    public static void check(RuntimeConfig config) throws StartException {
+        new StartupDryRun(config).check();
+    }
+
+    private void check() throws StartException {
+        Logs.parse(config.logging().level());
+        if (config.syslog().enabled()) {
+            Logs.header(config.syslog());
+        }
+        if (!config.node().id().isEmpty()) {
+            NodeId.checked(config.node().id());
+        }
+        try {
+            AgentTls.load(config);
+        } catch (TlsException e) {
+            throw new StartException(String.valueOf(e.getMessage()));
+        }
+        StartRules.checkSettings(config);
+        for (Map<String, Object> each : config.services()) {
+            service(ConfiguredDefinitions.service(each));
+        }
+        for (Map<String, Object> each : config.checks()) {
+            check(ConfiguredDefinitions.check(each));
+        }
+        for (Map<String, Object> each : config.watches()) {
+            try {
+                ConfiguredWatch.parse(each, warning -> {});
+            } catch (WatchException e) {
+                throw new StartException(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    private void service(ServiceDefinition service) throws StartException {
+        String failed = "Failed to register service " + GoQuote.quote(service.name()) + ": ";
+        if (service.name().isEmpty()) {
+            throw new StartException(failed + "Service name missing");
+        }
+        for (CheckType each : service.allChecks()) {
+            String refusal = refusal(each);
+            if (refusal != null) {
+                throw new StartException(failed + refusal);
+            }
+        }
+    }
+
+    private void check(CheckDefinition check) throws StartException {
+        boolean named = !check.effectiveId().isEmpty() || !check.serviceId().isEmpty();
+        String refusal = named ? refusal(check.type()) : "CheckID missing";
+        if (refusal != null) {
+            throw new StartException("Failed to register check '" + check.name() + "': " + refusal);
+        }
+    }
+
+    private @Nullable String refusal(CheckType check) {
+        boolean command = CheckKind.running(check.probe()).runsCommand();
+        return command
+                ? new ScriptPermission(
+                                config.checkRules().scripts(),
+                                config.checkRules().localScripts())
+                        .refusal(Origin.CONFIG)
+                : null;
+    }
+}

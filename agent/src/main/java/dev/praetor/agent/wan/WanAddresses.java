@@ -1,0 +1,155 @@
+package dev.praetor.agent.wan;
+
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.catalog.IndexedNodeServiceList;
+import dev.praetor.model.catalog.IndexedNodeServices;
+import dev.praetor.model.catalog.IndexedNodes;
+import dev.praetor.model.catalog.IndexedServiceNodes;
+import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeBuilder;
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.NodeServiceList;
+import dev.praetor.model.catalog.NodeServices;
+import dev.praetor.model.catalog.ServiceAddress;
+import dev.praetor.model.catalog.ServiceNode;
+import dev.praetor.model.catalog.ServiceNodeBuilder;
+import dev.praetor.model.query.PreparedQueryExecuteResponse;
+import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Translates addresses in other datacenters to WAN addresses ({@code translate_wan_addrs}). Pure. */
+public final class WanAddresses {
+
+    private WanAddresses() {}
+
+    /** Returns a translated response, or the same response if it has no addresses. */
+    @SuppressWarnings("unchecked") // each branch preserves the response type
+    static <R> R in(R answer) {
+        return (R)
+                switch (answer) {
+                    case IndexedCheckServiceNodes found ->
+                        new IndexedCheckServiceNodes(each(found.nodes(), WanAddresses::instance), found.meta());
+                    case PreparedQueryExecuteResponse found ->
+                        PreparedQueryExecuteResponseBuilder.from(found)
+                                .nodes(each(found.nodes(), WanAddresses::instance))
+                                .build();
+                    case IndexedServiceNodes found ->
+                        new IndexedServiceNodes(each(found.serviceNodes(), WanAddresses::serviceNode), found.meta());
+                    case IndexedNodes found -> new IndexedNodes(each(found.nodes(), WanAddresses::node), found.meta());
+                    case IndexedNodeServices found ->
+                        new IndexedNodeServices(services(found.nodeServices()), found.meta());
+                    case IndexedNodeServiceList found ->
+                        new IndexedNodeServiceList(
+                                new NodeServiceList(
+                                        orNull(found.nodeServices().node(), WanAddresses::node),
+                                        each(found.nodeServices().services(), WanAddresses::service)),
+                                found.removals(),
+                                found.meta());
+                    default -> answer;
+                };
+    }
+
+    private static <T> @Nullable List<T> each(@Nullable List<T> list, UnaryOperator<T> change) {
+        return list == null ? null : list.stream().map(change).toList();
+    }
+
+    private static <T> @Nullable T orNull(@Nullable T value, UnaryOperator<T> change) {
+        return value == null ? null : change.apply(value);
+    }
+
+    private static @Nullable NodeServices services(@Nullable NodeServices found) {
+        if (found == null) {
+            return null;
+        }
+        Map<String, NodeService> services = found.services() == null ? null : new LinkedHashMap<>(found.services());
+        if (services != null) {
+            services.replaceAll((id, service) -> service(service));
+        }
+        return new NodeServices(orNull(found.node(), WanAddresses::node), services);
+    }
+
+    private static CheckServiceNode instance(CheckServiceNode instance) {
+        return new CheckServiceNode(
+                orNull(instance.node(), WanAddresses::node),
+                orNull(instance.service(), WanAddresses::service),
+                instance.checks());
+    }
+
+    /**
+     * Translates a remote node for DNS. DNS selects a LAN tagged address by query type, so those tags are set to the
+     * WAN addresses.
+     */
+    public static Node forNames(Node node) {
+        WanTags wide = ofNode(node.taggedAddresses(), node.address());
+        Map<String, String> tagged = new LinkedHashMap<>();
+        tagged.put(WanTags.LAN_4, wide.four() == null ? wide.plain() : wide.four());
+        tagged.put(WanTags.LAN_6, wide.six() == null ? wide.plain() : wide.six());
+        return NodeBuilder.from(node).taggedAddresses(tagged).build();
+    }
+
+    /** Translates a remote service instance for DNS. */
+    public static CheckServiceNode forNames(CheckServiceNode instance) {
+        return new CheckServiceNode(
+                orNull(instance.node(), WanAddresses::forNames),
+                orNull(instance.service(), WanAddresses::forNames),
+                instance.checks());
+    }
+
+    private static NodeService forNames(NodeService service) {
+        WanTags wide = ofService(service.taggedAddresses(), service.address());
+        Map<String, ServiceAddress> tagged = new LinkedHashMap<>();
+        tagged.put(WanTags.LAN_4, new ServiceAddress(wide.four() == null ? wide.plain() : wide.four(), 0));
+        tagged.put(WanTags.LAN_6, new ServiceAddress(wide.six() == null ? wide.plain() : wide.six(), 0));
+        return NodeServiceBuilder.from(service)
+                .taggedAddresses(tagged)
+                .port(port(service.taggedAddresses(), service.port()))
+                .build();
+    }
+
+    private static Node node(Node node) {
+        return NodeBuilder.from(node)
+                .address(ofNode(node.taggedAddresses(), node.address()).first())
+                .build();
+    }
+
+    private static NodeService service(NodeService service) {
+        Map<String, ServiceAddress> tagged = service.taggedAddresses();
+        return NodeServiceBuilder.from(service)
+                .address(ofService(tagged, service.address()).first())
+                .port(port(tagged, service.port()))
+                .build();
+    }
+
+    private static ServiceNode serviceNode(ServiceNode instance) {
+        Map<String, ServiceAddress> tagged = instance.serviceTaggedAddresses();
+        return ServiceNodeBuilder.from(instance)
+                .address(ofNode(instance.taggedAddresses(), instance.address()).first())
+                .serviceAddress(ofService(tagged, instance.serviceAddress()).first())
+                .servicePort(port(tagged, instance.servicePort()))
+                .build();
+    }
+
+    private static WanTags ofNode(@Nullable Map<String, String> tagged, String address) {
+        return WanTags.of(tag -> tagged == null ? null : tagged.get(tag), address);
+    }
+
+    private static WanTags ofService(@Nullable Map<String, ServiceAddress> tagged, String address) {
+        return WanTags.of(
+                tag -> {
+                    ServiceAddress found = tagged == null ? null : tagged.get(tag);
+                    return found == null ? null : found.address();
+                },
+                address);
+    }
+
+    private static int port(@Nullable Map<String, ServiceAddress> tagged, int port) {
+        ServiceAddress wide = tagged == null ? null : tagged.get(WanTags.WAN);
+        return wide == null || wide.port() == 0 ? port : wide.port();
+    }
+}

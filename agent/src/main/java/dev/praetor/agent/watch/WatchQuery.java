@@ -1,0 +1,43 @@
+package dev.praetor.agent.watch;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The query that a watch repeats.
+ *
+ * @param type the watch type, for the log
+ * @param path the unescaped API path
+ * @param parameters the query parameters, in order
+ * @param form the result format
+ */
+public record WatchQuery(String type, String path, List<Parameter> parameters, WatchForm form) {
+
+    private static final Set<String> KNOWN_STATES = Set.of("any", "passing", "warning", "critical");
+
+    /** One parameter of the query; an empty value is sent as such. */
+    public record Parameter(String name, String value) {}
+
+    /** Whether it waits for another hash of the content, not for a later index. */
+    public boolean waitsForHash() {
+        return form == WatchForm.AGENT_SERVICE;
+    }
+
+    /**
+     * Returns the error for an unknown health state, which Consul's client reports on every attempt, or an empty
+     * string.
+     */
+    String refusal() {
+        String states = "/v1/health/state/";
+        if (!path.startsWith(states)) {
+            return "";
+        }
+        String state = path.substring(states.length());
+        return KNOWN_STATES.contains(state) ? "" : "Unsupported state: " + state;
+    }
+
+    /** Returns whether a 404 response means an empty result. */
+    public boolean mayBeMissing() {
+        return form == WatchForm.KEY || form == WatchForm.KEYS;
+    }
+}

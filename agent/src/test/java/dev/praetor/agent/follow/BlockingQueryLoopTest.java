@@ -1,0 +1,113 @@
+package dev.praetor.agent.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** In these tests, a response is its own index. */
+class BlockingQueryLoopTest {
+
+    private final ManualClock clock = new ManualClock();
+    private final ManualTimers timers = new ManualTimers(clock);
+    private final List<Long> asked = new ArrayList<>();
+    private final List<String> told = new ArrayList<>();
+    private PendingReply<Long> parked = new PendingReply<>();
+    private int cancelled;
+
+    private final BlockingQueryLoop<Long> follower = new BlockingQueryLoop<>(
+            new BlockingQueryLoop.Subject<>(this::read, answer -> answer),
+            Duration.ZERO,
+            new BlockingQueryLoop.Listener<>() {
+                @Override
+                public void answered(Long answer) {
+                    told.add("answer " + answer);
+                }
+
+                @Override
+                public void failed(Throwable cause) {
+                    told.add(cause.getMessage());
+                }
+            },
+            clock,
+            timers,
+            new Random(1));
+
+    private Reply<Long> read(long index) {
+        asked.add(index);
+        parked = new PendingReply<>(() -> cancelled++);
+        return parked;
+    }
+
+    private void tick() {
+        timers.advance(Duration.ofMillis(10));
+    }
+
+    @Test
+    void blocksOnTheLatestIndex() {
+        follower.begin();
+        parked.succeed(5L);
+        tick();
+        parked.succeed(8L);
+        tick();
+        assertThat(asked).containsExactly(0L, 5L, 8L);
+        assertThat(told).containsExactly("answer 5", "answer 8");
+    }
+
+    @Test
+    void restartsWhenTheIndexGoesBackward() {
+        follower.begin();
+        parked.succeed(5L);
+        tick();
+        parked.succeed(3L);
+        tick();
+        assertThat(asked).containsExactly(0L, 5L, 0L);
+    }
+
+    @Test
+    void backsOffAndResetsTheIndexAfterFailures() {
+        follower.begin();
+        parked.succeed(5L);
+        tick();
+        for (int failures = 1; failures < 12; failures++) {
+            parked.fail(new IllegalStateException("gone"));
+            long seconds = Math.min(60, 1L << (failures - 1));
+            int before = asked.size();
+            timers.advance(Duration.ofSeconds(seconds).minusMillis(1));
+            assertThat(asked).as("after %s failures", failures).hasSize(before);
+            timers.advance(Duration.ofMillis(seconds * 500 + 1));
+            assertThat(asked).as("after %s failures", failures).hasSize(before + 1);
+            assertThat(asked.getLast()).isZero();
+        }
+        assertThat(told).contains("gone");
+    }
+
+    @Test
+    void doesNotSpinWhenQueriesReturnImmediatelyUnchanged() {
+        follower.begin();
+        parked.succeed(5L);
+        tick();
+        parked.succeed(5L);
+        timers.advance(Duration.ofMillis(999));
+        assertThat(asked).hasSize(2);
+        timers.advance(Duration.ofMillis(501));
+        assertThat(asked).hasSize(3);
+    }
+
+    @Test
+    void closeCancelsThePendingQuery() {
+        follower.begin();
+        follower.close();
+        assertThat(cancelled).isEqualTo(1);
+        timers.advance(Duration.ofMinutes(2));
+        assertThat(asked).hasSize(1);
+        assertThat(told).isEmpty();
+    }
+}

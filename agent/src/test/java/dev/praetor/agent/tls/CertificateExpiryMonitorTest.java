@@ -1,0 +1,85 @@
+package dev.praetor.agent.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.base.log.LogFormat;
+import dev.praetor.base.log.LogSystem;
+import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
+import dev.praetor.base.tls.FreshAuthority;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.slf4j.event.Level;
+
+class CertificateExpiryMonitorTest {
+
+    private static final Instant END = Instant.parse("2026-12-01T12:00:00Z");
+
+    private static String notice(Duration left) {
+        return String.valueOf(new CertificateTerm("cert_file", "/etc/s1.pem", END).notice(END.minus(left)));
+    }
+
+    @Test
+    void warnsWithinThirtyDaysOfExpiry() {
+        assertThat(notice(Duration.ofDays(30))).isEqualTo("null");
+        assertThat(notice(Duration.ofDays(29)))
+                .isEqualTo("cert_file /etc/s1.pem expires on 2026-12-01; replace it and run reload");
+        assertThat(notice(Duration.ofSeconds(-1)))
+                .isEqualTo("cert_file /etc/s1.pem expired on 2026-12-01; replace it and run reload");
+    }
+
+    @Test
+    void usesTheEarliestChainExpiryAndTheLatestCaExpiry() {
+        X509Certificate brief = certificate(Duration.ofDays(1));
+        X509Certificate lasting = certificate(Duration.ofDays(9));
+        List<X509Certificate> both = List.of(lasting, brief);
+        assertThat(CertificateTerm.ofChain("a", both).end())
+                .isEqualTo(brief.getNotAfter().toInstant());
+        assertThat(CertificateTerm.ofAuthorities("ca_file", "a", both).end())
+                .isEqualTo(lasting.getNotAfter().toInstant());
+    }
+
+    private static X509Certificate certificate(Duration life) {
+        FreshAuthority authority = new FreshAuthority("authority");
+        return authority.sign(
+                FreshAuthority.content("n", Duration.ofHours(-1), life).build(),
+                authority.certificate().getPublicKey());
+    }
+
+    @Test
+    void warnsDailyAndReportsTheRemainingTime() {
+        ManualClock clock = new ManualClock();
+        ManualTimers timers = new ManualTimers(clock);
+        Instant begin = Instant.ofEpochMilli(clock.wallMillis());
+        List<CertificateTerm> files = List.of(
+                new CertificateTerm("cert_file", "/own.pem", begin.plus(Duration.ofDays(31))),
+                new CertificateTerm("ca_file", "/ca.pem", begin.plus(Duration.ofDays(900))));
+        List<String> lines = new CopyOnWriteArrayList<>();
+        try (Metrics metrics = new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers);
+                LogSystem.Attachment _ = LogSystem.current()
+                        .attach(
+                                Level.WARN,
+                                LogFormat.TEXT,
+                                line -> lines.add(new String(line, StandardCharsets.UTF_8)))) {
+            CertificateExpiryMonitor terms = new CertificateExpiryMonitor(() -> files, clock, timers, metrics);
+            terms.begin();
+            timers.advance(Duration.ofHours(23));
+            assertThat(lines).isEmpty();
+            assertThat(terms.stats()).containsEntry("cert_state", "valid");
+            timers.advance(Duration.ofDays(3));
+            assertThat(lines).hasSize(2).allMatch(line -> line.contains("cert_file /own.pem expires on "));
+            timers.advance(Duration.ofDays(30));
+            assertThat(lines.getLast()).contains("cert_file /own.pem expired on ");
+            assertThat(terms.stats()).containsEntry("cert_state", "expired");
+            assertThat(new String(metrics.json(), StandardCharsets.UTF_8))
+                    .contains("\"consul.agent.tls.cert.expiry\",\"Value\":-");
+        }
+    }
+}

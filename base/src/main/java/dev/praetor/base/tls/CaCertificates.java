@@ -1,0 +1,90 @@
+package dev.praetor.base.tls;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Loads trusted CA certificates from files ({@code ca_file}, {@code ca_path}). */
+public final class CaCertificates {
+
+    private CaCertificates() {}
+
+    /**
+     * Loads certificates from a PEM file or, if none is given, from all files under a directory.
+     *
+     * @param file may be empty
+     * @param directory may be empty
+     * @return an empty list if both are empty
+     * @throws TlsException with Consul's message
+     */
+    public static List<X509Certificate> load(String file, String directory) throws TlsException {
+        if (!file.isEmpty()) {
+            return ofFile(file);
+        }
+        return directory.isEmpty() ? List.of() : ofDirectory(directory);
+    }
+
+    /**
+     * Returns all certificates in a PEM file, possibly none.
+     *
+     * @throws TlsException with Go's message if the file cannot be read
+     */
+    public static List<X509Certificate> in(String file) throws TlsException {
+        return certificates(PemFiles.read(file));
+    }
+
+    private static List<X509Certificate> ofFile(String file) throws TlsException {
+        byte[] content;
+        try {
+            content = PemFiles.read(file);
+        } catch (TlsException e) {
+            throw new TlsException("Error loading from " + file + ": " + e.getMessage(), e);
+        }
+        List<X509Certificate> found = certificates(content);
+        if (found.isEmpty()) {
+            // Do not quote the content, which may be a key.
+            throw new TlsException("failed to parse PEM: no certificate in " + file);
+        }
+        return found;
+    }
+
+    private static List<X509Certificate> ofDirectory(String directory) throws TlsException {
+        Path top = Path.of(directory);
+        if (!Files.exists(top)) {
+            throw new TlsException("lstat " + directory + ": no such file or directory");
+        }
+        List<Path> files;
+        try (Stream<Path> below = Files.walk(top)) {
+            files = below.filter(each -> !Files.isDirectory(each)).sorted().toList();
+        } catch (IOException e) {
+            throw new TlsException("open " + directory + ": " + PemFiles.reason(e), e);
+        }
+        if (files.isEmpty()) {
+            throw new TlsException("Error loading from CAPath: no CAs found");
+        }
+        List<X509Certificate> all = new ArrayList<>();
+        for (Path each : files) {
+            all.addAll(ofFile(each.toString()));
+        }
+        return all;
+    }
+
+    private static List<X509Certificate> certificates(byte[] content) {
+        List<X509Certificate> found = new ArrayList<>();
+        for (PemBlock block : PemBlock.all(content)) {
+            if (block.isCertificate()) {
+                try {
+                    found.add(PemFiles.certificate(block.bytes()));
+                } catch (CertificateException e) {
+                    // Skip it as Go does; the file's other certificates may be valid.
+                }
+            }
+        }
+        return found;
+    }
+}

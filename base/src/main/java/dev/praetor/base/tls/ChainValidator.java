@@ -1,0 +1,184 @@
+package dev.praetor.base.tls;
+
+import dev.praetor.base.go.GoQuote;
+import java.security.GeneralSecurityException;
+import java.security.PublicKey;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies a certificate chain as Go does, trying every path from the leaf to a trusted CA. Each certificate with the
+ * issuer's name is a candidate, trusted ones first. The JDK verifies the chain too. It tries fewer paths and checks
+ * more, such as revoked keys and weak algorithms, but ignores a trusted certificate's own validity period, name
+ * constraints and usages. Single use; not thread-safe.
+ */
+final class ChainValidator {
+
+    private static final String UNKNOWN = "certificate signed by unknown authority";
+
+    /** The most signatures to check before rejecting a chain, however many paths it has. */
+    private static final int MAX_SIGNATURES = 100;
+
+    private static final String ANY_USAGE = "2.5.29.37.0";
+
+    /** Go's names for public key types. */
+    private static final Map<String, String> KEY_TYPES = Map.of(
+            "RSA",
+            "*rsa.PublicKey",
+            "EC",
+            "*ecdsa.PublicKey",
+            "EdDSA",
+            "ed25519.PublicKey",
+            "Ed25519",
+            "ed25519.PublicKey");
+
+    private final List<X509Certificate> chain;
+    private final List<X509Certificate> trusted;
+    private final CertificateUsage usage;
+    private final Instant now;
+    private int signatures;
+
+    private ChainValidator(X509Certificate[] chain, X509Certificate[] trusted, CertificateUsage usage, Instant now) {
+        this.chain = Arrays.asList(chain);
+        this.trusted = Arrays.asList(trusted);
+        this.usage = usage;
+        this.now = now;
+    }
+
+    /**
+     * Returns Go's error for a chain.
+     *
+     * @param chain the peer's chain, leaf first
+     * @param trusted the trusted CAs
+     * @param usage the required key usage
+     * @return {@code null} if Go would accept the chain
+     */
+    static @Nullable String of(
+            X509Certificate[] chain, X509Certificate[] trusted, CertificateUsage usage, Instant now) {
+        return new ChainValidator(chain, trusted, usage, now).reason();
+    }
+
+    private @Nullable String reason() {
+        X509Certificate own = chain.getFirst();
+        String outOfTime = CertificateRules.outOfTime(own, now);
+        if (outOfTime != null) {
+            return outOfTime;
+        }
+        return trusted.contains(own) ? usageRefusal(List.of(own)) : from(new ArrayList<>(List.of(own)));
+    }
+
+    /** Returns why a path cannot be extended to a trusted CA, or {@code null} if it can. */
+    private @Nullable String from(List<X509Certificate> path) {
+        X509Certificate certificate = path.getLast();
+        String refusal = null;
+        String hint = "";
+        for (X509Certificate candidate : candidates(certificate)) {
+            if (path.contains(candidate)) {
+                continue;
+            }
+            if (++signatures > MAX_SIGNATURES) {
+                return "signature check attempts limit reached while verifying certificate chain";
+            }
+            String forged = forged(certificate, candidate);
+            if (forged != null) {
+                hint = hint.isEmpty() ? hint(forged, candidate) : hint;
+                continue;
+            }
+            String invalid = invalid(candidate, path);
+            if (invalid == null) {
+                path.add(candidate);
+                invalid = trusted.contains(candidate) ? usageRefusal(path) : from(path);
+                path.removeLast();
+            }
+            if (invalid == null) {
+                return null;
+            }
+            refusal = invalid;
+        }
+        return refusal == null ? UNKNOWN + hint : refusal;
+    }
+
+    private List<X509Certificate> candidates(X509Certificate certificate) {
+        List<X509Certificate> found = new ArrayList<>();
+        trusted.stream().filter(each -> isIssuer(each, certificate)).forEach(found::add);
+        chain.stream().skip(1).filter(each -> isIssuer(each, certificate)).forEach(found::add);
+        return found;
+    }
+
+    private static boolean isIssuer(X509Certificate candidate, X509Certificate certificate) {
+        return candidate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
+    }
+
+    private static String hint(String reason, X509Certificate candidate) {
+        String name = X500Names.shown(candidate.getSubjectX500Principal());
+        String shown = name.isEmpty() ? "serial:" + candidate.getSerialNumber() : name;
+        return " (possibly because of " + GoQuote.quote(reason)
+                + " while trying to verify candidate authority certificate " + GoQuote.quote(shown) + ")";
+    }
+
+    /** Returns why a candidate is not the certificate's signer, or {@code null} if it is. */
+    private static @Nullable String forged(X509Certificate certificate, X509Certificate candidate) {
+        boolean[] use = candidate.getKeyUsage();
+        if (candidate.getBasicConstraints() < 0 || use != null && !use[5]) {
+            return "x509: invalid signature: parent certificate cannot sign this kind of certificate";
+        }
+        try {
+            certificate.verify(candidate.getPublicKey());
+            return null;
+        } catch (GeneralSecurityException e) {
+            return wrongSignature(certificate.getSigAlgName(), candidate.getPublicKey());
+        }
+    }
+
+    private static String wrongSignature(String scheme, PublicKey key) {
+        String signed = scheme.endsWith("withRSA") || scheme.equals("RSASSA-PSS")
+                ? "RSA"
+                : scheme.endsWith("withECDSA") ? "ECDSA" : "Ed25519";
+        String type = KEY_TYPES.getOrDefault(key.getAlgorithm(), key.getAlgorithm());
+        String expected = KEY_TYPES.get(signed.equals("ECDSA") ? "EC" : signed);
+        if (!type.equals(expected)) {
+            return "x509: signature algorithm specifies an " + signed + " public key, but have public key of type "
+                    + type;
+        }
+        return signed.equals("RSA") ? "crypto/rsa: verification error" : "x509: " + signed + " verification failure";
+    }
+
+    /** Returns why the signer of a path's last certificate is not a valid CA for it, or {@code null} if it is. */
+    private @Nullable String invalid(X509Certificate authority, List<X509Certificate> path) {
+        String outOfTime = CertificateRules.outOfTime(authority, now);
+        if (outOfTime != null) {
+            return outOfTime;
+        }
+        String name;
+        try {
+            name = DnsConstraints.of(authority).refusal(CertificateRules.hostNames(chain.getFirst()));
+        } catch (IllegalArgumentException malformed) {
+            return "invalid NameConstraints extension";
+        }
+        if (name != null) {
+            return "a root or intermediate certificate is not authorized to sign for this name: " + name;
+        }
+        return path.size() - 1 > authority.getBasicConstraints()
+                ? "too many intermediates for path length constraint"
+                : null;
+    }
+
+    private @Nullable String usageRefusal(List<X509Certificate> path) {
+        return path.stream().allMatch(this::isPermitted) ? null : "certificate specifies an incompatible key usage";
+    }
+
+    private boolean isPermitted(X509Certificate certificate) {
+        try {
+            List<String> usages = certificate.getExtendedKeyUsage();
+            return usages == null || usages.contains(usage.identifier()) || usages.contains(ANY_USAGE);
+        } catch (CertificateParsingException broken) {
+            return true;
+        }
+    }
+}

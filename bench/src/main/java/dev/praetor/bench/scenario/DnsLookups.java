@@ -1,0 +1,81 @@
+package dev.praetor.bench.scenario;
+
+import dev.praetor.bench.load.DnsLoad;
+import dev.praetor.bench.load.Latencies;
+import dev.praetor.bench.load.SimpleClient;
+import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.subject.Target;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Sends one DNS query over UDP in two phases. A closed loop measures CPU time per response; an open loop at twice that
+ * rate then measures behavior under overload.
+ *
+ * @param underWay the number of queries in flight in the first phase
+ * @param budget the {@link Measurement#budget()} for CPU time per response
+ * @param preparation supplies the query
+ */
+public record DnsLookups(String name, int underWay, Load size, double budget, Preparation preparation)
+        implements Scenario {
+
+    private static final int SOCKETS = 16;
+    private static final double OVERLOAD = 2;
+
+    /** Creates the test data and returns the query. */
+    @FunctionalInterface
+    public interface Preparation {
+        byte[] query(SimpleClient client) throws IOException;
+    }
+
+    @Override
+    public List<Measurement> run(Target target) throws IOException {
+        byte[] query;
+        try (SimpleClient client = new SimpleClient(target.address())) {
+            query = preparation.query(client);
+        }
+        Latencies latencies = new Latencies();
+        List<Measurement> figures = new ArrayList<>();
+        try (DnsLoad load = new DnsLoad(target.dnsAddress(), SOCKETS, query, latencies)) {
+            load.closedLoop(underWay, System.nanoTime() + size.warmUp().toNanos());
+            load.clear();
+            ProcessUse use = ProcessUse.of(target);
+            long began = System.nanoTime();
+            load.closedLoop(underWay, began + size.time().toNanos());
+            double rate = latencies.count() / ((System.nanoTime() - began) / 1e9);
+            figures.add(
+                    new Measurement(name + ": CPU per response", "us", use.cpuMicros() / latencies.count(), budget));
+            figures.add(new Measurement(name + ": rate", "1/s", rate));
+            addPercentiles(figures, name, latencies);
+            addFailures(figures, load);
+            overload(figures, load, latencies, rate);
+        }
+        return figures;
+    }
+
+    private void overload(List<Measurement> figures, DnsLoad load, Latencies latencies, double rate)
+            throws IOException {
+        load.clear();
+        load.openLoop(OVERLOAD * rate, System.nanoTime() + size.time().toNanos());
+        String part = name + " at 2x overload";
+        double seconds = size.time().toNanos() / 1e9;
+        figures.add(new Measurement(part + ": queries", "1/s", load.sent() / seconds));
+        figures.add(new Measurement(part + ": responses", "1/s", latencies.count() / seconds));
+        addPercentiles(figures, part, latencies);
+    }
+
+    private static void addPercentiles(List<Measurement> figures, String part, Latencies latencies) {
+        figures.add(new Measurement(part + ": p50", "us", latencies.percentileNanos(0.5) / 1e3));
+        figures.add(new Measurement(part + ": p99", "us", latencies.percentileNanos(0.99) / 1e3));
+    }
+
+    private void addFailures(List<Measurement> figures, DnsLoad load) {
+        if (load.lost() > 0) {
+            figures.add(new Measurement(name + ": LOST queries", "", load.lost()));
+        }
+        if (load.refused() > 0) {
+            figures.add(new Measurement(name + ": FAILED queries", "", load.refused()));
+        }
+    }
+}

@@ -1,0 +1,270 @@
+package dev.praetor.bench.subject;
+
+import dev.praetor.bench.load.Requests;
+import dev.praetor.bench.load.SimpleClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An agent process on free loopback ports, either in memory ({@code -dev}) or durable. Closing it stops the process and
+ * deletes its files, along with those of any secondary datacenter. Not thread-safe.
+ */
+public final class AgentProcess implements Target {
+
+    private static final long START_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final int LOG_END = 2000;
+
+    /** The default token is the management token, so only the measured requests need to carry one. */
+    private static final String ACL_CONFIG = """
+        {"enabled": true, "default_policy": "deny", "enable_token_replication": true,
+         "tokens": {"initial_management": "%1$s", "default": "%1$s", "replication": "%1$s"}}\
+        """.formatted("b5a1f0de-0000-4000-8000-000000000000");
+
+    private final Settings settings;
+    private final Process process;
+    private final Path directory;
+    private final InetSocketAddress address;
+    private final InetSocketAddress dnsAddress;
+    private final InetSocketAddress serverAddress;
+    private final int wanPort;
+    private final StartTimes times;
+    private final @Nullable Https https;
+    private @Nullable AgentProcess other;
+
+    /** The settings that an agent shares with its secondary datacenter. See {@link #start}. */
+    private record Settings(String executable, boolean durable, boolean guarded) {}
+
+    /** The nanoseconds from process start until the HTTP port accepts connections, and until there is a leader. */
+    public record StartTimes(long portNanos, long leaderNanos) {}
+
+    private AgentProcess(
+            Settings settings,
+            Process process,
+            Path directory,
+            InetSocketAddress address,
+            InetSocketAddress dnsAddress,
+            InetSocketAddress serverAddress,
+            int wanPort,
+            StartTimes times,
+            @Nullable Https https) {
+        this.settings = settings;
+        this.process = process;
+        this.directory = directory;
+        this.address = address;
+        this.dnsAddress = dnsAddress;
+        this.serverAddress = serverAddress;
+        this.wanPort = wanPort;
+        this.times = times;
+        this.https = https;
+    }
+
+    /** Starts an agent without HTTPS or ACLs. */
+    public static AgentProcess start(String executable, boolean durable) throws IOException, InterruptedException {
+        return start(executable, durable, Https.Access.NONE, false);
+    }
+
+    /**
+     * Starts the executable and returns once it has a leader.
+     *
+     * @param durable whether to run a single bootstrapped server with a data directory instead of in memory
+     * @param access the HTTPS setup
+     * @param guarded whether ACLs are enabled
+     * @throws IOException if the agent exits or has no leader within a minute; the message includes the end of its log
+     */
+    public static AgentProcess start(String executable, boolean durable, Https.Access access, boolean guarded)
+            throws IOException, InterruptedException {
+        return start(new Settings(executable, durable, guarded), access, 0);
+    }
+
+    /**
+     * @param joined the WAN gossip port of the primary datacenter's server, or 0 to start the primary itself
+     */
+    private static AgentProcess start(Settings settings, Https.Access access, int joined)
+            throws IOException, InterruptedException {
+        String executable = settings.executable();
+        Path directory = Files.createTempDirectory("praetor-bench");
+        List<Integer> ports = freePorts(6);
+        InetAddress local = InetAddress.getLoopbackAddress();
+        Https https = access == Https.Access.NONE
+                ? null
+                : new Https(new InetSocketAddress(local, ports.get(5)), HttpsFiles.make(executable, directory));
+        String secured = https == null
+                ? "\"tls\": {}"
+                : https.files().configuration(access == Https.Access.CLIENTS_WITH_CERTIFICATES);
+        String datacenter = joined == 0 ? "\"datacenter\": \"dc1\"" : """
+            "datacenter": "dc2", "primary_datacenter": "dc1", "retry_join_wan": ["127.0.0.1:%d"]\
+            """.formatted(joined);
+        Path configuration = directory.resolve("agent.json");
+        Files.writeString(configuration, """
+            {"node_name": "bench", "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1", "log_level": "warn",
+             "disable_update_check": true, "performance": {"raft_multiplier": 1},
+             "ports": {"http": %d, "server": %d, "serf_lan": %d, "serf_wan": %d,
+                       "dns": %d, "https": %d, "grpc": -1, "grpc_tls": -1},
+             "acl": %s, %s, %s}
+            """.formatted(
+                        ports.get(0),
+                        ports.get(1),
+                        ports.get(2),
+                        ports.get(3),
+                        ports.get(4),
+                        https == null ? -1 : ports.get(5),
+                        settings.guarded() ? ACL_CONFIG : "{}",
+                        secured,
+                        datacenter));
+        List<String> command = new ArrayList<>(List.of(executable, "agent", "-config-file", configuration.toString()));
+        String data = directory.resolve("data").toString();
+        command.addAll(settings.durable() ? List.of("-server", "-bootstrap", "-data-dir", data) : List.of("-dev"));
+        long started = System.nanoTime();
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start();
+        InetSocketAddress address = new InetSocketAddress(local, ports.get(0));
+        InetSocketAddress dnsAddress = new InetSocketAddress(local, ports.get(4));
+        try {
+            StartTimes times = awaitLeader(process, address, started, settings.guarded() && joined == 0);
+            return new AgentProcess(
+                    settings,
+                    process,
+                    directory,
+                    address,
+                    dnsAddress,
+                    new InetSocketAddress(local, ports.get(1)),
+                    ports.get(3),
+                    times,
+                    https);
+        } catch (IOException failure) {
+            process.destroyForcibly().waitFor();
+            String log = Files.readString(directory.resolve("log"));
+            remove(directory);
+            throw new IOException(
+                    failure.getMessage() + "\n" + log.substring(Math.max(0, log.length() - LOG_END)), failure);
+        }
+    }
+
+    public StartTimes times() {
+        return times;
+    }
+
+    /** Waits until an agent reports a leader. Fails if the process exits or a minute passes. */
+    static StartTimes awaitLeader(Process process, InetSocketAddress address, long started, boolean guarded)
+            throws IOException, InterruptedException {
+        long portNanos = 0;
+        while (System.nanoTime() - started < START_LIMIT_NANOS) {
+            if (!process.isAlive()) {
+                throw new IOException("the agent exited with status " + process.exitValue());
+            }
+            try (SimpleClient client = new SimpleClient(address)) {
+                if (portNanos == 0) {
+                    portNanos = System.nanoTime() - started;
+                }
+                if (client.call(Requests.get("/v1/status/leader")).body().contains(":")
+                        && (!guarded || hasToken(client))) {
+                    return new StartTimes(portNanos, System.nanoTime() - started);
+                }
+            } catch (IOException notYet) {
+                // The port is not open yet, or the starting agent closed the connection. Retry.
+            }
+            TimeUnit.MILLISECONDS.sleep(5);
+        }
+        throw new IOException("no leader within a minute");
+    }
+
+    /** The primary datacenter's leader creates the initial management token after its election. */
+    private static boolean hasToken(SimpleClient client) throws IOException {
+        return client.call(Requests.get("/v1/acl/token/self")).status() == 200;
+    }
+
+    /** Returns loopback ports that were free a moment ago. */
+    static List<Integer> freePorts(int count) throws IOException {
+        List<ServerSocket> sockets = new ArrayList<>();
+        try {
+            for (int opened = 0; opened < count; opened++) {
+                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+            }
+            return sockets.stream().map(ServerSocket::getLocalPort).toList();
+        } finally {
+            for (ServerSocket socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+
+    @Override
+    public InetSocketAddress address() {
+        return address;
+    }
+
+    @Override
+    public InetSocketAddress dnsAddress() {
+        return dnsAddress;
+    }
+
+    @Override
+    public Optional<InetSocketAddress> serverAddress() {
+        return Optional.of(serverAddress);
+    }
+
+    @Override
+    public Optional<Https> https() {
+        return Optional.ofNullable(https);
+    }
+
+    @Override
+    public Optional<Target> joinedDatacenter() throws IOException {
+        if (other == null) {
+            try {
+                other = start(settings, Https.Access.NONE, wanPort);
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw new IOException("interrupted", interrupted);
+            }
+        }
+        return Optional.of(other);
+    }
+
+    @Override
+    public Optional<ProcessMetrics> process() {
+        return Optional.of(new ProcessMetrics(
+                other == null ? List.of(process.pid()) : List.of(process.pid(), other.process.pid())));
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (other != null) {
+            other.close();
+        }
+        end(process);
+        remove(directory);
+    }
+
+    /** Kills a process and waits for it to exit. */
+    static void end(Process process) {
+        process.destroyForcibly();
+        try {
+            process.waitFor();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Deletes a directory recursively. */
+    static void remove(Path directory) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(path);
+            }
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.praetor.cli.command.acl.method;
+
+import dev.praetor.cli.Command;
+import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclFailure;
+import dev.praetor.cli.command.acl.AclOutput;
+import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.flag.Setting;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** {@code acl auth-method read}. */
+public final class AuthMethodReadCommand implements Command {
+
+    private final FlagSet own = new FlagSet();
+    private final Setting<String> name = own.string("name", "", "Name of the auth method to show.");
+    private final AclOutput output = new AclOutput(own, AuthMethodCreateCommand.META);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
+
+    static Target target(String name) {
+        return new Target("/v1/acl/auth-method/", name);
+    }
+
+    /** Rejects an empty name. */
+    static void requireName(Setting<String> name) throws AclFailure {
+        if (name.get().isEmpty()) {
+            throw new AclFailure("Must specify the -name parameter");
+        }
+    }
+
+    @Override
+    public int run(List<String> arguments, Terminal terminal) {
+        return steps.run(arguments, terminal, rest -> requireName(name), this::read);
+    }
+
+    private void read(AclAgent agent) throws AclFailure {
+        Map<String, @Nullable Object> method =
+                agent.find(target(name.get()), "Error reading auth method \"" + name.get() + "\"");
+        if (method == null) {
+            throw new AclFailure("Auth method not found with name \"" + name.get() + "\"");
+        }
+        output.print(agent, method, new AuthMethodView());
+    }
+
+    @Override
+    public String help() {
+        return steps.help("""
+            Usage: praetor acl auth-method read -name NAME [options]
+
+              Shows an auth method and its configuration.\
+            """);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.praetor.cli.command.acl.method;
+
+import dev.praetor.cli.Command;
+import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.acl.AclAgent;
+import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclFailure;
+import dev.praetor.cli.command.acl.AclOutput;
+import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.format.Fields;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** {@code acl auth-method update}. */
+public final class AuthMethodUpdateCommand implements Command {
+
+    private final FlagSet own = new FlagSet();
+    private final Setting<String> name = own.string("name", "", "Name of the auth method to update.");
+    private final AuthMethodFlags fields = new AuthMethodFlags(
+            own,
+            "New configuration as JSON, which replaces the current one. Use @FILE to read a file, or - "
+                    + "for standard input.");
+    private final Setting<Boolean> replaces = own.bool(
+            "no-merge",
+            "Replaces the whole auth method instead of merging. Omitted fields are cleared; the name and "
+                    + "type are kept.");
+    private final AclOutput output = new AclOutput(own, AuthMethodCreateCommand.META);
+    private final AclCommandRunner steps = new AclCommandRunner(own);
+
+    @Override
+    public int run(List<String> arguments, Terminal terminal) {
+        return steps.run(arguments, terminal, this::check, this::update);
+    }
+
+    private void check(List<String> arguments) throws AclFailure {
+        if (name.get().isEmpty()) {
+            throw new AclFailure("Cannot update an auth method without specifying the -name parameter");
+        }
+    }
+
+    private void update(AclAgent agent) throws AclFailure {
+        output.requireKnownFormat();
+        Target target = AuthMethodReadCommand.target(name.get());
+        Map<String, @Nullable Object> current = agent.find(target, "Error when retrieving current auth method");
+        if (current == null) {
+            throw new AclFailure("Auth method not found with name \"" + name.get() + "\"");
+        }
+        Map<String, @Nullable Object> method = new LinkedHashMap<>(replaces.get() ? Map.of() : current);
+        method.put("Name", name.get());
+        method.put("Type", current.get("Type"));
+        fields.describe(method);
+        method.put("Config", config(method, agent));
+        output.print(
+                agent,
+                agent.write(target, method, "Error updating auth method \"" + name.get() + "\""),
+                new AuthMethodView());
+    }
+
+    private @Nullable Object config(Map<String, @Nullable Object> method, AclAgent agent) throws AclFailure {
+        if (fields.hasConfig() && fields.hasKubernetes()) {
+            throw new AclFailure("Cannot use command line arguments with '-config' flag");
+        }
+        if (fields.hasConfig()) {
+            return fields.config(agent.terminal(), "Error parsing JSON for auth method config");
+        }
+        if (!Fields.text(method, "Type").equals("kubernetes")) {
+            return method.get("Config");
+        }
+        if (replaces.get()) {
+            fields.requireKubernetes();
+        }
+        Map<String, @Nullable Object> config = new LinkedHashMap<>(Fields.object(method.get("Config")));
+        fields.describeKubernetes(config, agent.terminal());
+        return config;
+    }
+
+    @Override
+    public String help() {
+        return steps.help("""
+            Usage: praetor acl auth-method update -name NAME [options]
+
+              Updates an auth method. Fields that you omit keep their values, unless you
+              pass -no-merge, which clears them. -config always replaces the whole
+              configuration.
+
+                  $ praetor acl auth-method update -name=ci -max-token-ttl=1h\
+            """);
+    }
+}

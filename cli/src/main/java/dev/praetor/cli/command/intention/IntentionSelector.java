@@ -1,0 +1,48 @@
+package dev.praetor.cli.command.intention;
+
+import dev.praetor.cli.Terminal;
+import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.ScopedRequests;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies the intention that a command operates on.
+ *
+ * @param names either its ID, or its source and destination
+ */
+record IntentionSelector(List<String> names) {
+
+    /** The base path of the intention endpoints. */
+    static final String ALL = "/v1/connect/intentions";
+
+    /** Parses a command's arguments. Returns null after printing an error. */
+    static @Nullable IntentionSelector read(ScopedRequests requests, List<String> arguments, Terminal terminal) {
+        List<String> rest = requests.parse(arguments, terminal);
+        if (rest == null) {
+            return null;
+        }
+        if (rest.isEmpty() || rest.size() > 2) {
+            terminal.error().println("command requires exactly 1 or 2 arguments");
+            return null;
+        }
+        return new IntentionSelector(rest);
+    }
+
+    /** Builds the request target for reading, writing or deleting this intention. */
+    Target target(ScopedRequests requests, Terminal terminal) {
+        return names.size() == 1
+                ? requests.place(new Target(ALL + "/", names.getFirst()), terminal)
+                : requests.target(ALL + "/exact", terminal)
+                        .with("source", names.getFirst())
+                        .with("destination", names.getLast());
+    }
+
+    /** Describes the intention for messages: {@code ID "…"}, or {@code source "web" and destination "db"}. */
+    @Override
+    public String toString() {
+        return names.size() == 1
+                ? "ID \"" + names.getFirst() + "\""
+                : "source \"" + names.getFirst() + "\" and destination \"" + names.getLast() + "\"";
+    }
+}

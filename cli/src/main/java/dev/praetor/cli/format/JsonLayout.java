@@ -1,0 +1,130 @@
+package dev.praetor.cli.format;
+
+import dev.praetor.base.json.JsonNumber;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects and orders the fields of an object in a command's JSON output. Other fields in the agent's response are
+ * dropped. Immutable.
+ */
+public final class JsonLayout {
+
+    /**
+     * A field of the output.
+     *
+     * @param absent the value to print if the field is missing
+     * @param isOptional whether to omit the field if it is empty
+     * @param parts the layout of nested objects
+     */
+    private record Field(
+            String name,
+            @Nullable Object absent,
+            boolean isOptional,
+            @Nullable JsonLayout parts) {}
+
+    private final List<Field> fields;
+
+    private JsonLayout(List<Field> fields) {
+        this.fields = fields;
+    }
+
+    /** Creates a layout of string fields that are always printed. */
+    public static JsonLayout ofTexts(String... names) {
+        return new JsonLayout(List.of()).with("", names);
+    }
+
+    /** Appends fields that are always printed, with {@code absent} in place of missing values. */
+    public JsonLayout with(@Nullable Object absent, String... names) {
+        JsonLayout more = this;
+        for (String name : names) {
+            more = more.and(new Field(name, absent, false, null));
+        }
+        return more;
+    }
+
+    /** Appends fields that are omitted if empty. */
+    public JsonLayout optional(String... names) {
+        JsonLayout more = this;
+        for (String name : names) {
+            more = more.and(new Field(name, null, true, null));
+        }
+        return more;
+    }
+
+    /** Appends a field that holds an object or a list of objects and is omitted if empty. */
+    public JsonLayout optional(String name, JsonLayout parts) {
+        return and(new Field(name, null, true, parts));
+    }
+
+    /** Appends a field that holds a list of objects and is printed as {@code null} if missing. */
+    public JsonLayout list(String name, JsonLayout parts) {
+        return and(new Field(name, null, false, parts));
+    }
+
+    /** Appends the fields of another layout. */
+    public JsonLayout and(JsonLayout other) {
+        List<Field> all = new ArrayList<>(fields);
+        all.addAll(other.fields);
+        return new JsonLayout(List.copyOf(all));
+    }
+
+    private JsonLayout and(Field field) {
+        return and(new JsonLayout(List.of(field)));
+    }
+
+    /** Applies this layout to an object. */
+    public Map<String, @Nullable Object> of(Map<String, @Nullable Object> object) {
+        Map<String, @Nullable Object> formed = new LinkedHashMap<>();
+        for (Field field : fields) {
+            Object value = formed(find(object, field.name()), field.parts());
+            if (!field.isOptional() || !isEmpty(value)) {
+                formed.put(field.name(), value == null ? field.absent() : value);
+            }
+        }
+        return formed;
+    }
+
+    /** Applies this layout to each object. */
+    public List<Map<String, @Nullable Object>> of(List<Map<String, @Nullable Object>> objects) {
+        return objects.stream().map(this::of).toList();
+    }
+
+    private static @Nullable Object formed(@Nullable Object value, @Nullable JsonLayout parts) {
+        if (parts == null) {
+            return value;
+        }
+        return switch (value) {
+            case List<?> list -> parts.of(Fields.objects(list));
+            case Map<?, ?> map -> parts.of(Fields.object(map));
+            case null, default -> null;
+        };
+    }
+
+    /** Looks up a field, falling back to a case-insensitive match as Go does. */
+    private static @Nullable Object find(Map<String, @Nullable Object> object, String name) {
+        if (object.containsKey(name)) {
+            return object.get(name);
+        }
+        for (Map.Entry<String, @Nullable Object> entry : object.entrySet()) {
+            if (entry.getKey().equalsIgnoreCase(name)) {
+                return entry.getValue();
+            }
+        }
+        return null;
+    }
+
+    private static boolean isEmpty(@Nullable Object value) {
+        return switch (value) {
+            case null -> true;
+            case String text -> text.isEmpty();
+            case Boolean flag -> !flag;
+            case JsonNumber number -> number.text().equals("0");
+            case List<?> list -> list.isEmpty();
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,63 @@
+package dev.praetor.cli.process;
+
+import dev.praetor.agent.start.ProcessSignal;
+import dev.praetor.cli.Terminal;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards SIGHUP (often used to reload configuration) and SIGUSR1 (application-defined) to a command's child process.
+ * Thread-safe. The child is started under this object's lock, so a signal that arrives meanwhile waits for it.
+ */
+public final class SignalForwarder {
+
+    private @Nullable ChildProgram program;
+
+    /** Starts the child process that will receive the signals. */
+    public interface Start {
+        ChildProgram start() throws IOException;
+    }
+
+    private SignalForwarder() {}
+
+    /**
+     * Installs signal handlers for the rest of the command.
+     *
+     * @param interruption completed by a SIGHUP that arrives while no child is running, so that the command exits as it
+     *     would by default
+     */
+    public static SignalForwarder of(Terminal terminal, CompletableFuture<String> interruption) {
+        SignalForwarder signals = new SignalForwarder();
+        if (terminal.isProcess()) {
+            ProcessSignal.handle("HUP", () -> {
+                if (!signals.handOn("HUP")) {
+                    interruption.complete("HUP");
+                }
+            });
+            ProcessSignal.handle("USR1", () -> signals.handOn("USR1"));
+        }
+        return signals;
+    }
+
+    /** Forwards a signal and returns whether a child was running. */
+    public synchronized boolean handOn(String signal) {
+        if (program == null) {
+            return false;
+        }
+        program.signal(signal);
+        return true;
+    }
+
+    /** Starts a child and forwards signals to it until {@link #ended} is called. */
+    public synchronized ChildProgram start(Start start) throws IOException {
+        ChildProgram started = start.start();
+        program = started;
+        return started;
+    }
+
+    /** Stops forwarding signals. */
+    public synchronized void ended() {
+        program = null;
+    }
+}

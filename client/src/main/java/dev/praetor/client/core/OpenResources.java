@@ -1,0 +1,36 @@
+package dev.praetor.client.core;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The registrations and locks to release when the client is closed. Thread-safe. */
+public final class OpenResources {
+
+    private final Set<Supplier<CompletableFuture<?>>> all = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Registers a resource.
+     *
+     * @param giveBack starts releasing the resource
+     */
+    public void add(Supplier<CompletableFuture<?>> giveBack) {
+        all.add(giveBack);
+    }
+
+    /** Unregisters a resource that has already been released. */
+    public void remove(Supplier<CompletableFuture<?>> giveBack) {
+        all.remove(giveBack);
+    }
+
+    /** Releases all resources concurrently, waiting at most {@code limit}. */
+    void giveBack(Duration limit) {
+        CompletableFuture<?>[] begun = all.stream().map(Supplier::get).toArray(CompletableFuture<?>[]::new);
+        CompletableFuture.allOf(begun)
+                .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.praetor.client.core;
+
+import dev.praetor.client.PraetorClient.Status;
+import dev.praetor.client.PraetorException;
+import dev.praetor.client.http.Agents;
+import dev.praetor.client.http.Calls;
+import dev.praetor.client.http.Request;
+import dev.praetor.client.http.RetryPolicy;
+import java.time.Duration;
+
+/** Implements the client's status check. */
+final class StatusProbe {
+
+    /** Leaves a margin so that a failed check still returns within one second. */
+    private static final Duration LIMIT = Duration.ofMillis(900);
+
+    private StatusProbe() {}
+
+    static Status of(Cluster cluster) {
+        Agents agents = cluster.agents();
+        Calls hurried =
+                new Calls(new Agents(agents.thread(), agents.exchanges(), agents.addresses(), agents.contact(), LIMIT));
+        String leader = "";
+        boolean reachable = true;
+        try {
+            Object answer = hurried.callFine(cluster.there(Request.get("/v1/status/leader")), RetryPolicy.ALWAYS)
+                    .json();
+            reachable = answer instanceof String;
+            leader = answer instanceof String address ? address : "";
+        } catch (PraetorException silent) {
+            reachable = false;
+        }
+        String address = agents.addresses().get(agents.addresses().latest()).toString();
+        return new Status(reachable, address, leader, agents.contact().silence());
+    }
+}

@@ -1,0 +1,25 @@
+package dev.praetor.client.json;
+
+import org.jspecify.annotations.Nullable;
+
+/** Converts values of one type to and from a {@link JsonText} tree. Immutable. */
+public interface JsonAdapter<T> {
+
+    /** Converts a value to a tree. */
+    @Nullable
+    Object write(T value);
+
+    /**
+     * Converts a tree to a value.
+     *
+     * @param place the tree's path for error messages, such as {@code pool.size}; empty for the root
+     * @param defaults supplies the members that the tree lacks, or null if there are no defaults
+     * @throws JsonException if the tree does not match the type; the message gives the path and the value
+     */
+    T read(Object tree, String place, @Nullable T defaults);
+
+    /** Returns the substitute for a missing value: null, zero or an empty container. */
+    default @Nullable T absent() {
+        return null;
+    }
+}

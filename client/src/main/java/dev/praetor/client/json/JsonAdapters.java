@@ -1,0 +1,175 @@
+package dev.praetor.client.json;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** Looks up the JSON adapter for a type. Each instance is confined to the thread that does the lookup. */
+public final class JsonAdapters {
+
+    private static final Map<Type, JsonAdapter<?>> SCALARS = scalars();
+
+    /** Caching the adapters supports recursive records, such as a record with a list of itself. */
+    private final Map<Type, JsonAdapter<?>> known = new HashMap<>(SCALARS);
+
+    private JsonAdapters() {}
+
+    /**
+     * Returns the adapter for a record or a scalar type such as a number, string, enum or duration.
+     *
+     * @throws IllegalArgumentException if the type or one of its components is not supported
+     */
+    @SuppressWarnings("unchecked") // Each adapter is stored under its own type.
+    public static <T> JsonAdapter<T> of(Class<T> type) {
+        return (JsonAdapter<T>) new JsonAdapters().find(type);
+    }
+
+    /**
+     * Parses a stored string. Scalars need no quotes, so a manually written {@code 5s} equals {@code "5s"}.
+     *
+     * @throws JsonException if the string does not match the type; the message gives the path and the value
+     */
+    public static <T> T read(JsonAdapter<T> form, String text) {
+        String bare = text.strip();
+        Object quoted = bare.startsWith("\"") ? JsonText.read(bare) : null;
+        return form.read(quoted == null ? bare : quoted, "", null);
+    }
+
+    JsonAdapter<?> find(Type type) {
+        JsonAdapter<?> form = known.get(type);
+        if (form != null) {
+            return form;
+        }
+        if (type instanceof Class<?> plain) {
+            return plain(plain);
+        }
+        if (type instanceof ParameterizedType generic) {
+            return generic(generic);
+        }
+        throw unknown(type);
+    }
+
+    private JsonAdapter<?> plain(Class<?> type) {
+        if (type.isRecord()) {
+            RecordAdapter<?> form = new RecordAdapter<>(type.asSubclass(Record.class));
+            known.put(type, form);
+            form.findParts(this);
+            return form;
+        }
+        if (type.isEnum()) {
+            return enumeration(type);
+        }
+        throw unknown(type);
+    }
+
+    private JsonAdapter<?> generic(ParameterizedType type) {
+        Type[] arguments = type.getActualTypeArguments();
+        Type raw = type.getRawType();
+        if (raw == List.class || raw == Collection.class) {
+            return new ListAdapter<>(find(arguments[0]), List::copyOf);
+        }
+        if (raw == Set.class) {
+            return new ListAdapter<>(
+                    find(arguments[0]), elements -> Collections.unmodifiableSet(new LinkedHashSet<>(elements)));
+        }
+        if (raw == Optional.class) {
+            return new OptionalAdapter<>(find(arguments[0]));
+        }
+        if (raw == Map.class && arguments[0] == String.class) {
+            return new MapAdapter<>(find(arguments[1]));
+        }
+        throw unknown(type);
+    }
+
+    private static IllegalArgumentException unknown(Type type) {
+        return new IllegalArgumentException("Cannot map to JSON: " + type.getTypeName()
+                + ". Use records, lists, sets, maps with string keys, enums, numbers, strings or durations, or"
+                + " supply a custom encoding with Key.of.");
+    }
+
+    private static JsonAdapter<?> enumeration(Class<?> type) {
+        Object[] constants = type.getEnumConstants();
+        Function<String, Object> parse = text -> Arrays.stream(constants)
+                .filter(constant -> ((Enum<?>) constant).name().equals(text))
+                .findFirst()
+                .orElseThrow();
+        return new ScalarAdapter<>(
+                "one of " + Arrays.toString(constants), String.class, value -> ((Enum<?>) value).name(), parse, null);
+    }
+
+    private static Map<Type, JsonAdapter<?>> scalars() {
+        Map<Type, JsonAdapter<?>> forms = new HashMap<>();
+        number(forms, "an integer", int.class, Integer.class, text -> new BigDecimal(text).intValueExact(), 0);
+        number(forms, "an integer", long.class, Long.class, text -> new BigDecimal(text).longValueExact(), 0L);
+        number(forms, "an integer", short.class, Short.class, text -> new BigDecimal(text).shortValueExact(), (short)
+                0);
+        number(forms, "an integer", byte.class, Byte.class, text -> new BigDecimal(text).byteValueExact(), (byte) 0);
+        number(forms, "a number", double.class, Double.class, JsonAdapters::finite, 0.0);
+        number(forms, "a number", float.class, Float.class, text -> (float) finite(text), 0.0f);
+        forms.put(
+                BigDecimal.class, new ScalarAdapter<>("a number", Number.class, value -> value, BigDecimal::new, null));
+        forms.put(
+                BigInteger.class,
+                new ScalarAdapter<>("an integer", Number.class, value -> value, BigInteger::new, null));
+        forms.put(
+                boolean.class,
+                new ScalarAdapter<>("true or false", Boolean.class, value -> value, JsonAdapters::parseBoolean, false));
+        forms.put(
+                Boolean.class,
+                new ScalarAdapter<>("true or false", Boolean.class, value -> value, JsonAdapters::parseBoolean, null));
+        forms.put(String.class, text("a string", text -> text));
+        forms.put(
+                Duration.class,
+                new ScalarAdapter<>(
+                        "a duration such as 1m30s", String.class, DurationText::write, DurationText::read, null));
+        forms.put(Instant.class, text("a time such as 2026-01-31T12:00:00Z", Instant::parse));
+        forms.put(URI.class, text("a URI", URI::create));
+        forms.put(UUID.class, text("a UUID", UUID::fromString));
+        return forms;
+    }
+
+    private static <T> void number(
+            Map<Type, JsonAdapter<?>> forms,
+            String words,
+            Class<T> primitive,
+            Class<T> boxed,
+            Function<String, T> parse,
+            T zero) {
+        forms.put(primitive, new ScalarAdapter<T>(words, Number.class, value -> value, parse, zero));
+        forms.put(boxed, new ScalarAdapter<T>(words, Number.class, value -> value, parse, null));
+    }
+
+    private static <T> ScalarAdapter<T> text(String expected, Function<String, T> parse) {
+        return new ScalarAdapter<>(expected, String.class, Object::toString, parse, null);
+    }
+
+    private static Boolean parseBoolean(String text) {
+        if (text.equals("true") || text.equals("false")) {
+            return text.equals("true");
+        }
+        throw new IllegalArgumentException(text);
+    }
+
+    private static double finite(String text) {
+        double value = new BigDecimal(text).doubleValue();
+        if (Double.isInfinite(value)) {
+            throw new ArithmeticException(text);
+        }
+        return value;
+    }
+}

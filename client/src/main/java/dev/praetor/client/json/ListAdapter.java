@@ -1,0 +1,38 @@
+package dev.praetor.client.json;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The adapter for lists and sets. Null elements are rejected. */
+record ListAdapter<E, C extends Collection<E>>(JsonAdapter<E> element, Function<List<E>, C> collect)
+        implements JsonAdapter<C> {
+
+    @Override
+    public Object write(C value) {
+        return value.stream().map(element::write).toList();
+    }
+
+    @Override
+    public C read(Object tree, String place, @Nullable C defaults) {
+        if (!(Composite.opened(tree, place) instanceof Collection<?> elements)) {
+            throw JsonException.mismatch(place, "a list", tree);
+        }
+        List<E> values = new ArrayList<>();
+        for (Object each : elements) {
+            String here = place + "[" + values.size() + "]";
+            if (each == null) {
+                throw new JsonException(here + ": a list must not contain null");
+            }
+            values.add(element.read(each, here, null));
+        }
+        return collect.apply(values);
+    }
+
+    @Override
+    public C absent() {
+        return collect.apply(List.of());
+    }
+}

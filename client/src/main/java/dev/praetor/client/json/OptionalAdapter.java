@@ -1,0 +1,24 @@
+package dev.praetor.client.json;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The adapter for {@link Optional}. An empty value is omitted from the JSON. */
+record OptionalAdapter<V>(JsonAdapter<V> value) implements JsonAdapter<Optional<V>> {
+
+    @Override
+    public @Nullable Object write(Optional<V> optional) {
+        return optional.map(value::write).orElse(null);
+    }
+
+    @Override
+    @SuppressWarnings("NullableOptional") // Null means there are no defaults; empty means the default is empty.
+    public Optional<V> read(Object tree, String place, @Nullable Optional<V> defaults) {
+        return Optional.of(value.read(tree, place, null));
+    }
+
+    @Override
+    public Optional<V> absent() {
+        return Optional.empty();
+    }
+}

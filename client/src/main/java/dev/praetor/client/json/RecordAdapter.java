@@ -1,0 +1,112 @@
+package dev.praetor.client.json;
+
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps a record to a JSON object with one field per component. Unknown fields are ignored, so an older application can
+ * read values written by a newer one.
+ */
+final class RecordAdapter<R extends Record> implements JsonAdapter<R> {
+
+    private final Class<R> type;
+    private final Constructor<R> constructor;
+    /** Filled once, by {@link #findParts}. */
+    private final List<Part> parts = new ArrayList<>();
+
+    private record Part(String name, Method accessor, JsonAdapter<Object> form) {}
+
+    RecordAdapter(Class<R> type) {
+        this.type = type;
+        Class<?>[] types = Arrays.stream(type.getRecordComponents())
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new);
+        try {
+            this.constructor = type.getDeclaredConstructor(types);
+        } catch (NoSuchMethodException impossible) {
+            throw new AssertionError("a record without its constructor: " + type, impossible);
+        }
+        open(constructor);
+    }
+
+    /** Looks up the adapters of the components, which may refer back to this record. */
+    @SuppressWarnings("unchecked") // Each adapter only receives values of its own component.
+    void findParts(JsonAdapters forms) {
+        for (RecordComponent component : type.getRecordComponents()) {
+            open(component.getAccessor());
+            parts.add(new Part(component.getName(), component.getAccessor(), (JsonAdapter<Object>)
+                    forms.find(component.getGenericType())));
+        }
+    }
+
+    private void open(AccessibleObject member) {
+        if (!member.trySetAccessible()) {
+            throw new IllegalArgumentException(type.getName() + " is not accessible to this library. Add `opens "
+                    + type.getPackageName() + " to dev.praetor.client;` to your module-info.java.");
+        }
+    }
+
+    @Override
+    public Object write(R value) {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        for (Part part : parts) {
+            Object component = component(part, value);
+            Object tree = component == null ? null : part.form.write(component);
+            if (tree != null) {
+                members.put(part.name, tree);
+            }
+        }
+        return members;
+    }
+
+    private static @Nullable Object component(Part part, Record value) {
+        return call(() -> part.accessor.invoke(value));
+    }
+
+    @Override
+    public R read(Object tree, String place, @Nullable R defaults) {
+        if (!(Composite.opened(tree, place) instanceof Map<?, ?> members)) {
+            throw JsonException.mismatch(place, "an object", tree);
+        }
+        @Nullable Object[] values = new Object[parts.size()];
+        for (int i = 0; i < values.length; i++) {
+            Part part = parts.get(i);
+            Object standard = defaults == null ? part.form.absent() : component(part, defaults);
+            Object member = members.get(part.name);
+            values[i] = member == null ? standard : part.form.read(member, Composite.part(place, part.name), standard);
+        }
+        try {
+            return call(() -> constructor.newInstance(values));
+        } catch (RuntimeException refused) {
+            throw new JsonException((place.isEmpty() ? "" : place + ": ") + type.getSimpleName()
+                    + " rejected the value: " + refused.getMessage());
+        }
+    }
+
+    private interface Reflective<T extends @Nullable Object> {
+        T call() throws ReflectiveOperationException;
+    }
+
+    /** Rethrows runtime exceptions from the record's own code unwrapped. */
+    private static <T extends @Nullable Object> T call(Reflective<T> call) {
+        try {
+            return call.call();
+        } catch (InvocationTargetException thrown) {
+            if (thrown.getCause() instanceof RuntimeException own) {
+                throw own;
+            }
+            throw new IllegalStateException(thrown.getCause());
+        } catch (ReflectiveOperationException impossible) {
+            throw new LinkageError(impossible.getMessage(), impossible);
+        }
+    }
+}

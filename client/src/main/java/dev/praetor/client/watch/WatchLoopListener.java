@@ -1,0 +1,17 @@
+package dev.praetor.client.watch;
+
+import dev.praetor.client.PraetorException;
+import dev.praetor.client.http.AgentResponse;
+
+/** Receives the results of a watch loop, on the client thread. */
+public interface WatchLoopListener {
+
+    /** Called with the first response and with each response that differs from the previous one. */
+    void answered(AgentResponse answer);
+
+    /** Called with an error that the user should see. The loop continues. */
+    void warned(PraetorException problem);
+
+    /** Called when the query is invalid or the client is closed. No further responses follow. */
+    void ended(PraetorException reason);
+}

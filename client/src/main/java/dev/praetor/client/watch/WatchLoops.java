@@ -1,0 +1,106 @@
+package dev.praetor.client.watch;
+
+import dev.praetor.client.EndedException;
+import dev.praetor.client.http.AgentResponse;
+import dev.praetor.client.http.Agents;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** A client's watch loops, one per distinct query. Thread-safe; its state is confined to the client thread. */
+public final class WatchLoops implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger("dev.praetor.client");
+
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(20);
+
+    /** The number of watches that triggers a warning. By default an agent allows 200 connections per client address. */
+    private static final int WARNING_THRESHOLD = 100;
+
+    private final Agents agents;
+    private final LastKnown lastKnown;
+    private final RandomGenerator random;
+    private final Map<WatchQuery, WatchLoop> loops = new HashMap<>();
+
+    public WatchLoops(Agents agents, LastKnown lastKnown, RandomGenerator random) {
+        this.agents = agents;
+        this.lastKnown = lastKnown;
+        this.random = random;
+    }
+
+    /** One listener's subscription to a query. */
+    public final class Following implements AutoCloseable {
+
+        private final WatchQuery question;
+        private final WatchLoopListener follower;
+        private volatile @Nullable WatchLoop loop;
+
+        private Following(WatchQuery question, WatchLoopListener follower) {
+            this.question = question;
+            this.follower = follower;
+        }
+
+        private void begin() {
+            WatchLoop found = loops.computeIfAbsent(question, WatchLoops.this::start);
+            loop = found;
+            found.add(follower);
+        }
+
+        /** Returns how long the query has been failing, or zero if it is not. */
+        public Duration silence() {
+            WatchLoop known = loop;
+            return known == null ? Duration.ZERO : known.silence();
+        }
+
+        /** Unsubscribes, and stops the loop if this was its last listener. */
+        @Override
+        public void close() {
+            agents.thread().execute(() -> {
+                WatchLoop known = loop;
+                if (known != null && !known.remove(follower)) {
+                    known.stop();
+                    if (loops.remove(question, known)) {
+                        lastKnown.end(question);
+                    }
+                }
+            });
+        }
+    }
+
+    /** Subscribes a listener to a query, starting a loop if necessary. */
+    public Following follow(WatchQuery question, WatchLoopListener follower) {
+        Following following = new Following(question, follower);
+        agents.thread().execute(following::begin);
+        return following;
+    }
+
+    /** Stops all loops and notifies their listeners. */
+    @Override
+    public void close() {
+        agents.thread().execute(() -> {
+            EndedException closed = new EndedException("The client is closed.");
+            List.copyOf(loops.values()).forEach(loop -> loop.end(closed));
+            loops.clear();
+        });
+    }
+
+    private WatchLoop start(WatchQuery question) {
+        WatchLoop loop = new WatchLoop(agents, question, new Backoff(MAX_BACKOFF, random), lastKnown::keep);
+        AgentResponse earlier = lastKnown.begin(question);
+        if (earlier != null) {
+            agents.thread().after(agents.limit(), () -> loop.recall(earlier));
+        }
+        if (loops.size() + 1 == WARNING_THRESHOLD) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    WARNING_THRESHOLD
+                            + " watches each use a connection, and an agent allows 200 per client address. Watch a"
+                            + " prefix with watchAll.");
+        }
+        loop.ask();
+        return loop;
+    }
+}

@@ -1,0 +1,60 @@
+package dev.praetor.client.watch;
+
+import dev.praetor.client.http.AgentResponse;
+import dev.praetor.client.http.Request;
+import java.time.Duration;
+
+/**
+ * The blocking query that a watch loop repeats.
+ *
+ * @param target the path and query string
+ * @param mark how changes are detected
+ */
+public record WatchQuery(String target, Mark mark) {
+
+    /**
+     * The wait time of a blocking query. A dead connection is detected within 75 seconds, at the cost of one request
+     * per minute.
+     */
+    static final Duration WAIT = Duration.ofSeconds(60);
+
+    /** How a blocking query detects changes. */
+    public enum Mark {
+        /** By index, for state held by the servers. */
+        INDEX,
+        /** By content hash, for an agent's local services. */
+        HASH
+    }
+
+    /** Returns an index-based query. */
+    public static WatchQuery about(Request read) {
+        return new WatchQuery(read.target(), Mark.INDEX);
+    }
+
+    /** Returns the non-blocking form of the request. */
+    Request plain() {
+        return Request.get(target);
+    }
+
+    /** Returns a request that blocks until the result differs from an earlier one. */
+    Request after(String earlier) {
+        return plain().with(mark == Mark.INDEX ? "index" : "hash", earlier).with("wait", WAIT.toSeconds() + "s");
+    }
+
+    /**
+     * Returns the value to pass to {@link #after}. A missing, invalid or zero index becomes 1, because the agent would
+     * otherwise respond immediately every time. An index that went backwards is used as is, since it belongs to the
+     * state in the response.
+     */
+    String markOf(AgentResponse answer) {
+        if (mark == Mark.HASH) {
+            return answer.header("x-consul-contenthash");
+        }
+        try {
+            long index = Long.parseUnsignedLong(answer.header("x-consul-index"));
+            return index == 0 ? "1" : Long.toUnsignedString(index);
+        } catch (NumberFormatException none) {
+            return "1";
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.praetor.client.watch;
+
+import dev.praetor.client.PraetorException;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers the values of a watch to one consumer, one at a time, on an executor. A slow consumer gets the latest value
+ * instead of a backlog. State is guarded by {@code this}.
+ */
+abstract class WatchReader<T> {
+
+    private static final System.Logger LOG = System.getLogger("dev.praetor.client");
+
+    private final Executor executor;
+    private @Nullable Numbered<T> waiting;
+    private long newest;
+    private long wanted;
+    private boolean running;
+    private boolean ended;
+    private boolean finished;
+    private @Nullable PraetorException reason;
+
+    /**
+     * @param wanted the initial demand, in values
+     */
+    WatchReader(Executor executor, long wanted) {
+        this.executor = executor;
+        this.wanted = wanted;
+    }
+
+    /** Consumes a value. Exceptions are logged. */
+    abstract void take(T value);
+
+    /** Signals the end of the values. The reason is null if the watch was closed. */
+    void finish(@Nullable PraetorException reason) {}
+
+    /** Offers a value. It is ignored unless it is newer than the previous one. */
+    final void offer(Numbered<T> value) {
+        synchronized (this) {
+            if (value.number() <= newest) {
+                return;
+            }
+            newest = value.number();
+            waiting = value;
+        }
+        wake();
+    }
+
+    final void want(long more) {
+        synchronized (this) {
+            wanted = wanted + more < 0 ? Long.MAX_VALUE : wanted + more;
+        }
+        wake();
+    }
+
+    /** Ends delivery and drops any pending value. */
+    final void end(@Nullable PraetorException why) {
+        synchronized (this) {
+            if (!ended) {
+                ended = true;
+                reason = why;
+            }
+        }
+        wake();
+    }
+
+    /** Stops all signals, including the final one, after a cancellation. */
+    final synchronized void silence() {
+        ended = true;
+        finished = true;
+    }
+
+    private void wake() {
+        synchronized (this) {
+            if (running || !hasWork()) {
+                return;
+            }
+            running = true;
+        }
+        executor.execute(this::run);
+    }
+
+    private boolean hasWork() {
+        return ended ? !finished : waiting != null && wanted > 0;
+    }
+
+    private void run() {
+        while (true) {
+            Numbered<T> value;
+            synchronized (this) {
+                if (!hasWork()) {
+                    running = false;
+                    return;
+                }
+                value = waiting;
+                waiting = null;
+                finished = ended;
+                wanted = wanted == Long.MAX_VALUE ? wanted : wanted - 1;
+            }
+            try {
+                if (finished) {
+                    finish(reason);
+                } else if (value != null) {
+                    take(value.value());
+                }
+            } catch (RuntimeException fault) {
+                LOG.log(System.Logger.Level.WARNING, "a listener failed", fault);
+            }
+        }
+    }
+}

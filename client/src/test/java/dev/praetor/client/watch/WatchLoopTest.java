@@ -1,0 +1,277 @@
+package dev.praetor.client.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.client.PraetorException;
+import dev.praetor.client.RefusedException;
+import dev.praetor.client.http.Address;
+import dev.praetor.client.http.Addresses;
+import dev.praetor.client.http.AgentResponse;
+import dev.praetor.client.http.Agents;
+import dev.praetor.client.http.Exchanges;
+import dev.praetor.client.http.Reachability;
+import dev.praetor.client.http.Request;
+import dev.praetor.client.http.ScriptedServer;
+import dev.praetor.client.http.ScriptedServer.Asked;
+import dev.praetor.client.http.Token;
+import dev.praetor.client.http.Transport;
+import dev.praetor.client.http.Transports;
+import dev.praetor.client.time.ManualClientThread;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the watch loop against an agent that misbehaves, stalls, disconnects and restarts. Uses a manual clock. */
+final class WatchLoopTest {
+
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+
+    private final ScriptedServer server = new ScriptedServer();
+    private final ManualClientThread thread = new ManualClientThread();
+    private final Iterator<String> tokens = List.of("old", "new", "new", "new").iterator();
+    private final AtomicInteger sent = new AtomicInteger();
+    private int received;
+    private final Transport tcp = new Transports(null, Runnable::run);
+    private final Transport counted = new Transport() {
+        @Override
+        public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
+            sent.incrementAndGet();
+            return tcp.send(address, request, token);
+        }
+
+        @Override
+        public void close() {
+            tcp.close();
+        }
+    };
+    private final Exchanges exchanges = new Exchanges(thread, counted, new Token(tokens::next, Runnable::run));
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
+    private final Agents agents = new Agents(
+            thread,
+            exchanges,
+            new Addresses(List.of(Address.parse(server.url()))),
+            new Reachability(thread),
+            Duration.ofSeconds(5));
+    private final WatchLoop loop = new WatchLoop(
+            agents,
+            new WatchQuery("/v1/kv/a", WatchQuery.Mark.INDEX),
+            new Backoff(LONGEST_PAUSE, new Random(1)),
+            (question, answer) -> {});
+
+    @AfterEach
+    void close() {
+        exchanges.close();
+        thread.close();
+        server.close();
+    }
+
+    private void begin() {
+        thread.execute(() -> {
+            loop.add(new WatchLoopListener() {
+                @Override
+                public void answered(AgentResponse answer) {
+                    events.add(answer.status() + " " + answer.text());
+                }
+
+                @Override
+                public void warned(PraetorException problem) {
+                    events.add("warned: " + problem.getMessage());
+                }
+
+                @Override
+                public void ended(PraetorException reason) {
+                    events.add("ended: " + (reason instanceof RefusedException) + " " + reason.getMessage());
+                }
+            });
+            loop.ask();
+        });
+    }
+
+    private String events() throws InterruptedException {
+        return events.poll(60, TimeUnit.SECONDS);
+    }
+
+    private Asked next() throws InterruptedException {
+        received++;
+        return server.next();
+    }
+
+    /** Advances the clock until the next request is sent. Advancing further would time it out. */
+    private Asked nextAfterAPause() throws InterruptedException {
+        while (isQuiet()) {
+            thread.push(Duration.ofMillis(100));
+        }
+        return next();
+    }
+
+    private boolean isQuiet() {
+        return sent.get() == received;
+    }
+
+    /** Completes the initial read and returns the blocking query that follows. */
+    private Asked parked(long index) throws InterruptedException {
+        begin();
+        Asked first = next();
+        assertThat(first.target()).isEqualTo("/v1/kv/a");
+        first.answer(200, index, "one");
+        assertThat(events()).isEqualTo("200 one");
+        Asked second = nextAfterAPause();
+        assertThat(second.target()).isEqualTo("/v1/kv/a?index=" + index + "&wait=60s");
+        return second;
+    }
+
+    @Test
+    void reportsChange() throws InterruptedException {
+        parked(7).answer(200, 9, "two");
+        assertThat(events()).isEqualTo("200 two");
+        assertThat(nextAfterAPause().target()).endsWith("index=9&wait=60s");
+    }
+
+    @Test
+    void reportsNotFound() throws InterruptedException {
+        parked(7).answer(404, 9, "");
+        assertThat(events()).isEqualTo("404 ");
+        assertThat(nextAfterAPause().target()).endsWith("index=9&wait=60s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {3, 7, 9_000_000_000_000_000_000L})
+    void acceptsLowerEqualOrMuchHigherIndex(long index) throws InterruptedException {
+        parked(7).answer(200, index, "two");
+        assertThat(events()).isEqualTo("200 two");
+        assertThat(nextAfterAPause().target()).endsWith("index=" + index + "&wait=60s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "X-Consul-KnownLeader: true\r\n",
+                "X-Consul-Index: 0\r\n",
+                "X-Consul-Index: none\r\n",
+                "X-Consul-Index: -5\r\n"
+            })
+    void invalidIndexCountsAsOne(String header) throws InterruptedException {
+        parked(7).answer(404, header, "");
+        assertThat(events()).isEqualTo("404 ");
+        assertThat(nextAfterAPause().target()).endsWith("index=1&wait=60s");
+    }
+
+    @Test
+    void identicalResponseIsNotReported() throws InterruptedException {
+        parked(7).answer(200, 9, "one");
+        nextAfterAPause().answer(200, 10, "two");
+        assertThat(events()).isEqualTo("200 two");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "HTTP/1.1 200 OK\r\nX-Cons",
+                "HTTP/1.1 200 OK\r\nX-Consul-Index: 9\r\nContent-Length: 10\r\n\r\ntwo"
+            })
+    void stalledResponseTimesOutAndIsRetried(String half) throws InterruptedException {
+        Asked stalled = parked(7);
+        stalled.send(half);
+        thread.push(Duration.ofSeconds(73));
+        assertThat(isQuiet()).isTrue();
+        thread.push(Duration.ofSeconds(1));
+        stalled.awaitClosed();
+        Asked again = nextAfterAPause();
+        assertThat(again.target()).isEqualTo("/v1/kv/a");
+        again.answer(200, 9, "three");
+        assertThat(events()).isEqualTo("200 three");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\ntwo", "nonsense\r\n\r\n"})
+    void reconnectsAfterBrokenConnection(String half) throws InterruptedException {
+        Asked cut = parked(7);
+        cut.send(half);
+        cut.hangUp();
+        Asked again = nextAfterAPause();
+        assertThat(again.target()).isEqualTo("/v1/kv/a");
+        again.answer(200, 9, "three");
+        assertThat(events()).isEqualTo("200 three");
+    }
+
+    /** A restarted agent can have different data at the same index. */
+    @Test
+    void detectsRestartWithSameIndex() throws InterruptedException {
+        Asked waiting = parked(7);
+        server.close();
+        waiting.awaitClosed();
+        while (loop.silence().isZero()) {
+            thread.push(Duration.ofMillis(1));
+        }
+        server.restart();
+        Asked again = nextAfterAPause();
+        assertThat(again.target()).isEqualTo("/v1/kv/a");
+        again.answer(404, 7, "");
+        assertThat(events()).isEqualTo("404 ");
+    }
+
+    @Test
+    void ignoresLeaderlessResponse() throws InterruptedException {
+        parked(7).answer(404, "X-Consul-Index: 1\r\nX-Consul-KnownLeader: false\r\n", "");
+        Asked again = nextAfterAPause();
+        assertThat(again.target()).isEqualTo("/v1/kv/a");
+        again.answer(200, "X-Consul-KnownLeader: false\r\nX-Consul-Query-Backend: streaming\r\n", "two");
+        assertThat(events()).isEqualTo("200 two");
+    }
+
+    @Test
+    void warnsAndBacksOffWhenRateLimited() throws InterruptedException {
+        parked(7).answer(429, "", "Your IP is issuing too many concurrent connections");
+        assertThat(events()).startsWith("warned: " + server.url()).contains("limits.http_max_conns_per_client");
+        thread.push(Duration.ofMillis(2_400));
+        assertThat(isQuiet()).isTrue();
+        assertThat(nextAfterAPause().target()).isEqualTo("/v1/kv/a");
+    }
+
+    @Test
+    void reloadsTokenAfterDenial() throws InterruptedException {
+        Asked second = parked(7);
+        assertThat(second.headers()).containsEntry("x-consul-token", "old");
+        second.answer(403, "", "Permission denied");
+        Asked third = next();
+        assertThat(third.headers()).containsEntry("x-consul-token", "new");
+        third.answer(200, 9, "two");
+        assertThat(events()).isEqualTo("200 two");
+    }
+
+    @Test
+    void reportsDenialOnceAndKeepsRetrying() throws InterruptedException {
+        parked(7).answer(403, "", "Permission denied");
+        next().answer(403, "", "Permission denied");
+        assertThat(events()).startsWith("warned: ").contains("Permission denied");
+        nextAfterAPause().answer(403, "", "Permission denied");
+        nextAfterAPause().answer(200, 9, "two");
+        assertThat(events()).isEqualTo("200 two");
+    }
+
+    @Test
+    void invalidQueryEndsLoopWithAgentMessage() throws InterruptedException {
+        parked(7).answer(400, "", "Invalid filter");
+        assertThat(events()).startsWith("ended: true").contains("Invalid filter");
+        thread.push(Duration.ofHours(1));
+        assertThat(isQuiet()).isTrue();
+    }
+
+    @Test
+    void stopClosesConnection() throws InterruptedException {
+        Asked open = parked(7);
+        thread.execute(loop::stop);
+        open.awaitClosed();
+    }
+}

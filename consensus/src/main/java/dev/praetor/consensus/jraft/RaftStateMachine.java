@@ -1,0 +1,314 @@
+package dev.praetor.consensus.jraft;
+
+import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.Iterator;
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.core.StateMachineAdapter;
+import com.alipay.sofa.jraft.entity.LeaderChangeContext;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.error.RaftException;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import dev.praetor.base.task.Tasks;
+import dev.praetor.consensus.CommandCodec;
+import dev.praetor.consensus.CommitListener;
+import dev.praetor.consensus.FatalErrorHandler;
+import dev.praetor.consensus.GuardedListener;
+import dev.praetor.consensus.Leadership;
+import dev.praetor.consensus.LeadershipFeed;
+import dev.praetor.consensus.RaftObserver;
+import dev.praetor.consensus.Submission;
+import dev.praetor.consensus.jraft.rpc.Peers;
+import dev.praetor.state.Applied;
+import dev.praetor.state.ChangeSet;
+import dev.praetor.state.StateMachine;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.command.MessageType;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * JRaft's state machine adapter. It runs on the apply thread, which owns the state machine. For each batch of entries
+ * it publishes one snapshot, notifies the listener once, and then completes the proposals. It also saves and loads Raft
+ * snapshots and tracks leadership.
+ */
+final class RaftStateMachine extends StateMachineAdapter {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
+
+    private final String memberId;
+    private final StateMachine machine;
+    private final GuardedListener listener;
+    private final SnapshotFiles files;
+    private final ChunkAssembler chunks = new ChunkAssembler();
+    private final LeadershipFeed feed;
+    private final RaftObserver observer;
+    private final FatalErrorHandler fatal;
+    private final Runnable restored;
+
+    private volatile StateSnapshot published;
+    private volatile long appliedIndex;
+    private volatile long appliedTerm;
+    private volatile long snapshotIndex;
+    private volatile long snapshotTerm;
+    /** The index of the last entry that replaced the whole state, or 0 if there was none since startup. */
+    private volatile long restoredIndex;
+    /** The first fatal error. Guarded by this object's lock, as is the next field. */
+    private @Nullable String failure;
+
+    private boolean started;
+
+    /**
+     * @param restored called on the apply thread after a command replaces the whole state
+     */
+    RaftStateMachine(
+            String memberId,
+            StateMachine machine,
+            CommitListener listener,
+            SnapshotFiles files,
+            LeadershipFeed feed,
+            RaftObserver observer,
+            FatalErrorHandler fatal,
+            Runnable restored) {
+        this.memberId = memberId;
+        this.machine = machine;
+        this.listener = new GuardedListener(listener);
+        this.files = files;
+        this.feed = feed;
+        this.observer = observer;
+        this.fatal = fatal;
+        this.restored = restored;
+        published = machine.snapshot();
+    }
+
+    StateSnapshot published() {
+        return published;
+    }
+
+    long appliedIndex() {
+        return appliedIndex;
+    }
+
+    long snapshotIndex() {
+        return snapshotIndex;
+    }
+
+    long snapshotTerm() {
+        return snapshotTerm;
+    }
+
+    /** Returns whether a restart would replay a restore from the log, because no snapshot has been taken since. */
+    boolean isRestoreInLog() {
+        return restoredIndex > snapshotIndex;
+    }
+
+    private record Completion(ProposalClosure closure, Submission.Applied submission) {}
+
+    @Override
+    public void onApply(Iterator entries) {
+        List<ChangeSet> changes = new ArrayList<>();
+        List<Completion> completions = new ArrayList<>();
+        long before = appliedIndex;
+        long index = before;
+        try {
+            while (entries.hasNext()) {
+                index = entries.getIndex();
+                apply(entries, changes, completions);
+                appliedTerm = entries.getTerm();
+                appliedIndex = index;
+                entries.next();
+            }
+        } catch (RuntimeException | Error broken) {
+            fail("cannot apply entry " + index + " of the Raft log: " + broken.getMessage(), broken);
+            entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, "entry %d: %s", index, broken));
+        }
+        publish(changes);
+        for (Completion completion : completions) {
+            completion.closure().applied(completion.submission());
+        }
+        if (restoredIndex > before) {
+            restored.run();
+        }
+    }
+
+    private void apply(Iterator entries, List<ChangeSet> changes, List<Completion> completions) {
+        ProposalClosure closure = entries.done() instanceof ProposalClosure own ? own : null;
+        ByteBuffer entry = entries.getData();
+        chunks.enter(entries.getTerm());
+        if (Chunks.isPiece(entry)) {
+            byte[] whole = chunks.add(entries.getTerm(), entry);
+            if (whole == null) {
+                if (closure != null) {
+                    closure.incomplete();
+                }
+                return;
+            }
+            entry = ByteBuffer.wrap(whole);
+        }
+        // The proposer still has the command object, so only other members and replays need to decode it.
+        Command command = closure == null ? decode(entry) : closure.proposal().command();
+        if (command == null) {
+            return;
+        }
+        if (command.type() == MessageType.RESTORE) {
+            // A restore may replace the state, so publish the earlier changes first.
+            publish(changes);
+            changes.clear();
+        }
+        long begin = System.nanoTime();
+        Applied applied = machine.apply(entries.getIndex(), command);
+        changes.add(applied.changes());
+        if (applied.replaced()) {
+            StateSnapshot snapshot = machine.snapshot();
+            published = snapshot;
+            listener.replaced(snapshot);
+            restoredIndex = entries.getIndex();
+        }
+        long waited = closure == null ? -1 : closure.proposal().waitedNanos(begin);
+        listener.applied(command, waited, System.nanoTime() - begin);
+        if (closure != null) {
+            completions.add(new Completion(
+                    closure, new Submission.Applied(machine.clientIndex(entries.getIndex()), applied.result())));
+        }
+    }
+
+    private static @Nullable Command decode(ByteBuffer data) {
+        byte[] bytes = new byte[data.remaining()];
+        data.get(data.position(), bytes);
+        return CommandCodec.decode(bytes);
+    }
+
+    private void publish(List<ChangeSet> changes) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        StateSnapshot snapshot = machine.snapshot();
+        published = snapshot;
+        listener.committed(snapshot, ChangeSet.merged(changes));
+    }
+
+    @Override
+    public void onSnapshotSave(SnapshotWriter writer, Closure done) {
+        SnapshotFiles.Content content = new SnapshotFiles.Content(published, chunks.partial());
+        long index = appliedIndex;
+        long term = appliedTerm;
+        Thread.ofVirtual().name("raft-snapshot").start(() -> {
+            long begin = System.nanoTime();
+            Status status = save(content, writer);
+            if (status.isOk()) {
+                observer.snapshotWritten(System.nanoTime() - begin);
+                snapshotIndex = index;
+                snapshotTerm = term;
+            }
+            done.run(status);
+        });
+    }
+
+    private Status save(SnapshotFiles.Content content, SnapshotWriter writer) {
+        Path directory = Path.of(writer.getPath());
+        try {
+            files.save(content, directory);
+            return writer.addFile(SnapshotFiles.NAME)
+                    ? Status.OK()
+                    : new Status(RaftError.EIO, "cannot add to the snapshot in %s", directory);
+        } catch (IOException cause) {
+            return new Status(RaftError.EIO, "cannot write the snapshot in %s: %s", directory, cause.getMessage());
+        } catch (RuntimeException cause) {
+            // JRaft takes no further snapshots until it receives the status of this one.
+            Tasks.failed("raft_snapshot", cause);
+            return new Status(RaftError.EINTERNAL, "cannot write the snapshot in %s: %s", directory, cause);
+        }
+    }
+
+    @Override
+    public boolean onSnapshotLoad(SnapshotReader reader) {
+        Path directory = Path.of(reader.getPath());
+        long begin = System.nanoTime();
+        try {
+            SnapshotFiles.Content content = files.load(directory);
+            machine.restore(content.state());
+            chunks.restore(content.partial());
+        } catch (IOException | RuntimeException cause) {
+            fail("cannot read the Raft snapshot in " + directory + ": " + cause.getMessage(), cause);
+            return false;
+        }
+        appliedIndex = reader.load().getLastIncludedIndex();
+        appliedTerm = reader.load().getLastIncludedTerm();
+        snapshotIndex = appliedIndex;
+        snapshotTerm = appliedTerm;
+        StateSnapshot snapshot = machine.snapshot();
+        published = snapshot;
+        listener.replaced(snapshot);
+        if (isStarted()) {
+            LOG.atInfo().addKeyValue("index", appliedIndex).log("Installed remote snapshot");
+        }
+        observer.snapshotRead(System.nanoTime() - begin);
+        return true;
+    }
+
+    @Override
+    public void onLeaderStart(long term) {
+        feed.publish(new Leadership(term, memberId, true));
+    }
+
+    @Override
+    public void onLeaderStop(Status status) {
+        if (status.getRaftError() == RaftError.ERAFTTIMEDOUT) {
+            observer.majorityUnheard();
+        }
+        feed.publish(new Leadership(feed.newest().term(), "", false));
+    }
+
+    @Override
+    public void onStartFollowing(LeaderChangeContext context) {
+        feed.publish(new Leadership(context.getTerm(), Peers.memberId(context.getLeaderId()), false));
+    }
+
+    @Override
+    public void onStopFollowing(LeaderChangeContext context) {
+        if (context.getStatus().getRaftError() == RaftError.ERAFTTIMEDOUT) {
+            observer.leaderUnheard();
+        }
+        feed.publish(new Leadership(Math.max(context.getTerm(), feed.newest().term()), "", false));
+    }
+
+    @Override
+    public void onError(RaftException error) {
+        fail("fatal Raft error: " + error.getStatus().getErrorMsg(), error);
+    }
+
+    /**
+     * Keeps the first failure, which is the root cause. During startup it is reported by {@link #started} instead of
+     * the handler.
+     */
+    private synchronized void fail(String message, Throwable cause) {
+        if (failure == null) {
+            failure = message;
+        }
+        if (started) {
+            fatal.fatal(message, cause);
+        }
+    }
+
+    private synchronized boolean isStarted() {
+        return started;
+    }
+
+    /** Sends later failures to the handler. Returns any failure that occurred during startup, or null. */
+    synchronized @Nullable String started() {
+        started = true;
+        return failure;
+    }
+
+    @Override
+    public void onShutdown() {
+        feed.publish(new Leadership(feed.newest().term(), "", false));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.praetor.consensus.jraft;
+
+import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
+import dev.praetor.consensus.jraft.storage.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import org.apache.commons.io.FileUtils;
+
+/** Moves a snapshot aside while another with the same index is written, because JRaft's storage cannot hold both. */
+final class SnapshotBackup {
+
+    private static final String NAME = "aside";
+
+    private final Path directory;
+    private final Path aside;
+
+    SnapshotBackup(Path directory) {
+        this.directory = directory;
+        this.aside = directory.resolve(NAME);
+    }
+
+    /** Recovers after a crash: restores the old snapshot if the new one is incomplete, and deletes it otherwise. */
+    void takeBack() throws IOException {
+        if (!Files.isDirectory(aside)) {
+            return;
+        }
+        Path index = aside.resolve(NAME);
+        Path original = directory.resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + Files.readString(index));
+        if (Files.isDirectory(original)) {
+            drop();
+            return;
+        }
+        Files.delete(index);
+        Files.move(aside, original, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    void put(long index) throws IOException {
+        Path original = directory.resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + index);
+        Files.writeString(original.resolve(NAME), Long.toString(index));
+        Files.move(original, aside, StandardCopyOption.ATOMIC_MOVE);
+        PrivateFiles.syncDirectory(directory);
+    }
+
+    void drop() {
+        FileUtils.deleteQuietly(aside.toFile());
+    }
+}

@@ -1,0 +1,129 @@
+package dev.praetor.embedded;
+
+import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.OwnedTimers;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A clock that follows the system clock and can be advanced, together with its timers. Tasks run sequentially on a
+ * dedicated thread, ordered by due time. Thread-safe: this object's lock guards the state and is not held while a task
+ * runs.
+ */
+final class AdvanceableClock implements Clock, OwnedTimers {
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private record Task(long due, long sequence, Runnable action) {}
+
+    private final TreeSet<Task> waiting =
+            new TreeSet<>(Comparator.comparingLong(Task::due).thenComparingLong(Task::sequence));
+    private final long origin = System.nanoTime();
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("timers").factory());
+    private volatile long ahead;
+    private long sequence;
+    private boolean working;
+    private boolean closed;
+
+    AdvanceableClock() {
+        thread.execute(this::work);
+    }
+
+    @Override
+    public long wallMillis() {
+        return System.currentTimeMillis() + ahead / NANOS_PER_MILLI;
+    }
+
+    /** Starts at 0, so that times can be compared directly. */
+    @Override
+    public long nanoTime() {
+        return System.nanoTime() - origin + ahead;
+    }
+
+    @Override
+    public synchronized Timeout schedule(Duration delay, Runnable action) {
+        long now = nanoTime();
+        // Treat a delay that could overflow (292 years in nanoseconds) as infinite.
+        long nanos = delay.toDays() > 100_000 ? Long.MAX_VALUE - now : Math.max(0, delay.toNanos());
+        Task task = new Task(now + nanos, sequence++, action);
+        if (closed) {
+            // As with real timers, a task that is scheduled during shutdown never runs.
+            return () -> {};
+        }
+        waiting.add(task);
+        if (task.equals(waiting.first())) {
+            notifyAll();
+        }
+        return () -> cancel(task);
+    }
+
+    private synchronized void cancel(Task task) {
+        waiting.remove(task);
+    }
+
+    private void work() {
+        for (Task task = next(); task != null; task = next()) {
+            Tasks.run("timer", task.action());
+        }
+    }
+
+    /** Waits for the next due task. Returns {@code null} once closed. */
+    private synchronized @Nullable Task next() {
+        working = false;
+        notifyAll();
+        try {
+            while (!closed) {
+                long rest = waiting.isEmpty() ? Long.MAX_VALUE : waiting.first().due() - nanoTime();
+                if (rest <= 0) {
+                    working = true;
+                    return waiting.pollFirst();
+                }
+                wait(rest == Long.MAX_VALUE ? 0 : rest / NANOS_PER_MILLI + 1);
+            }
+        } catch (InterruptedException stopped) {
+            closed = true;
+        }
+        return null;
+    }
+
+    /**
+     * Waits for all due tasks to finish, then advances the clock to the next task due by {@code end}, or to {@code end}
+     * if there is none.
+     *
+     * @return whether there is such a task
+     */
+    synchronized boolean push(long end) throws InterruptedException {
+        awaitDue();
+        boolean more = !waiting.isEmpty() && waiting.first().due() <= end;
+        long target = more ? waiting.first().due() : end;
+        ahead += Math.max(0, target - nanoTime());
+        notifyAll();
+        return more;
+    }
+
+    /** Waits until no task is due or running. Returns whether it had to wait. */
+    synchronized boolean awaitDue() throws InterruptedException {
+        boolean any = false;
+        while (!closed && (working || !waiting.isEmpty() && waiting.first().due() <= nanoTime())) {
+            any = true;
+            wait();
+        }
+        return any;
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+            waiting.clear();
+            notifyAll();
+        }
+        thread.close();
+    }
+}

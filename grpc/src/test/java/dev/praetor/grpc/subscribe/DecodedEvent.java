@@ -1,0 +1,74 @@
+package dev.praetor.grpc.subscribe;
+
+import dev.praetor.grpc.proto.MessageReader;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A decoded event.
+ *
+ * @param what {@code end of snapshot}, {@code new snapshot}, or the changes: {@code +n1/web:80} for a registration and
+ *     {@code -n1/web} for a deregistration
+ */
+record DecodedEvent(long index, List<String> what) {
+
+    static DecodedEvent read(byte[] message) {
+        return read(new MessageReader(message));
+    }
+
+    private static DecodedEvent read(MessageReader event) {
+        long index = 0;
+        List<String> what = new ArrayList<>();
+        for (int field = event.next(); field != 0; field = event.next()) {
+            switch (field) {
+                case 1 -> index = event.number();
+                case 2 -> what.add("end of snapshot");
+                case 3 -> what.add("new snapshot");
+                case 4 -> {
+                    MessageReader batch = event.message();
+                    while (batch.next() != 0) {
+                        what.addAll(read(batch.message()).what());
+                    }
+                }
+                case 10 -> what.add(change(event.message()));
+                default -> throw new AssertionError("field " + field);
+            }
+        }
+        return new DecodedEvent(index, what);
+    }
+
+    private static String change(MessageReader health) {
+        boolean gone = false;
+        String instance = "";
+        for (int field = health.next(); field != 0; field = health.next()) {
+            if (field == 1) {
+                gone = health.flag();
+            } else {
+                instance = instance(health.message(), gone);
+            }
+        }
+        return (gone ? "-" : "+") + instance;
+    }
+
+    private static String instance(MessageReader instance, boolean gone) {
+        String node = "";
+        String id = "";
+        long port = 0;
+        for (int part = instance.next(); part != 0; part = instance.next()) {
+            if (part == 3) {
+                continue;
+            }
+            MessageReader of = instance.message();
+            for (int field = of.next(); field != 0; field = of.next()) {
+                if (field == 2 && part == 1) {
+                    node = of.text();
+                } else if (field == 2) {
+                    id = of.text();
+                } else if (field == 7 && part == 2) {
+                    port = of.number();
+                }
+            }
+        }
+        return node + "/" + id + (gone ? "" : ":" + port);
+    }
+}

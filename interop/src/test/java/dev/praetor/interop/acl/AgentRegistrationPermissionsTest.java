@@ -1,0 +1,117 @@
+package dev.praetor.interop.acl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.acl.GuardedAgent.Answer;
+import dev.praetor.interop.acl.GuardedAgent.Token;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Registrations through the agent with narrow or deleted tokens. The agent responds only after it has synced a change to the catalog. */
+class AgentRegistrationPermissionsTest {
+
+    private static final String ROOT = GuardedAgent.MANAGEMENT;
+    private static final String NODE_IDENTITY =
+            "node \"interop\" { policy = \"write\" } service_prefix \"\" { policy = \"read\" }";
+
+    private static GuardedAgent agent;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        agent = GuardedAgent.start(directory, null, List.of());
+    }
+
+    @AfterAll
+    static void stop() {
+        agent.close();
+    }
+
+    @BeforeEach
+    void useAManagementAgentToken() {
+        agent.setToken("agent", ROOT);
+    }
+
+    private static Token writerOf(String service) {
+        return agent.token("service \"" + service + "\" { policy = \"write\" }");
+    }
+
+    private static Answer register(String name, String id, String checkId) {
+        String body = """
+            {"Name": "%s", "ID": "%s", "Check": {"CheckID": "%s", "TTL": "1h", "Status": "passing"}}\
+            """.formatted(name, id, checkId);
+        return agent.send(
+                "PUT", "/v1/agent/service/register", body, writerOf(name).secret(), true);
+    }
+
+    private static void deleteTokenOf(String service) {
+        assertThat(agent.send("DELETE", "/v1/acl/token/" + writerOf(service).accessor(), "", ROOT, true)
+                        .status())
+                .isEqualTo(200);
+    }
+
+    private static String get(String path) {
+        return agent.send("GET", path, "", ROOT, true).body();
+    }
+
+    @Test
+    void aServiceCannotTakeOverAnotherCheckByItsId() {
+        assertThat(register("orders", "orders", "").status()).isEqualTo(200);
+        agent.put("/v1/agent/check/register", "{\"Name\": \"disk\", \"TTL\": \"1h\"}");
+
+        assertThat(register("intruder", "intruder", "service:orders").body()).contains("'service:write' on \"orders\"");
+        assertThat(register("intruder", "intruder", "disk").body()).contains("'node:write' on \"interop\"");
+        assertThat(get("/v1/agent/checks")).doesNotContain("intruder");
+        agent.put("/v1/agent/check/deregister/disk", "");
+    }
+
+    @Test
+    void anIdInAnotherCaseDoesNotRemoveAnotherServiceFromTheCatalog() {
+        register("db", "db-1", "db-alive");
+        register("other", "DB-1", "other-alive");
+        register("other", "other", "DB-ALIVE");
+        for (String path : List.of("service/deregister/DB-1", "check/deregister/DB-ALIVE")) {
+            assertThat(agent.send(
+                                    "PUT",
+                                    "/v1/agent/" + path,
+                                    "",
+                                    writerOf("other").secret(),
+                                    true)
+                            .status())
+                    .isEqualTo(200);
+        }
+        assertThat(get("/v1/health/service/db")).contains("\"db-1\"", "\"db-alive\"");
+    }
+
+    @Test
+    void statusChangesReachTheCatalogAfterTheRegisteringTokenIsDeleted() {
+        register("web", "web", "web-alive");
+        deleteTokenOf("web");
+
+        agent.put("/v1/agent/check/fail/web-alive?note=down", "");
+        assertThat(get("/v1/health/checks/web")).contains("\"critical\"", "\"down\"");
+        agent.put("/v1/agent/check/pass/web-alive", "");
+        assertThat(get("/v1/health/checks/web")).contains("\"passing\"");
+    }
+
+    @Test
+    void aFailingInstanceIsRemovedWhenNoTokenMayUpdateItsCheck() {
+        agent.setToken("agent", agent.token(NODE_IDENTITY).secret());
+        register("api", "api", "api-alive");
+        deleteTokenOf("api");
+
+        agent.put("/v1/agent/check/warn/api-alive", "");
+        assertThat(get("/v1/health/service/api")).contains("api-alive");
+        agent.put("/v1/agent/check/fail/api-alive", "");
+        assertThat(get("/v1/health/service/api").strip()).isEqualTo("[]");
+
+        agent.put("/v1/agent/service/register", """
+            {"Name": "api", "Check": {"CheckID": "api-alive", "TTL": "1h"}}\
+            """);
+        assertThat(get("/v1/health/service/api")).contains("api-alive", "\"critical\"");
+    }
+}

@@ -1,0 +1,238 @@
+package dev.praetor.interop.acl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.praetor.interop.acl.GuardedAgent.Answer;
+import dev.praetor.interop.acl.GuardedAgent.Token;
+import dev.praetor.interop.acl.PermissionRow.Grant;
+import dev.praetor.interop.agent.RealConsul;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests every endpoint with every access level, as listed in {@code endpoint-rights.txt}. If {@code CONSUL_BINARY} is
+ * set, Consul is tested against the same table.
+ */
+class EndpointPermissionsTest {
+
+    /** Endpoints whose responses never end. */
+    private static final Set<String> STREAMS = Set.of("GET /v1/agent/monitor", "GET /v1/agent/metrics/stream");
+
+    /** Requests that leave nothing to restore. */
+    private static final Pattern LEAVES_ALL = Pattern.compile("GET |[A-Z]+ /v1/(acl|coordinate|event|operator)/");
+
+    /** The prefix of Praetor-only endpoints. */
+    private static final String OWN = " /v1/praetor/";
+
+    private static final String LEAVE = "PUT /v1/agent/leave";
+    private static final Set<String> LEAVING_OUT = Set.of("hidden", "silent");
+    private static final Pattern OPERATION_ERROR =
+            Pattern.compile("\"What\": ?\"(Permission denied(?:[^\"\\\\]|\\\\.)*)\"");
+
+    @TempDir
+    private Path directory;
+
+    private final Map<String, String> variables = new HashMap<>();
+    private HttpServer metrics;
+    private GuardedAgent agent;
+    private boolean changed;
+
+    /** Starts an empty backend for the agent's metrics proxy. */
+    @BeforeEach
+    void startMetrics() throws IOException {
+        metrics = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        metrics.start();
+    }
+
+    @AfterEach
+    void close() {
+        metrics.stop(0);
+        if (agent != null) {
+            agent.close();
+        }
+    }
+
+    @TestFactory
+    Stream<DynamicTest> eachLevelAllowsWhatItShould() {
+        return rows(null);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> eachLevelAllowsWhatItDoesWithConsul() {
+        return rows(RealConsul.needed());
+    }
+
+    private Stream<DynamicTest> rows(@Nullable RealConsul consul) {
+        agent = GuardedAgent.start(
+                directory,
+                consul,
+                List.of(
+                        "-hcl",
+                        "ui_config { enabled = true metrics_proxy { base_url = \"http://127.0.0.1:"
+                                + metrics.getAddress().getPort() + "\" } }"));
+        variables.put("lan", agent.lanAddress());
+        variables.put(
+                "accessor",
+                agent.token("acl = \"deny\" # to be read, changed and deleted").accessor());
+        agent.put("/v1/catalog/register", "{\"Node\": \"n2\", \"Address\": \"10.0.0.2\"}");
+        agent.put(
+                "/v1/coordinate/update",
+                "{\"Node\": \"n2\", \"Coord\": {\"Vec\": [0,0,0,0,0,0,0,0], \"Error\": 1.5, \"Height\": 0.00001}}");
+        agent.put("/v1/event/fire/deploy", "");
+        prepare();
+        return PermissionRow.of("endpoint-rights.txt").stream()
+                .filter(row -> consul == null || !row.subject().contains(OWN))
+                .map(row -> row.test(consul, this::check));
+    }
+
+    /** Restores the data that earlier rows may have changed. */
+    private void prepare() {
+        agent.forgetOwnToken();
+        agent.put("/v1/catalog/deregister", "{\"Node\": \"n1\"}");
+        agent.put("/v1/catalog/deregister", "{\"Node\": \"n3\"}");
+        agent.put("/v1/kv/k/1", "");
+        agent.put(
+                "/v1/catalog/register",
+                "{\"Node\": \"n1\", \"Address\": \"10.0.0.1\", \"Service\": {\"Service\": \"web\", \"Port\": 80,"
+                        + " \"Connect\": {\"Native\": true}}, \"Checks\": [{\"CheckID\": \"c1\", \"Name\": \"c1\","
+                        + " \"Status\": \"passing\"},{\"CheckID\": \"c2\", \"Name\": \"c2\", \"Status\": \"warning\","
+                        + " \"ServiceID\": \"web\"}]}");
+        agent.put(
+                "/v1/agent/service/register?replace-existing-checks",
+                "{\"Name\": \"app\", \"Check\": {\"TTL\": \"1h\"}}");
+        agent.put("/v1/agent/service/register", "{\"Name\": \"api\"}");
+        agent.put("/v1/agent/service/deregister/api", "");
+        agent.put("/v1/agent/check/register", "{\"Name\": \"own\", \"TTL\": \"1h\"}");
+        variables.put("session", agent.create("/v1/session/create", "{\"Node\": \"n1\", \"NodeChecks\": []}"));
+        agent.put("/v1/config", "{\"Kind\": \"service-defaults\", \"Name\": \"web\"}");
+        agent.put("/v1/connect/intentions/exact?source=app&destination=db", "{\"Action\": \"allow\"}");
+        variables.put("intention", agent.intention("app", "old"));
+        variables.put("query", agent.query("find", ""));
+        agent.query("kept", GuardedAgent.MANAGEMENT);
+        changed = false;
+    }
+
+    private void check(PermissionRow row) {
+        if (changed) {
+            prepare();
+        }
+        if (row.isOpen()) {
+            Answer whole = ask(row, GuardedAgent.MANAGEMENT);
+            assertThat(ask(row, agent.token("").secret()).status())
+                    .as(whole.body())
+                    .isEqualTo(whole.status());
+            return;
+        }
+        if (LEAVING_OUT.contains(row.without())) {
+            Awaitility.await()
+                    .pollDelay(Duration.ZERO)
+                    .until(() -> outcome(row, GuardedAgent.MANAGEMENT).isEmpty());
+        }
+        if (LEAVING_OUT.contains(row.without())
+                || row.further().isEmpty() && !row.without().equals("masked")) {
+            assertThat(outcome(row, "")).as("without a token").isIn(expectedForAnonymous(row), nameless(row));
+        }
+        for (Grant grant : row.grants()) {
+            if (changed) {
+                prepare();
+            }
+            Token token = agent.token(grant.rules() + " " + row.further());
+            assertThat(outcome(row, token.secret()))
+                    .as(grant.rules())
+                    .isIn(grant.allows() ? List.of("") : List.of(expected(row, token), nameless(row)));
+            changed = grant.allows() && !LEAVES_ALL.matcher(row.subject()).lookingAt();
+            if (changed && row.subject().equals(LEAVE)) {
+                return;
+            }
+        }
+    }
+
+    private static String expected(PermissionRow row, Token token) {
+        return row.without().equals("refused")
+                ? "Permission denied: token with AccessorID '" + token.accessor() + "' lacks permission " + lacking(row)
+                : row.without();
+    }
+
+    /** Responses to anonymous requests are not flagged as filtered. */
+    private static String expectedForAnonymous(PermissionRow row) {
+        return switch (row.without()) {
+            case "refused" ->
+                "Permission denied: anonymous token lacks permission " + lacking(row)
+                        + ". The anonymous token is used implicitly when a request does not specify a token.";
+            case "hidden" -> "silent";
+            default -> row.without();
+        };
+    }
+
+    /** The error that Consul's catalog-overview returns for every token. */
+    private static String nameless(PermissionRow row) {
+        return "Permission denied: token with AccessorID '' lacks permission " + lacking(row);
+    }
+
+    private static String lacking(PermissionRow row) {
+        return "'" + row.resource() + ":" + row.access() + "'"
+                + (row.lost().isEmpty() ? "" : " on \"" + row.lost() + "\"");
+    }
+
+    /** Returns an empty string if the request fully succeeds, and otherwise the error or the kind of filtering. */
+    private String outcome(PermissionRow row, String secret) {
+        Answer answer = ask(row, secret);
+        Matcher error = OPERATION_ERROR.matcher(answer.body());
+        if (error.find()) {
+            return error.group(1).replace("\\\"", "\"");
+        }
+        if (answer.status() == 403 && !answer.body().contains("ACL not found")) {
+            return switch (answer.body()) {
+                case "" -> "empty";
+                case "Permission denied" -> "bare";
+                default -> answer.body();
+            };
+        }
+        if (row.without().equals("masked") && answer.body().contains("\\u003chidden\\u003e")) {
+            return "masked";
+        }
+        boolean shown = !LEAVING_OUT.contains(row.without()) || answer.body().contains("\"" + row.lost() + "\"");
+        if (shown && row.subject().contains("/v1/praetor/search")) {
+            // A search is flagged as filtered whenever the rules could hide something.
+            return "";
+        }
+        if (answer.filtered()) {
+            return shown ? "shown, but something else is hidden: " + answer.body() : "hidden";
+        }
+        return shown ? "" : "silent";
+    }
+
+    private Answer ask(PermissionRow row, String secret) {
+        String[] endpoint = row.subject().split(" ", 2);
+        String request = row.request();
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
+            request = request.replace("${" + variable.getKey() + "}", variable.getValue());
+        }
+        boolean named = endpoint[1].endsWith("/") || request.startsWith("?");
+        String[] parts = (named ? request : " " + request).split(" ", 2);
+        return agent.send(
+                endpoint[0],
+                endpoint[1] + parts[0],
+                parts.length == 1 ? "" : parts[1],
+                secret,
+                !STREAMS.contains(row.subject()));
+    }
+}

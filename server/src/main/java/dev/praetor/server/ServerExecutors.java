@@ -1,0 +1,98 @@
+package dev.praetor.server;
+
+import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.server.leader.LeaderObserver;
+import dev.praetor.server.leader.ServerRule;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The threads of a server running inside an agent: two for watches, two for long reads and one for leader duties, all
+ * daemons. Timers are shared with the agent. After closing, watch and duty tasks are discarded, because in-flight
+ * responses can still submit them. Long reads are rejected so that the caller gets an error.
+ */
+final class ServerExecutors implements AutoCloseable {
+
+    private static final int WATCH_THREADS = 2;
+    private static final int READ_THREADS = 2;
+    private static final int WAITING_READS = 1024;
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
+
+    private final ExecutorService watch = ignoringLateTasks(
+            WATCH_THREADS, Thread.ofPlatform().daemon().name("watch-", 0).factory());
+    private final ExecutorService reads = new ThreadPoolExecutor(
+            READ_THREADS,
+            READ_THREADS,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(WAITING_READS),
+            Thread.ofPlatform().daemon().name("read-", 0).factory());
+    private final ExecutorService leader =
+            ignoringLateTasks(1, Thread.ofPlatform().daemon().name("leader").factory());
+    private final ServerTools tools;
+
+    ServerExecutors(
+            Clock clock,
+            Timers timers,
+            Pools pools,
+            ServerRule rule,
+            LogObserver log,
+            LeaderObserver duties,
+            @Nullable ServerLinks links) {
+        tools = new ServerTools(
+                clock,
+                timers,
+                Tasks.guarded("watches", watch),
+                Tasks.guarded("reads", reads),
+                Tasks.guarded("leader", leader),
+                new Random(),
+                pools,
+                rule,
+                log,
+                duties,
+                links);
+    }
+
+    private static ExecutorService ignoringLateTasks(int threads, ThreadFactory factory) {
+        return new ThreadPoolExecutor(
+                threads,
+                threads,
+                0,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                factory,
+                new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    ServerTools tools() {
+        return tools;
+    }
+
+    /** Lets submitted tasks finish, since they respond to clients, and interrupts them after a timeout. */
+    @Override
+    public void close() {
+        List<ExecutorService> all = List.of(leader, reads, watch);
+        all.forEach(ExecutorService::shutdown);
+        long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
+        try {
+            for (ExecutorService each : all) {
+                if (!each.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                    each.shutdownNow();
+                }
+            }
+        } catch (InterruptedException interrupted) {
+            all.forEach(ExecutorService::shutdownNow);
+            Thread.currentThread().interrupt();
+        }
+    }
+}

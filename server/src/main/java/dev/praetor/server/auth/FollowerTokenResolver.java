@@ -1,0 +1,91 @@
+package dev.praetor.server.auth;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Timers;
+import dev.praetor.server.route.RpcException;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a new token work at once on a follower. The leader acknowledges a write before the followers apply it, so a client can present a token that this server
+ * does not have yet. If the leader knows such a token, the request waits until it is replicated. Permissions always come from the local state. Thread-safe.
+ */
+public final class FollowerTokenResolver implements TokenResolver {
+
+    /** Requests beyond this many are answered from the local state at once, so that invalid tokens cannot flood the leader. */
+    static final int MAX_LOOKUPS = 256;
+
+    /** Secrets created through the API are UUIDs. */
+    private static final int MAX_SECRET_LENGTH = 256;
+
+    /** Pauses double up to the last one, which makes about two seconds in total. */
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(1);
+
+    private static final Duration LAST_PAUSE = Duration.ofMillis(1024);
+
+    private final StateTokenResolver local;
+    private final Leader leader;
+    private final Timers timers;
+    private final Semaphore lookups = new Semaphore(MAX_LOOKUPS);
+
+    /** The leader, as seen from this server. */
+    public interface Leader {
+
+        /** Whether another server is the leader. */
+        boolean isRemote();
+
+        /** Looks up a token on the leader. Fails if it does not exist or the leader does not respond in time. */
+        Reply<?> find(String secret);
+    }
+
+    public FollowerTokenResolver(StateTokenResolver local, Leader leader, Timers timers) {
+        this.local = local;
+        this.leader = leader;
+        this.timers = timers;
+    }
+
+    @Override
+    public Permissions of(String token) {
+        return local.of(token);
+    }
+
+    @Override
+    public @Nullable Reply<Permissions> ask(String token) {
+        if (!mayBeReplicating(token) || !lookups.tryAcquire()) {
+            return null;
+        }
+        PendingReply<Permissions> rights = new PendingReply<>();
+        leader.find(token).whenDone(outcome -> {
+            if (outcome instanceof Outcome.Success<?>) {
+                await(token, FIRST_PAUSE, rights);
+            } else {
+                resolve(token, rights);
+            }
+        });
+        return rights;
+    }
+
+    private boolean mayBeReplicating(String token) {
+        return !token.isEmpty() && token.length() <= MAX_SECRET_LENGTH && leader.isRemote() && !local.has(token);
+    }
+
+    private void await(String token, Duration pause, PendingReply<Permissions> rights) {
+        if (local.has(token) || pause.compareTo(LAST_PAUSE) > 0) {
+            resolve(token, rights);
+            return;
+        }
+        timers.schedule(pause, () -> await(token, pause.multipliedBy(2), rights));
+    }
+
+    private void resolve(String token, PendingReply<Permissions> rights) {
+        lookups.release();
+        try {
+            rights.succeed(local.of(token));
+        } catch (RpcException denied) {
+            rights.fail(denied);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.praetor.server.auth.remote;
+
+import dev.praetor.base.memory.HeapShare;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Caches ACL responses by ID or secret. Bounded in entries and in bytes; evicts the least recently used entry when full. Thread-safe. */
+final class AclCache<T> {
+
+    private static final int MAX_ENTRIES = 16_384;
+
+    /** The size of an entry without its key and value, in bytes. */
+    private static final int ENTRY = 192;
+
+    private final Map<String, Told<T>> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final ToLongFunction<T> sizeOf;
+    private final long maxBytes;
+    private long bytes;
+
+    /**
+     * A cached response.
+     *
+     * @param value {@code null} if the server had nothing under the ID
+     * @param toldNanos when it arrived, in the agent's monotonic time
+     * @param size of the whole entry, in bytes
+     */
+    record Told<T>(@Nullable T value, long toldNanos, long size) {}
+
+    /** A cache that uses at most a sixteenth of the heap. */
+    AclCache(ToLongFunction<T> sizeOf) {
+        this(sizeOf, HeapShare.of(16));
+    }
+
+    AclCache(ToLongFunction<T> sizeOf, long maxBytes) {
+        this.sizeOf = sizeOf;
+        this.maxBytes = maxBytes;
+    }
+
+    synchronized @Nullable Told<T> get(String key) {
+        return entries.get(key);
+    }
+
+    synchronized void put(String key, @Nullable T value, long nowNanos) {
+        long size = ENTRY + 2L * key.length() + (value == null ? 0 : sizeOf.applyAsLong(value));
+        Told<T> replaced = entries.put(key, new Told<>(value, nowNanos, size));
+        bytes += size - (replaced == null ? 0 : replaced.size());
+        // The new entry always stays: callers read it back.
+        while (entries.size() > MAX_ENTRIES || (bytes > maxBytes && entries.size() > 1)) {
+            forget(entries.keySet().iterator().next());
+        }
+    }
+
+    synchronized void forget(String key) {
+        Told<T> removed = entries.remove(key);
+        if (removed != null) {
+            bytes -= removed.size();
+        }
+    }
+}

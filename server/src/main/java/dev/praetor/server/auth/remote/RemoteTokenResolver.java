@@ -1,0 +1,237 @@
+package dev.praetor.server.auth.remote;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Clock;
+import dev.praetor.model.acl.ACLLink;
+import dev.praetor.model.acl.ACLPolicy;
+import dev.praetor.model.acl.ACLPolicyCodec;
+import dev.praetor.model.acl.ACLRole;
+import dev.praetor.model.acl.ACLRoleCodec;
+import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenCodec;
+import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.server.auth.AclLookup;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.auth.PermissionsFactory;
+import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.server.route.RpcException;
+import dev.praetor.state.acl.Builtin;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Resolves tokens on remote servers and caches the responses for the configured TTLs. If no server responds,
+ * {@code acl.down_policy} applies (semantics.md 11.7). Client agents query their own datacenter, and servers without
+ * replicated tokens query the primary. Thread-safe.
+ */
+public final class RemoteTokenResolver {
+
+    private static final Logger log = LoggerFactory.getLogger("agent.acl");
+
+    /** Longer tokens are rejected without a request to a server. A secret ID has 36 characters. */
+    static final int MAX_TOKEN_LENGTH = 4096;
+
+    /** The accessor ID of a token that could not be resolved. */
+    private static final String UNREACHABLE = "primary-dc-down";
+
+    /** The error returned by servers with ACLs disabled. */
+    private static final String DISABLED = "ACL support disabled";
+
+    private static final Duration DISABLED_TTL = Duration.ofSeconds(30);
+
+    /** The maximum number of attempts when a token's links change during resolution. */
+    private static final int ATTEMPTS = 5;
+
+    private final Duration tokenTtl;
+    private final DownPolicy down;
+    private final Permissions whenDown;
+    private final AclCalls calls;
+    private final Supplier<AclLookup> copies;
+    private final RemoteObserver observer;
+    private final Clock clock;
+    private final PermissionsFactory granted;
+    private final AclCache<ACLToken> tokens =
+            new AclCache<>(token -> MsgpackWriter.sizeOf(token, ACLTokenCodec.INSTANCE));
+    private final LinkedObjects<ACLRole> roles;
+    private final LinkedObjects<ACLPolicy> policies;
+    private final SingleFlight<Permissions> inFlight = new SingleFlight<>();
+
+    private volatile boolean answered;
+
+    /** The monotonic time at which a server reported that ACLs are disabled; {@code null} if none has. */
+    private volatile @Nullable Long disabledNanos;
+
+    /**
+     * @param calls the RPCs, which fail fast if no server is available
+     * @param copies the locally replicated policies and roles, which need not be fetched; {@link AclLookup#NOTHING} if
+     *     there are none
+     */
+    public RemoteTokenResolver(
+            RemoteSettings settings, AclCalls calls, Supplier<AclLookup> copies, RemoteObserver observer, Clock clock) {
+        this.tokenTtl = settings.times().token();
+        this.down = DownPolicy.of(settings.downPolicy());
+        this.whenDown = new Permissions(down.authorizer(settings.allowByDefault()), UNREACHABLE);
+        this.calls = calls;
+        this.copies = copies;
+        this.observer = observer;
+        this.clock = clock;
+        this.granted = new PermissionsFactory(calls.datacenter(), settings.allowByDefault());
+        this.roles = new LinkedObjects<>(
+                settings.times().role(), down, clock, ACLRoleCodec.INSTANCE, ACLRole::id, calls::roles);
+        this.policies = new LinkedObjects<>(
+                settings.times().policy(), down, clock, ACLPolicyCodec.INSTANCE, ACLPolicy::id, calls::policies);
+    }
+
+    /**
+     * Returns a token's current permissions. Fails with {@link RpcException} if the token does not exist or has
+     * expired.
+     *
+     * @param token the secret, empty for the anonymous token
+     */
+    public Reply<Permissions> of(String token) {
+        Long disabled = disabledNanos;
+        if (disabled != null && clock.nanoTime() - disabled < DISABLED_TTL.toNanos()) {
+            return Reply.of(Permissions.UNLIMITED);
+        }
+        if (token.length() > MAX_TOKEN_LENGTH) {
+            return Reply.failed(tooLong(token));
+        }
+        String secret = token.isEmpty() ? Builtin.ANONYMOUS_SECRET : token;
+        long start = System.nanoTime();
+        return inFlight.ask(secret, () -> resolve(secret, ATTEMPTS)).map(rights -> {
+            observer.resolved(start);
+            return rights;
+        });
+    }
+
+    static RpcException tooLong(String token) {
+        return new RpcException(
+                "ACL not found: the token has " + token.length() + " characters, the limit is " + MAX_TOKEN_LENGTH);
+    }
+
+    /** Whether permissions come from {@code acl.down_policy} because no server responded, and so say nothing about the token. */
+    public static boolean isFallback(Permissions rights) {
+        return rights.accessorId().equals(UNREACHABLE);
+    }
+
+    /** Whether any server has responded to a token lookup. */
+    boolean hasAnswer() {
+        return answered;
+    }
+
+    private Reply<Permissions> resolve(String secret, int attempts) {
+        return token(secret).then(this::rights).otherwise(cause -> switch (cause) {
+            case AclUnavailableException silence -> Reply.of(unanswered(String.valueOf(silence.getMessage())));
+            case RpcException refusal -> {
+                tokens.forget(secret);
+                yield isOutdated(refusal) && attempts > 1 ? resolve(secret, attempts - 1) : Reply.failed(refusal);
+            }
+            default -> Reply.failed(cause);
+        });
+    }
+
+    /** Whether a server denied access to a policy or role that the token linked to a moment ago. */
+    private static boolean isOutdated(RpcException refusal) {
+        return AclCalls.DENIED.equals(refusal.getMessage());
+    }
+
+    private Permissions unanswered(String error) {
+        log.atError()
+                .addKeyValue("error", "Error communicating with the ACL Datacenter: " + error)
+                .log("Error resolving token");
+        if (error.contains(DISABLED)) {
+            disabledNanos = clock.nanoTime();
+        }
+        return whenDown;
+    }
+
+    private Reply<ACLToken> token(String secret) {
+        AclCache.Told<ACLToken> known = tokens.get(secret);
+        ACLToken old = known == null ? null : known.value();
+        if (known != null && old != null && clock.nanoTime() - known.toldNanos() <= tokenTtl.toNanos()) {
+            observer.remembered();
+            return Reply.of(old);
+        }
+        observer.asked();
+        if (old != null && down.answersFirst()) {
+            // Mark the entry as fresh so that concurrent callers do not fetch it too.
+            tokens.put(secret, old, clock.nanoTime());
+            ask(secret, old).whenDone(outcome -> {});
+            return Reply.of(old);
+        }
+        return ask(secret, down.keepsOld() ? old : null);
+    }
+
+    /**
+     * Fetches a token from a server.
+     *
+     * @param otherwise the fallback if no server responds; {@code null} for none
+     */
+    private Reply<ACLToken> ask(String secret, @Nullable ACLToken otherwise) {
+        Reply<ACLToken> told = calls.token(secret).otherwise(cause -> {
+            if (cause instanceof AclUnavailableException && otherwise != null) {
+                return Reply.of(otherwise);
+            }
+            answered |= !(cause instanceof AclUnavailableException);
+            tokens.forget(secret);
+            return Reply.failed(cause);
+        });
+        return told.map(token -> {
+            answered = true;
+            tokens.put(secret, token, clock.nanoTime());
+            return token;
+        });
+    }
+
+    @SuppressWarnings("ReferenceEquality") // NOTHING is a singleton
+    private Reply<Permissions> rights(ACLToken token) {
+        if (PermissionsFactory.isExpired(token, Instant.ofEpochMilli(clock.wallMillis()))) {
+            return Reply.failed(TokenResolver.unknown(token.secretId()));
+        }
+        AclLookup here = copies.get();
+        if (here.hasAll(token)) {
+            return Reply.of(granted.of(here, token));
+        }
+        Reply<Permissions> told = roles.find(token, ids(token.roles()))
+                .then(found -> policies.find(token, policyIds(token, found.values()))
+                        .map(all -> granted.of(new Found(all, found), token)));
+        return here == AclLookup.NOTHING
+                ? told
+                : told.otherwise(cause -> cause instanceof AclUnavailableException
+                        ? Reply.of(granted.of(here, token)) // Objects missing locally may have been deleted.
+                        : Reply.failed(cause));
+    }
+
+    private static Set<String> policyIds(ACLToken token, Collection<ACLRole> roles) {
+        Set<String> ids = new LinkedHashSet<>(ids(token.policies()));
+        roles.forEach(role -> ids.addAll(ids(role.policies())));
+        return ids;
+    }
+
+    private static List<String> ids(@Nullable List<ACLLink> links) {
+        return links == null ? List.of() : links.stream().map(ACLLink::id).toList();
+    }
+
+    /** The objects resolved for one token. */
+    private record Found(Map<String, ACLPolicy> policies, Map<String, ACLRole> roles) implements AclLookup {
+
+        @Override
+        public @Nullable ACLPolicy policy(String id) {
+            return policies.get(id);
+        }
+
+        @Override
+        public @Nullable ACLRole role(String id) {
+            return roles.get(id);
+        }
+    }
+}

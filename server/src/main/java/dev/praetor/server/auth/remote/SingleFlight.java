@@ -1,0 +1,57 @@
+package dev.praetor.server.auth.remote;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Coalesces concurrent calls with the same key into one. The call continues even if its callers cancel. This object's
+ * lock guards its state and is not held during callbacks.
+ */
+final class SingleFlight<T> {
+
+    private final Map<String, List<PendingReply<T>>> waiting = new HashMap<>();
+
+    /**
+     * Starts a call, or joins the one in flight.
+     *
+     * @param key identifies equivalent calls
+     * @param question starts the call; not invoked if one is in flight
+     */
+    Reply<T> ask(String key, Supplier<Reply<T>> question) {
+        PendingReply<T> mine = new PendingReply<>();
+        synchronized (this) {
+            List<PendingReply<T>> others = waiting.get(key);
+            if (others != null) {
+                others.add(mine);
+                return mine;
+            }
+            waiting.put(key, new ArrayList<>(List.of(mine)));
+        }
+        asked(question).whenDone(outcome -> completeAll(key, outcome));
+        return mine;
+    }
+
+    private static <T> Reply<T> asked(Supplier<Reply<T>> question) {
+        try {
+            return question.get();
+        } catch (RuntimeException cause) {
+            return Reply.failed(cause);
+        }
+    }
+
+    private void completeAll(String key, Outcome<T> outcome) {
+        List<PendingReply<T>> all;
+        synchronized (this) {
+            all = waiting.remove(key);
+        }
+        if (all != null) {
+            all.forEach(reply -> reply.complete(outcome));
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package dev.praetor.server.autopilot;
+
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.model.operator.AutopilotConfig;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Decides which servers the leader promotes or removes. Pure. */
+final class AutopilotDecisions {
+
+    /** How long a voter may be down for a restart before it is removed. */
+    static final Duration RESTART = Duration.ofSeconds(30);
+
+    private AutopilotDecisions() {}
+
+    /**
+     * Returns the servers to promote: those that have been healthy for the stabilization time. A leader that has not
+     * been polling for that long promotes every healthy server, so that a new cluster forms quickly.
+     */
+    static List<KnownServer> promotions(AutopilotOverview overview, AutopilotConfig config, Instant now) {
+        Instant since = overview.since();
+        Duration stabilization = config.serverStabilizationTime();
+        Duration looked = since == null ? Duration.ZERO : Duration.between(since, now);
+        boolean mayKnow = looked.compareTo(stabilization.multipliedBy(11).dividedBy(10)) > 0;
+        Duration needed = mayKnow ? stabilization : Duration.ZERO;
+        return overview.servers().values().stream()
+                .filter(server -> server.role().equals("non-voter")
+                        && server.known().mayVote()
+                        && server.healthy()
+                        && Duration.between(server.stableSince(), now).compareTo(needed) >= 0)
+                .map(AutopilotOverview.Server::known)
+                .toList();
+    }
+
+    /**
+     * Returns the servers to remove because they are dead or unknown to gossip. The remaining voters always form a
+     * majority of the current voters and never drop below the minimum quorum. Non-voters are always removed. A failed
+     * voter gets time to restart; otherwise the cluster would report healthy while an operator waits for that server,
+     * and the next restart would stop all writes.
+     */
+    static List<KnownServer> removals(AutopilotOverview overview, AutopilotConfig config, String self, Instant now) {
+        if (!config.cleanupDeadServers()) {
+            return List.of();
+        }
+        int voters = overview.voters().size();
+        int budget = (voters - 1) / 2;
+        List<KnownServer> removals = new ArrayList<>();
+        List<AutopilotOverview.Server> gone = overview.servers().values().stream()
+                .filter(server -> !server.role().equals("none") && isGone(server.known()))
+                .filter(server -> !server.known().id().equals(self))
+                .filter(server -> !mayRestart(server, now))
+                .sorted(Comparator.comparing(server -> server.known().name()))
+                .toList();
+        for (AutopilotOverview.Server server : gone) {
+            if (server.votes()) {
+                if (budget == 0 || Long.compareUnsigned(voters - 1L, config.minQuorum()) < 0) {
+                    continue;
+                }
+                budget--;
+                voters--;
+            }
+            removals.add(server.known());
+        }
+        return removals;
+    }
+
+    private static boolean mayRestart(AutopilotOverview.Server server, Instant now) {
+        return server.votes()
+                && server.known().status() == MemberStatus.FAILED
+                && Duration.between(server.stableSince(), now).compareTo(RESTART) < 0;
+    }
+
+    private static boolean isGone(KnownServer server) {
+        return server.isGone() || server.name().isEmpty();
+    }
+}

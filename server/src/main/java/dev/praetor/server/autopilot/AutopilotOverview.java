@@ -1,0 +1,48 @@
+package dev.praetor.server.autopilot;
+
+import dev.praetor.gossip.MemberStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Autopilot's point-in-time view of all servers. Immutable.
+ *
+ * @param failureTolerance how many voters can fail at once without losing quorum
+ * @param servers the servers by ID
+ * @param leader the leader's ID, or empty if there is none
+ * @param voters the voters' IDs: the leader first, then sorted by name
+ * @param since when this process started polling; null before then
+ */
+public record AutopilotOverview(
+        boolean healthy,
+        int failureTolerance,
+        SortedMap<String, Server> servers,
+        String leader,
+        List<String> voters,
+        @Nullable Instant since) {
+
+    /** The state before the first poll. */
+    public static final AutopilotOverview NONE = new AutopilotOverview(false, 0, new TreeMap<>(), "", List.of(), null);
+
+    /**
+     * The state of one server.
+     *
+     * @param role {@code leader}, {@code voter}, {@code non-voter} or {@code none}
+     * @param stableSince when its health last changed
+     */
+    public record Server(KnownServer known, String role, ServerStats stats, boolean healthy, Instant stableSince) {
+
+        /** Returns whether the server counts toward quorum. */
+        public boolean votes() {
+            return role.equals("leader") || role.equals("voter");
+        }
+
+        /** Returns whether clients may use the server. */
+        public boolean isReady() {
+            return healthy || votes() && known.status() == MemberStatus.ALIVE;
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package dev.praetor.server.endpoint;
+
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.Coordinate;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeInfo;
+import dev.praetor.model.catalog.NodeInfoBuilder;
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.NodeServiceList;
+import dev.praetor.model.catalog.NodeServices;
+import dev.praetor.model.catalog.ServiceNode;
+import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.session.Session;
+import dev.praetor.server.auth.AclFilter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ACL filters for query results (semantics.md section B). A service row requires read access to both the service
+ * and its node.
+ */
+public final class AclFilters {
+
+    public static final AclFilter<List<DirEntry>> KEYS = rows(
+            List.of(Resource.KEY),
+            (rights, entry) ->
+                    rights.allows(Resource.KEY, Access.READ, entry.key().array()));
+
+    public static final AclFilter<List<Session>> SESSIONS =
+            rows(List.of(Resource.SESSION), (rights, session) -> reads(rights, session));
+
+    public static final AclFilter<@Nullable Session> SESSION = new AclFilter<>(
+            List.of(Resource.SESSION), (rights, session) -> session == null || reads(rights, session) ? session : null);
+
+    public static final AclFilter<List<Node>> NODES =
+            rows(List.of(Resource.NODE), (rights, node) -> readsNode(rights, node.node()));
+
+    public static final AclFilter<List<Coordinate>> COORDINATES =
+            rows(List.of(Resource.NODE), (rights, coordinate) -> readsNode(rights, coordinate.node()));
+
+    private static final List<Resource> CATALOG = List.of(Resource.NODE, Resource.SERVICE);
+
+    public static final AclFilter<List<ServiceNode>> INSTANCES =
+            rows(CATALOG, (rights, instance) -> reads(rights, instance.node(), instance.serviceName()));
+
+    /** Service instances with their nodes and checks. */
+    public static final AclFilter<List<CheckServiceNode>> HEALTHY_INSTANCES =
+            rows(CATALOG, (rights, instance) -> reads(rights, nodeOf(instance), serviceOf(instance)));
+
+    public static final AclFilter<List<HealthCheck>> CHECKS =
+            rows(CATALOG, (rights, check) -> reads(rights, check.node(), check.serviceName()));
+
+    /** Service names with their tags. */
+    public static final AclFilter<Map<String, List<String>>> SERVICE_NAMES =
+            new AclFilter<>(List.of(Resource.SERVICE), AclFilters::names);
+
+    /** A node with its services by ID, or {@code null}. */
+    public static final AclFilter<@Nullable NodeServices> NODE_SERVICES =
+            new AclFilter<>(CATALOG, AclFilters::nodeServices);
+
+    /** A node with a list of its services. */
+    public static final AclFilter<NodeServiceList> NODE_SERVICE_LIST =
+            new AclFilter<>(CATALOG, AclFilters::nodeServiceList);
+
+    /** A node with its services and checks, or {@code null}. */
+    public static final AclFilter<@Nullable NodeInfo> NODE = new AclFilter<>(CATALOG, AclFilters::node);
+
+    /** Nodes with their services and checks. */
+    public static final AclFilter<List<NodeInfo>> NODES_WITH_SERVICES = new AclFilter<>(CATALOG, AclFilters::nodes);
+
+    private AclFilters() {}
+
+    private static <E> AclFilter<List<E>> rows(List<Resource> resources, BiPredicate<Authorizer, E> reads) {
+        return new AclFilter<>(resources, (rights, rows) -> Filters.keep(rows, row -> reads.test(rights, row)));
+    }
+
+    private static boolean reads(Authorizer rights, Session session) {
+        return rights.allows(Resource.SESSION, Access.READ, session.node());
+    }
+
+    private static boolean readsNode(Authorizer rights, String node) {
+        return rights.allows(Resource.NODE, Access.READ, node);
+    }
+
+    /** Node checks have an empty service name. */
+    private static boolean readsService(Authorizer rights, String service) {
+        return service.isEmpty() || rights.allows(Resource.SERVICE, Access.READ, service);
+    }
+
+    private static boolean reads(Authorizer rights, String node, String service) {
+        return readsNode(rights, node) && readsService(rights, service);
+    }
+
+    private static String nodeOf(CheckServiceNode instance) {
+        return instance.node() == null ? "" : instance.node().node();
+    }
+
+    private static String serviceOf(CheckServiceNode instance) {
+        return instance.service() == null ? "" : instance.service().service();
+    }
+
+    private static Map<String, List<String>> names(Authorizer rights, Map<String, List<String>> services) {
+        if (services.keySet().stream().allMatch(name -> readsService(rights, name))) {
+            return services;
+        }
+        Map<String, List<String>> visible = new LinkedHashMap<>(services);
+        visible.keySet().removeIf(name -> !readsService(rights, name));
+        return visible;
+    }
+
+    private static @Nullable NodeServices nodeServices(Authorizer rights, @Nullable NodeServices found) {
+        if (found == null || found.node() == null) {
+            return found;
+        }
+        if (!readsNode(rights, found.node().node())) {
+            return null;
+        }
+        Map<String, NodeService> services = found.services();
+        if (services == null || services.values().stream().allMatch(each -> readsService(rights, each.service()))) {
+            return found;
+        }
+        Map<String, NodeService> visible = new LinkedHashMap<>(services);
+        visible.values().removeIf(each -> !readsService(rights, each.service()));
+        return new NodeServices(found.node(), visible);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an unfiltered list is the same instance
+    private static NodeServiceList nodeServiceList(Authorizer rights, NodeServiceList found) {
+        if (found.node() == null) {
+            return found;
+        }
+        if (!readsNode(rights, found.node().node())) {
+            return new NodeServiceList(null, null);
+        }
+        List<NodeService> services = found.services() == null
+                ? null
+                : Filters.keep(found.services(), each -> readsService(rights, each.service()));
+        return services == found.services() ? found : new NodeServiceList(found.node(), services);
+    }
+
+    private static List<NodeInfo> nodes(Authorizer rights, List<NodeInfo> nodes) {
+        List<NodeInfo> readable = Filters.keep(nodes, each -> readsNode(rights, each.node()));
+        List<NodeInfo> visible =
+                readable.stream().map(each -> withVisibleParts(rights, each)).toList();
+        return sameObjects(visible, nodes) ? nodes : visible;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an unfiltered node is the same instance
+    private static boolean sameObjects(List<NodeInfo> visible, List<NodeInfo> nodes) {
+        if (visible.size() != nodes.size()) {
+            return false;
+        }
+        for (int place = 0; place < nodes.size(); place++) {
+            if (visible.get(place) != nodes.get(place)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static @Nullable NodeInfo node(Authorizer rights, @Nullable NodeInfo node) {
+        if (node == null) {
+            return null;
+        }
+        return readsNode(rights, node.node()) ? withVisibleParts(rights, node) : null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an unfiltered list is the same instance
+    private static NodeInfo withVisibleParts(Authorizer rights, NodeInfo node) {
+        List<NodeService> services = node.services() == null
+                ? null
+                : Filters.keep(node.services(), each -> readsService(rights, each.service()));
+        List<HealthCheck> checks = node.checks() == null
+                ? null
+                : Filters.keep(node.checks(), each -> readsService(rights, each.serviceName()));
+        return services == node.services() && checks == node.checks()
+                ? node
+                : NodeInfoBuilder.from(node).services(services).checks(checks).build();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.praetor.server.endpoint;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.model.catalog.Coord;
+import dev.praetor.model.catalog.Coordinate;
+import dev.praetor.model.coordinate.Coordinates;
+import dev.praetor.model.request.QuerySource;
+import dev.praetor.server.route.RpcResponse;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.coordinate.CoordinateTables;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts results by network distance from a node, nearest first (semantics.md 7.3). The sort is stable, and nodes
+ * without a coordinate come last. Coordinate changes do not wake blocking queries; results are sorted when the response
+ * is built. Thread-safe.
+ */
+public final class DistanceSorter {
+
+    private final Consensus consensus;
+    private final String datacenter;
+
+    /**
+     * @param datacenter the local datacenter
+     */
+    public DistanceSorter(Consensus consensus, String datacenter) {
+        this.consensus = consensus;
+        this.datacenter = datacenter;
+    }
+
+    /** Accessors for the sortable rows of a response. */
+    public record Rows<R, T>(
+            Function<R, @Nullable List<T>> list, Function<T, String> node, BiFunction<R, List<T>, R> with) {}
+
+    /** Sorts a reply's rows. Returns them unchanged if there is no source node or it has no coordinate. */
+    public <R, T> Reply<RpcResponse<R>> first(Reply<RpcResponse<R>> reply, QuerySource source, Rows<R, T> rows) {
+        if (source.node().isEmpty() || !source.datacenter().equals(datacenter)) {
+            return reply;
+        }
+        return reply.map(answer -> sorted(answer, source.node(), rows));
+    }
+
+    /** Sorts rows by distance from a node. Returns the same list if that node has no coordinate. */
+    public <T> List<T> first(List<T> rows, String from, Function<T, String> nodeOf) {
+        StateSnapshot state = consensus.snapshot();
+        List<Coordinate> origin = CoordinateTables.of(state, from);
+        return origin.isEmpty() ? rows : sorted(rows, nodeOf, origin, state);
+    }
+
+    private <R, T> RpcResponse<R> sorted(RpcResponse<R> answer, String from, Rows<R, T> rows) {
+        List<T> list = rows.list().apply(answer.value());
+        if (list == null || list.size() < 2) {
+            return answer;
+        }
+        List<T> sorted = first(list, from, rows.node());
+        return isSame(sorted, list) ? answer : Answers.own(rows.with().apply(answer.value(), sorted));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an unsorted list is returned as the same instance
+    private static boolean isSame(List<?> sorted, List<?> rows) {
+        return sorted == rows;
+    }
+
+    private record Distant<T>(double distance, T row) {}
+
+    private static <T> List<T> sorted(
+            List<T> list, Function<T, String> nodeOf, List<Coordinate> origin, StateSnapshot state) {
+        Map<String, Double> known = new HashMap<>();
+        List<Distant<T>> distant = new ArrayList<>(list.size());
+        for (T row : list) {
+            double distance = known.computeIfAbsent(
+                    nodeOf.apply(row), node -> distance(origin, CoordinateTables.of(state, node)));
+            distant.add(new Distant<>(distance, row));
+        }
+        distant.sort((left, right) -> Double.compare(left.distance(), right.distance()));
+        return distant.stream().map(Distant::row).toList();
+    }
+
+    /** Returns the distance within the network segment that both nodes share. Matches Consul's observed behavior. */
+    private static double distance(List<Coordinate> from, List<Coordinate> to) {
+        String segment = "";
+        if (from.size() == 1) {
+            segment = from.getFirst().segment();
+        } else if (to.size() == 1) {
+            segment = to.getFirst().segment();
+        }
+        return Coordinates.distance(in(segment, from), in(segment, to));
+    }
+
+    private static @Nullable Coord in(String segment, List<Coordinate> coordinates) {
+        for (Coordinate coordinate : coordinates) {
+            if (coordinate.segment().equals(segment)) {
+                return coordinate.coord();
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,130 @@
+package dev.praetor.server.endpoint.config;
+
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.config.EntryKind;
+import dev.praetor.model.config.ServiceLinks;
+import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.server.auth.AclFilter;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.Filters;
+import dev.praetor.server.route.RpcException;
+import dev.praetor.state.StateSnapshot;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The permissions required to read and write each kind of config entry (http-api.md section 2.8.1). */
+final class EntryPermissions {
+
+    /** Filters out the entries that the caller cannot read. */
+    static final AclFilter<List<ConfigEntry>> VISIBLE = new AclFilter<>(
+            List.of(Resource.SERVICE, Resource.INTENTION, Resource.MESH),
+            (rights, entries) -> Filters.keep(entries, entry -> mayRead(rights, EntryKind.of(entry), entry.name())));
+
+    private EntryPermissions() {}
+
+    private static boolean mayRead(Authorizer rights, EntryKind kind, String name) {
+        return switch (reading(kind)) {
+            case null -> true;
+            case MESH ->
+                rights.allows(Resource.MESH, Access.READ, "")
+                        || kind == EntryKind.JWT_PROVIDER && rights.allowsAny(Resource.SERVICE, Access.WRITE);
+            case Resource named -> rights.allows(named, Access.READ, name);
+        };
+    }
+
+    /**
+     * @throws RpcException if the token cannot read the entry
+     */
+    static void requireRead(Permissions rights, EntryKind kind, String name) {
+        Resource resource = reading(kind);
+        if (resource != null && !mayRead(rights.authorizer(), kind, name)) {
+            throw rights.refusal(resource, Access.READ, resource == Resource.MESH ? "" : name);
+        }
+    }
+
+    /**
+     * Checks the stored name of an entry that was found under the requested name. The error gives the requested name, which the caller already knows.
+     *
+     * @throws RpcException if the token may not read the entry
+     */
+    static void requireReadStored(Permissions rights, ConfigEntry stored, String requested) {
+        EntryKind kind = EntryKind.of(stored);
+        Resource resource = reading(kind);
+        if (resource != null && !mayRead(rights.authorizer(), kind, stored.name())) {
+            throw rights.refusal(resource, Access.READ, requested);
+        }
+    }
+
+    /** Returns the resource that requires read access, or {@code null} if anyone can read this kind. */
+    private static @Nullable Resource reading(EntryKind kind) {
+        return switch (kind) {
+            case SERVICE_DEFAULTS,
+                    SERVICE_ROUTER,
+                    SERVICE_SPLITTER,
+                    SERVICE_RESOLVER,
+                    INGRESS_GATEWAY,
+                    TERMINATING_GATEWAY,
+                    API_GATEWAY,
+                    BOUND_API_GATEWAY -> Resource.SERVICE;
+            case SERVICE_INTENTIONS -> Resource.INTENTION;
+            case PROXY_DEFAULTS, MESH, SAMENESS_GROUP -> null;
+            case EXPORTED_SERVICES, HTTP_ROUTE, TCP_ROUTE, INLINE_CERTIFICATE, FILE_SYSTEM_CERTIFICATE, JWT_PROVIDER ->
+                Resource.MESH;
+        };
+    }
+
+    /**
+     * @throws RpcException if the token cannot write or delete the entry
+     */
+    static void requireWrite(Permissions rights, ConfigEntry entry) {
+        EntryKind kind = EntryKind.of(entry);
+        if (kind == EntryKind.BOUND_API_GATEWAY) {
+            throw new RpcException("Permission denied: only writeable by controller");
+        }
+        Resource resource = writing(kind);
+        rights.require(resource, Access.WRITE, resource == Resource.MESH ? "" : entry.name());
+        linkedServices(entry).forEach(service -> rights.require(Resource.SERVICE, Access.READ, service));
+    }
+
+    private static Collection<String> linkedServices(ConfigEntry entry) {
+        return switch (EntryKind.of(entry)) {
+            case SERVICE_ROUTER, SERVICE_SPLITTER, SERVICE_RESOLVER -> ServiceLinks.of(entry);
+            default -> List.of();
+        };
+    }
+
+    /**
+     * Checks the name that a write reaches; see {@link StoredNames}.
+     *
+     * @param stored the entry that the write replaces or deletes; {@code null} if there is none
+     * @throws RpcException if the token lacks permission on that name
+     */
+    static void requireWriteStored(
+            Permissions rights, ConfigEntry entry, @Nullable ConfigEntry stored, StateSnapshot state) {
+        Resource resource = writing(EntryKind.of(entry));
+        if (!StoredNames.mayWrite(rights, resource, entry.name(), stored, state)) {
+            throw rights.refusal(resource, Access.WRITE, entry.name());
+        }
+        for (String service : linkedServices(entry)) {
+            if (!StoredNames.mayLinkTo(rights, service, state)) {
+                throw rights.refusal(Resource.SERVICE, Access.READ, service);
+            }
+        }
+    }
+
+    /** Whether the token may write entries of this kind under every name, so that the stored name does not matter. */
+    static boolean mayWriteAll(Permissions rights, ConfigEntry entry) {
+        return rights.authorizer().allowsAll(writing(EntryKind.of(entry)), Access.WRITE);
+    }
+
+    private static Resource writing(EntryKind kind) {
+        return switch (kind) {
+            case SERVICE_DEFAULTS, SERVICE_ROUTER, SERVICE_SPLITTER, SERVICE_RESOLVER -> Resource.SERVICE;
+            case SERVICE_INTENTIONS -> Resource.INTENTION;
+            default -> Resource.MESH;
+        };
+    }
+}

@@ -1,0 +1,65 @@
+package dev.praetor.server.endpoint.intention;
+
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.intention.Intention;
+import dev.praetor.model.intention.Intentions;
+import dev.praetor.server.auth.AclFilter;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.Filters;
+import dev.praetor.server.route.RpcException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The permissions required to read and write intentions. */
+final class IntentionPermissions {
+
+    /** A permission error that does not name the missing permission. */
+    static final String DENIED = "Permission denied";
+
+    /** Filters out the intentions that the caller cannot read. */
+    static final AclFilter<List<Intention>> VISIBLE = new AclFilter<>(
+            List.of(Resource.INTENTION),
+            (rights, intentions) -> Filters.keep(intentions, intention -> mayRead(rights, intention)));
+
+    private IntentionPermissions() {}
+
+    /**
+     * Read access to the intentions of either the source or the destination is enough. A peered source does not count.
+     */
+    static boolean mayRead(Authorizer rights, Intention intention) {
+        return intention.sourcePeer().isEmpty() && mayRead(rights, intention.sourceName())
+                || mayRead(rights, intention.destinationName());
+    }
+
+    private static boolean mayRead(Authorizer rights, String service) {
+        return !service.isEmpty() && rights.allows(Resource.INTENTION, Access.READ, service);
+    }
+
+    /**
+     * Checks read permission on the stored name of a destination, which may differ from the requested name in letter case.
+     *
+     * @param found the destination's intentions in order of precedence, which puts its own before those for all services
+     * @throws RpcException if the token lacks it
+     */
+    static void requireStoredDestination(
+            Permissions rights, Resource resource, String requested, @Nullable List<Intention> found) {
+        if (found == null || found.isEmpty()) {
+            return;
+        }
+        String stored = found.getFirst().destinationName();
+        if (!stored.equals(Intentions.ALL) && !rights.allows(resource, Access.READ, stored)) {
+            throw rights.refusal(resource, Access.READ, requested);
+        }
+    }
+
+    /**
+     * @throws RpcException if the token cannot write the destination's intentions, or the destination is empty
+     */
+    static void requireWrite(Permissions rights, String destination) {
+        if (destination.isEmpty() || !rights.allows(Resource.INTENTION, Access.WRITE, destination)) {
+            throw new RpcException(DENIED);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.praetor.server.endpoint.praetor;
+
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.server.endpoint.ShellWord;
+import dev.praetor.server.endpoint.session.SessionRules;
+
+/** Describes how to make a check pass again, for service operators. Pure. */
+final class CheckRemedies {
+
+    private static final String NODE_MAINTENANCE = "_node_maintenance";
+
+    private CheckRemedies() {}
+
+    /**
+     * @param answered whether the catalog shows the node's agent as reachable
+     */
+    static String of(HealthCheck check, boolean answered) {
+        String node = check.node();
+        if (check.checkId().equals(SessionRules.SERF_HEALTH)) {
+            return "The agent on node " + node
+                    + " is not responding to other agents. Check that it is running and that its gossip port (8301 by"
+                    + " default) is reachable over TCP and UDP.";
+        }
+        if (!check.type().isEmpty() && !answered) {
+            return "The agent on node " + node + " runs this check but is not responding. See the node's "
+                    + SessionRules.SERF_HEALTH + " check first.";
+        }
+        return switch (check.type()) {
+            case "maintenance" ->
+                "Maintenance mode is enabled. To disable it, run `praetor maint -disable"
+                        + (check.checkId().equals(NODE_MAINTENANCE)
+                                ? ""
+                                : " -service=" + ShellWord.of(check.serviceId()))
+                        + "` on node " + node + ".";
+            case "ttl" ->
+                "The application must update this check before each TTL expires. Send PUT /v1/agent/check/pass/"
+                        + check.checkId() + " to the agent on node " + node + ".";
+            case "http" -> "The endpoint must return a 2xx status" + every(check);
+            case "tcp" -> "The target must accept TCP connections" + every(check);
+            case "udp" -> "The target must accept UDP datagrams" + every(check);
+            case "h2ping" -> "The target must respond to HTTP/2 pings" + every(check);
+            case "grpc" -> "The gRPC health service must report SERVING" + every(check);
+            case "script", "docker" -> "The check command must exit with code 0" + every(check);
+            case "os_service" -> "The operating system service must be running" + every(check);
+            case "alias" -> "This check mirrors another service or node. Its output names the failing check.";
+            case "session" -> "Create a session with the name that this check tracks.";
+            default ->
+                "No agent runs this check. The client that registered it must set it to passing through"
+                        + " /v1/catalog/register.";
+        };
+    }
+
+    private static String every(HealthCheck check) {
+        return check.interval().isEmpty()
+                ? "."
+                : ". The agent on node " + check.node() + " checks every " + check.interval() + ".";
+    }
+}

@@ -1,0 +1,51 @@
+package dev.praetor.server.endpoint.query;
+
+import dev.praetor.model.query.PreparedQuery;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** Caches a value derived from each prepared query until the query changes. Thread-safe. */
+final class PreparedQueryCache<T> {
+
+    /** The cache is cleared when it reaches this many entries. */
+    private static final int MAX_ENTRIES = 1_000;
+
+    /** The cache is also cleared when the estimated size of its values exceeds this. */
+    private static final long MAX_BYTES = 16 << 20;
+
+    private final AtomicLong bytes = new AtomicLong();
+    private final ToLongFunction<T> size;
+    private final ConcurrentHashMap<String, CacheEntry<T>> byId = new ConcurrentHashMap<>();
+    private final Function<PreparedQuery, T> maker;
+
+    private record CacheEntry<T>(PreparedQuery row, T value) {}
+
+    PreparedQueryCache(Function<PreparedQuery, T> maker) {
+        this(maker, _ -> 0);
+    }
+
+    /** @param size estimates the bytes that a value holds beyond its query */
+    PreparedQueryCache(Function<PreparedQuery, T> maker, ToLongFunction<T> size) {
+        this.size = size;
+        this.maker = maker;
+    }
+
+    /** Returns the value for a query, computing it if needed. Exceptions propagate. */
+    @SuppressWarnings("ReferenceEquality") // an updated row is a new instance
+    T of(PreparedQuery row) {
+        CacheEntry<T> known = byId.get(row.id());
+        if (known != null && known.row() == row) {
+            return known.value();
+        }
+        CacheEntry<T> made = new CacheEntry<>(row, maker.apply(row));
+        long added = size.applyAsLong(made.value());
+        if (bytes.addAndGet(added) > MAX_BYTES || byId.size() >= MAX_ENTRIES) {
+            bytes.set(added);
+            byId.clear();
+        }
+        byId.put(row.id(), made);
+        return made.value();
+    }
+}

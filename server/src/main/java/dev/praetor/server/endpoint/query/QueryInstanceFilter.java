@@ -1,0 +1,74 @@
+package dev.praetor.server.endpoint.query;
+
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.query.ServiceQuery;
+import dev.praetor.server.endpoint.Filters;
+import dev.praetor.server.watch.ViewRule;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A query's instance filter (semantics.md row 9.2). Equivalent queries produce equal filters.
+ *
+ * @param onlyPassing whether a warning excludes an instance; a critical check always does
+ * @param ignoredChecks the IDs of checks to ignore
+ * @param tags the required tags, normalized by {@link Filters#tags}
+ * @param forbiddenTags the excluded tags, normalized the same way
+ */
+record QueryInstanceFilter(
+        boolean onlyPassing,
+        Set<String> ignoredChecks,
+        List<String> tags,
+        List<String> forbiddenTags,
+        Map<String, String> nodeMeta,
+        Map<String, String> serviceMeta)
+        implements ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> {
+
+    private static final String NOT = "!";
+
+    static QueryInstanceFilter of(ServiceQuery service) {
+        List<String> tags = orEmpty(service.tags());
+        return new QueryInstanceFilter(
+                service.onlyPassing(),
+                Set.copyOf(orEmpty(service.ignoreCheckIds())),
+                Filters.tags(tags.stream().filter(tag -> !tag.startsWith(NOT)).toList()),
+                Filters.tags(tags.stream()
+                        .filter(tag -> tag.startsWith(NOT))
+                        .map(tag -> tag.substring(NOT.length()))
+                        .toList()),
+                Filters.orEmpty(service.nodeMeta()),
+                Filters.orEmpty(service.serviceMeta()));
+    }
+
+    private static List<String> orEmpty(@Nullable List<String> texts) {
+        return texts == null ? List.of() : texts;
+    }
+
+    @Override
+    public List<CheckServiceNode> see(List<CheckServiceNode> instances) {
+        return Filters.keep(instances, this::includes);
+    }
+
+    private boolean includes(CheckServiceNode instance) {
+        if (instance.service() == null || instance.node() == null) {
+            return false;
+        }
+        List<String> itsTags = instance.service().tags();
+        return isHealthy(instance.checks())
+                && Filters.hasMeta(instance.node().meta(), nodeMeta)
+                && Filters.hasMeta(instance.service().meta(), serviceMeta)
+                && Filters.hasTags(itsTags, tags)
+                && forbiddenTags.stream().noneMatch(tag -> Filters.hasTags(itsTags, List.of(tag)));
+    }
+
+    private boolean isHealthy(@Nullable List<HealthCheck> checks) {
+        return checks == null
+                || checks.stream()
+                        .filter(check -> !ignoredChecks.contains(check.checkId()))
+                        .noneMatch(check -> check.status().equals("critical")
+                                || onlyPassing && !check.status().equals("passing"));
+    }
+}

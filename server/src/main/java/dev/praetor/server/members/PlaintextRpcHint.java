@@ -1,0 +1,33 @@
+package dev.praetor.server.members;
+
+import dev.praetor.rpc.ServerAddress;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/**
+ * Detects RPCs that fail because this agent connects without TLS to a server that requires it. Such a server simply
+ * closes the connection, so the RPC fails with {@code EOF}. Thread-safe.
+ *
+ * @param plain whether connections to a server are plaintext
+ * @param told the servers that have already been logged
+ */
+record PlaintextRpcHint(Predicate<ServerAddress> plain, Set<ServerAddress> told) {
+
+    private static final String REMEDY =
+            "the server requires TLS but this agent has none configured: set a certificate and the servers' CA in"
+                    + " tls.internal_rpc or tls.defaults (ca_file, cert_file, key_file, verify_outgoing)";
+
+    PlaintextRpcHint(Predicate<ServerAddress> plain) {
+        this(plain, ConcurrentHashMap.newKeySet());
+    }
+
+    /**
+     * Returns advice for the operator about a failed RPC. Empty if TLS is not the cause or was already reported for
+     * this server.
+     */
+    String remedy(ServerAddress server, String reason) {
+        boolean hungUp = reason.endsWith("EOF") || reason.endsWith("connection reset by peer");
+        return hungUp && server.tls() && plain.test(server) && told.add(server) ? REMEDY : "";
+    }
+}

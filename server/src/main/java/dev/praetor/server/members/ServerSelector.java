@@ -1,0 +1,121 @@
+package dev.praetor.server.members;
+
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.ServerClient;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Selects the server that a client agent sends RPCs to (wire-rpc.md 4.1). It uses one server until an RPC fails, then
+ * moves to the next. The order is random to spread clients across servers, and {@link #prefer} changes it periodically.
+ * Thread-safe; this object's lock guards the state.
+ */
+public final class ServerSelector implements ServerClient.Destination, ServerRebalancer.Servers {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.client");
+    private static final Logger MANAGER = LoggerFactory.getLogger("agent.router.manager");
+
+    private final LanServers servers;
+    private final PlaintextRpcHint plainCalls;
+    private final Random random;
+    private final Runnable failures;
+
+    /** Node IDs, with the current server first. Updated on every access. */
+    private final List<String> order = new ArrayList<>();
+
+    /**
+     * @param plain whether connections to a server are plaintext
+     * @param failures called for each failed RPC
+     */
+    public ServerSelector(LanServers servers, Predicate<ServerAddress> plain, Random random, Runnable failures) {
+        this.servers = servers;
+        this.plainCalls = new PlaintextRpcHint(plain);
+        this.random = random;
+        this.failures = failures;
+    }
+
+    @Override
+    public synchronized ServerAddress server() {
+        Map<String, ServerAddress> alive = ordered();
+        for (String id : order) {
+            ServerAddress first = alive.get(id);
+            if (first != null) {
+                return first;
+            }
+        }
+        MANAGER.warn("No servers available");
+        throw new RpcException("No known Consul servers");
+    }
+
+    /** Returns the live servers and updates the order to match them. */
+    private Map<String, ServerAddress> ordered() {
+        Map<String, ServerAddress> alive = alive();
+        order.retainAll(alive.keySet());
+        for (String id : alive.keySet()) {
+            if (!order.contains(id)) {
+                order.add(random.nextInt(order.size() + 1), id);
+            }
+        }
+        return alive;
+    }
+
+    @Override
+    public List<ServerAddress> shuffled() {
+        List<ServerAddress> all = new ArrayList<>(alive().values());
+        Collections.shuffle(all, random);
+        return all;
+    }
+
+    @Override
+    public synchronized void prefer(ServerAddress server) {
+        ordered().forEach((id, address) -> {
+            if (address.equals(server)) {
+                order.remove(id);
+                order.addFirst(id);
+            }
+        });
+    }
+
+    /** Does nothing: regular RPCs detect when a server recovers. */
+    @Override
+    public void fellSilent() {}
+
+    @Override
+    public void failed(ServerAddress server, String method, String reason) {
+        failures.run();
+        LOG.atError()
+                .addKeyValue("method", method)
+                .addKeyValue("server", server.hostAndPort())
+                .addKeyValue("error", reason)
+                .log("RPC failed to server");
+        String remedy = plainCalls.remedy(server, reason);
+        if (!remedy.isEmpty()) {
+            LOG.atError().addKeyValue("server", server.hostAndPort()).log(remedy);
+        }
+        moveToEnd(server);
+    }
+
+    /** Moves the server to the end of the order if it is the current one. */
+    private synchronized void moveToEnd(ServerAddress server) {
+        Map<String, ServerAddress> alive = ordered();
+        if (!order.isEmpty() && server.equals(alive.get(order.getFirst()))) {
+            order.addLast(order.removeFirst());
+        }
+    }
+
+    private Map<String, ServerAddress> alive() {
+        Map<String, ServerAddress> alive = new TreeMap<>();
+        for (ServerMember server : servers.alive()) {
+            alive.put(server.id(), server.rpcAddress());
+        }
+        return alive;
+    }
+}

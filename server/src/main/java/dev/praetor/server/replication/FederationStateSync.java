@@ -1,0 +1,201 @@
+package dev.praetor.server.replication;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.time.Timers;
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.federation.FederationState;
+import dev.praetor.model.federation.FederationStateRequest;
+import dev.praetor.model.request.RaftIndex;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.Unsigned;
+import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.leader.LeaderDuty;
+import dev.praetor.server.leader.LeaderWrites;
+import dev.praetor.server.route.FederationMethods;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.Tables;
+import dev.praetor.state.catalog.MeshGateways;
+import dev.praetor.state.command.MessageType;
+import dev.praetor.state.federation.FederationTables;
+import dev.praetor.state.table.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports this datacenter's mesh gateways to the primary datacenter whenever they change. The primary also prunes the
+ * states of departed datacenters once an hour (semantics.md 13.4). State is owned by the leader's executor.
+ */
+final class FederationStateSync implements LeaderDuty {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server");
+    private static final Duration SYNC_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration PRUNE_INTERVAL = Duration.ofHours(1);
+    private static final RaftIndex NO_INDEX = new RaftIndex(0, 0);
+
+    private final ReplicationTools tools;
+    private final Supplier<List<String>> others;
+    private final LeaderWrites writes;
+
+    /** Incremented on every start and stop, so that stale callbacks can be ignored. */
+    private long generation;
+
+    private long term;
+    private long removedNanos;
+    private Pace pace;
+
+    /** The index of the latest change that was processed. */
+    private @Unsigned long seen;
+
+    private @Nullable List<CheckServiceNode> reported;
+    private Timers.@Nullable Timeout next;
+
+    /**
+     * @param others supplies the names of all other known datacenters
+     */
+    FederationStateSync(ReplicationTools tools, Supplier<List<String>> others) {
+        this.tools = tools;
+        this.others = others;
+        this.writes = new LeaderWrites(tools.consensus());
+        this.pace = Pace.ofOthers(tools.clock().nanoTime());
+    }
+
+    @Override
+    public void start(long newTerm) {
+        generation++;
+        term = newTerm;
+        removedNanos = tools.clock().nanoTime();
+        pace = Pace.ofOthers(removedNanos);
+        seen = 0;
+        reported = null;
+        sync();
+    }
+
+    private void sync() {
+        StateSnapshot state = tools.consensus().snapshot();
+        if (tools.settings().isHere() && tools.clock().nanoTime() - removedNanos >= PRUNE_INTERVAL.toNanos()) {
+            removedNanos = tools.clock().nanoTime();
+            removeUnknown(state);
+        }
+        @Unsigned long newest = newestChange(state);
+        if (newest == seen) {
+            scheduleSync();
+            return;
+        }
+        List<CheckServiceNode> gateways = MeshGateways.in(state);
+        FederationState copy = state.table(FederationTables.STATES)
+                .rows()
+                .get(FederationTables.key(tools.settings().own()));
+        // The primary may return the gateways in a different representation, so compare with both the sent and the
+        // replicated version.
+        boolean known = copy != null
+                && (reported != null && MeshGateways.areSame(gateways, reported)
+                        || MeshGateways.areSame(
+                                gateways, copy.meshGateways() == null ? List.of() : copy.meshGateways()));
+        if (known) {
+            seen = newest;
+            scheduleSync();
+            return;
+        }
+        report(gateways, newest);
+    }
+
+    /** Returns the index of the latest write that could affect gateways. */
+    private static @Unsigned long newestChange(StateSnapshot state) {
+        @Unsigned long newest = 0;
+        for (Table<?> table : List.of(Tables.SERVICES, Tables.NODES, Tables.CHECKS, Tables.FEDERATION_STATES)) {
+            newest = Math.max(newest, state.table(table).lastChange());
+        }
+        return newest;
+    }
+
+    private void report(List<CheckServiceNode> gateways, @Unsigned long newest) {
+        FederationState own = new FederationState(
+                tools.settings().own(),
+                gateways.isEmpty() ? null : gateways,
+                Instant.ofEpochMilli(tools.clock().wallMillis()),
+                0,
+                NO_INDEX);
+        long mine = generation;
+        if (tools.settings().isHere()) {
+            write(FederationStateRequest.UPSERT, own, applied -> done(mine, applied, gateways, newest));
+            return;
+        }
+        tools.primary()
+                .call(
+                        FederationMethods.APPLY,
+                        new FederationStateRequest(
+                                tools.settings().name(),
+                                FederationStateRequest.UPSERT,
+                                own,
+                                new WriteRequest(tools.settings().token().get())))
+                .whenDone(outcome -> {
+                    if (outcome instanceof Outcome.Failure<Boolean>(Throwable cause)) {
+                        LOG.atWarn()
+                                .addKeyValue("error", String.valueOf(cause.getMessage()))
+                                .log("error performing anti-entropy sync of federation state");
+                    }
+                    done(mine, outcome instanceof Outcome.Success<Boolean>, gateways, newest);
+                });
+    }
+
+    private void write(String operation, FederationState state, Consumer<Boolean> done) {
+        writes.write(
+                term,
+                MessageType.FEDERATION_STATE,
+                new FederationStateRequest(tools.settings().own(), operation, state, Answers.NO_TOKEN),
+                LOG,
+                "error performing anti-entropy sync of federation state",
+                done);
+    }
+
+    private void done(long mine, boolean successful, List<CheckServiceNode> gateways, @Unsigned long newest) {
+        tools.executor().execute(() -> {
+            if (generation != mine) {
+                return;
+            }
+            pace = successful ? pace.succeeded() : pace.failed();
+            if (successful) {
+                reported = gateways;
+                seen = newest;
+            }
+            scheduleSync();
+        });
+    }
+
+    private void removeUnknown(StateSnapshot state) {
+        List<String> known = others.get();
+        for (FederationState each : AclRows.all(state, FederationTables.STATES)) {
+            if (!each.datacenter().equals(tools.settings().own()) && !known.contains(each.datacenter())) {
+                LOG.atInfo().addKeyValue("datacenter", each.datacenter()).log("pruning stale federation state");
+                write(FederationStateRequest.DELETE, each, applied -> {});
+            }
+        }
+    }
+
+    private void scheduleSync() {
+        long mine = generation;
+        Duration pause = pace.untilNext(tools.clock().nanoTime());
+        next = tools.timers()
+                .schedule(
+                        pause.compareTo(SYNC_INTERVAL) > 0 ? pause : SYNC_INTERVAL,
+                        () -> tools.executor().execute(() -> {
+                            if (generation == mine) {
+                                sync();
+                            }
+                        }));
+    }
+
+    @Override
+    public void stop() {
+        generation++;
+        if (next != null) {
+            next.cancel();
+        }
+    }
+}

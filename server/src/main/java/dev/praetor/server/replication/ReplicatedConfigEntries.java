@@ -1,0 +1,134 @@
+package dev.praetor.server.replication;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.config.ConfigEntryListAllRequest;
+import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.EntryKind;
+import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.route.ConfigMethods;
+import dev.praetor.server.route.RpcException;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.command.MessageType;
+import dev.praetor.state.config.ConfigTables;
+import dev.praetor.state.table.Names;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Replicates config entries, except exported services. Lists contain the full entries.
+ *
+ * @param datacenter the primary datacenter
+ * @param state the local state, used to find entries to delete
+ */
+record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
+        implements ReplicatedKind<ConfigEntry, ConfigEntry> {
+
+    private static final List<String> KINDS = EntryKind.names().stream()
+            .filter(kind -> !kind.equals(EntryKind.EXPORTED_SERVICES.text()))
+            .toList();
+
+    /** These kinds are written first, in this order, because other kinds are validated against them. */
+    private static final List<EntryKind> FIRST = List.of(
+            EntryKind.PROXY_DEFAULTS,
+            EntryKind.SERVICE_DEFAULTS,
+            EntryKind.JWT_PROVIDER,
+            EntryKind.SERVICE_RESOLVER,
+            EntryKind.SERVICE_SPLITTER,
+            EntryKind.SERVICE_ROUTER);
+
+    private static final Comparator<ConfigEntry> ORDER = Comparator.comparingInt(ReplicatedConfigEntries::place);
+
+    private static int place(ConfigEntry entry) {
+        int place = FIRST.indexOf(EntryKind.of(entry));
+        return place < 0 ? FIRST.size() : place;
+    }
+
+    @Override
+    public String name() {
+        return "config entry";
+    }
+
+    @Override
+    public String metric() {
+        return "config-entries";
+    }
+
+    @Override
+    public Reply<Listing<ConfigEntry>> list(Primary primary, QueryOptions options) {
+        return primary.call(ConfigMethods.LIST_ALL, new ConfigEntryListAllRequest(KINDS, datacenter, options))
+                .map(answer -> {
+                    if (answer.meta().resultsFilteredByAcls()) {
+                        throw new RpcException("the replication token lacks permission to read all config entries");
+                    }
+                    return new Listing<>(answer.entries(), answer.meta().index());
+                });
+    }
+
+    @Override
+    public Entry entry(ConfigEntry entry) {
+        return new Entry(
+                key(entry),
+                entry.hash() == 0
+                        ? null
+                        : Bytes.wrap(ByteBuffer.allocate(Long.BYTES)
+                                .putLong(entry.hash())
+                                .array()),
+                entry.raftIndex().modifyIndex());
+    }
+
+    private static String key(ConfigEntry entry) {
+        return entry.kind() + "/" + Names.lower(entry.name());
+    }
+
+    private static List<ConfigEntry> replicas(StateSnapshot state) {
+        return AclRows.all(state, ConfigTables.ENTRIES).stream()
+                .filter(entry -> KINDS.contains(entry.kind()))
+                .toList();
+    }
+
+    @Override
+    public List<Entry> here(StateSnapshot now) {
+        return replicas(now).stream().map(this::entry).toList();
+    }
+
+    @Override
+    public Reply<List<ConfigEntry>> whole(Primary primary, List<ConfigEntry> listed, QueryOptions options) {
+        return Reply.of(listed);
+    }
+
+    @Override
+    public List<Command> removals(List<String> keys) {
+        Set<String> gone = new HashSet<>(keys);
+        return replicas(state.get()).stream()
+                .filter(entry -> gone.contains(key(entry)))
+                .sorted(ORDER.reversed())
+                .map(entry -> command(ConfigEntryRequest.DELETE, entry))
+                .toList();
+    }
+
+    @Override
+    public List<Command> writes(List<ConfigEntry> entries) {
+        return entries.stream()
+                .sorted(ORDER)
+                .map(entry -> command(ConfigEntryRequest.UPSERT, entry))
+                .toList();
+    }
+
+    /** Each command holds a single, usually small, entry. */
+    @Override
+    public int atOnce() {
+        return 64;
+    }
+
+    private static Command command(String operation, ConfigEntry entry) {
+        return new Command(MessageType.CONFIG_ENTRY, new ConfigEntryRequest("", operation, entry, Answers.NO_TOKEN));
+    }
+}

@@ -1,0 +1,90 @@
+package dev.praetor.server.replication;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.federation.FederationState;
+import dev.praetor.model.federation.FederationStateRequest;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.model.request.RaftIndex;
+import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.route.FederationMethods;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.command.MessageType;
+import dev.praetor.state.federation.FederationTables;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Replicates federation states. Lists contain the full states.
+ *
+ * @param datacenter the primary datacenter
+ */
+record ReplicatedFederationStates(String datacenter) implements ReplicatedKind<FederationState, FederationState> {
+
+    private static final RaftIndex NO_INDEX = new RaftIndex(0, 0);
+
+    @Override
+    public String name() {
+        return "federation state";
+    }
+
+    @Override
+    public String metric() {
+        return "federation-state";
+    }
+
+    @Override
+    public Reply<Listing<FederationState>> list(Primary primary, QueryOptions options) {
+        return primary.call(
+                        FederationMethods.LIST,
+                        new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", options))
+                .map(answer -> new Listing<>(
+                        AclRows.orNone(answer.states()), answer.meta().index()));
+    }
+
+    @Override
+    public Entry entry(FederationState state) {
+        return new Entry(state.datacenter(), null, state.raftIndex().modifyIndex());
+    }
+
+    @Override
+    public List<Entry> here(StateSnapshot state) {
+        return AclRows.all(state, FederationTables.STATES).stream()
+                .map(this::entry)
+                .toList();
+    }
+
+    @Override
+    public Reply<List<FederationState>> whole(Primary primary, List<FederationState> listed, QueryOptions options) {
+        return Reply.of(listed);
+    }
+
+    @Override
+    public List<Command> removals(List<String> keys) {
+        return keys.stream()
+                .map(key -> command(
+                        FederationStateRequest.DELETE, new FederationState(key, null, Instant.EPOCH, 0, NO_INDEX)))
+                .toList();
+    }
+
+    @Override
+    public List<Command> writes(List<FederationState> states) {
+        return states.stream()
+                .map(state -> command(
+                        FederationStateRequest.UPSERT,
+                        new FederationState(
+                                state.datacenter(),
+                                state.meshGateways(),
+                                state.updatedAt(),
+                                state.raftIndex().modifyIndex(),
+                                state.raftIndex())))
+                .toList();
+    }
+
+    private static Command command(String operation, FederationState state) {
+        return new Command(
+                MessageType.FEDERATION_STATE, new FederationStateRequest("", operation, state, Answers.NO_TOKEN));
+    }
+}

@@ -1,0 +1,59 @@
+package dev.praetor.server.replication;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.Command;
+import java.util.List;
+
+/**
+ * A kind of object that is written in the primary datacenter and replicated to the others. Implementations are
+ * stateless and thread-safe.
+ *
+ * @param <S> the object as the primary lists it, possibly a stub
+ * @param <R> the full object
+ */
+public interface ReplicatedKind<S, R> {
+
+    /** Returns the name used in messages, such as {@code ACL policy}. */
+    String name();
+
+    /** Returns the name used in metrics, such as {@code acl-policies}. */
+    String metric();
+
+    /**
+     * Lists all objects in the primary. Fails with {@link dev.praetor.server.route.RpcException}, including when the
+     * response is filtered or redacted.
+     */
+    Reply<Listing<S>> list(Primary primary, QueryOptions options);
+
+    /** Returns the fields of a listed object that are compared. */
+    Entry entry(S listed);
+
+    /** Returns the compared fields of all local replicas. */
+    List<Entry> here(StateSnapshot state);
+
+    /**
+     * Fetches the full objects for listed ones, omitting any that have since been deleted. Fails like {@link #list}.
+     */
+    Reply<List<R>> whole(Primary primary, List<S> listed, QueryOptions options);
+
+    /**
+     * Returns the keys of local objects that must be deleted first because their names conflict with objects to be
+     * written. They are rewritten in the same round, since names are unique in the primary.
+     */
+    default List<String> inTheWay(StateSnapshot state, List<R> written) {
+        return List.of();
+    }
+
+    /** Returns commands that delete objects, each small enough for the log. */
+    List<Command> removals(List<String> keys);
+
+    /** Returns commands that write objects, each small enough for the log. */
+    List<Command> writes(List<R> objects);
+
+    /** Returns how many commands may be in flight at once without delaying client writes. */
+    default int atOnce() {
+        return 1;
+    }
+}

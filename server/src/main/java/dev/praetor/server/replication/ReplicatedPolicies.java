@@ -1,0 +1,85 @@
+package dev.praetor.server.replication;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.ACLPolicy;
+import dev.praetor.model.acl.ACLPolicyBatchDeleteRequest;
+import dev.praetor.model.acl.ACLPolicyBatchGetRequest;
+import dev.praetor.model.acl.ACLPolicyBatchSetRequest;
+import dev.praetor.model.acl.ACLPolicyCodec;
+import dev.praetor.model.acl.ACLPolicyListRequest;
+import dev.praetor.model.acl.ACLPolicyListStub;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.server.route.AclMethods;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.acl.AclTables;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.command.MessageType;
+import java.util.List;
+
+/**
+ * Replicates policies, including the built-in ones.
+ *
+ * @param datacenter the primary datacenter
+ */
+record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicyListStub, ACLPolicy> {
+
+    @Override
+    public String name() {
+        return "ACL policy";
+    }
+
+    @Override
+    public String metric() {
+        return "acl-policies";
+    }
+
+    @Override
+    public Reply<Listing<ACLPolicyListStub>> list(Primary primary, QueryOptions options) {
+        return primary.call(AclMethods.POLICY_LIST, new ACLPolicyListRequest(datacenter, options))
+                .map(answer -> new Listing<>(
+                        AclRows.orNone(answer.policies()), answer.meta().index()));
+    }
+
+    @Override
+    public Entry entry(ACLPolicyListStub listed) {
+        return new Entry(
+                AclRows.key(listed.id()), listed.hash(), listed.raftIndex().modifyIndex());
+    }
+
+    @Override
+    public List<Entry> here(StateSnapshot state) {
+        return AclRows.all(state, AclTables.POLICIES).stream()
+                .map(policy -> new Entry(
+                        AclRows.key(policy.id()),
+                        policy.hash(),
+                        policy.raftIndex().modifyIndex()))
+                .toList();
+    }
+
+    @Override
+    public Reply<List<ACLPolicy>> whole(Primary primary, List<ACLPolicyListStub> listed, QueryOptions options) {
+        List<String> ids = listed.stream().map(ACLPolicyListStub::id).toList();
+        return primary.call(AclMethods.POLICY_BATCH_READ, new ACLPolicyBatchGetRequest(ids, datacenter, options))
+                .map(answer -> AclRows.orNone(answer.policies()));
+    }
+
+    @Override
+    public List<String> inTheWay(StateSnapshot state, List<ACLPolicy> written) {
+        return AclRows.namesakes(
+                state, AclTables.POLICIES, AclTables.POLICIES_BY_NAME, written, ACLPolicy::name, ACLPolicy::id);
+    }
+
+    @Override
+    public List<Command> removals(List<String> keys) {
+        return Batches.ofKeys(keys).stream()
+                .map(ids -> new Command(MessageType.ACL_POLICY_DELETE, new ACLPolicyBatchDeleteRequest(ids)))
+                .toList();
+    }
+
+    @Override
+    public List<Command> writes(List<ACLPolicy> objects) {
+        return Batches.ofObjects(objects, ACLPolicyCodec.INSTANCE).stream()
+                .map(policies -> new Command(MessageType.ACL_POLICY_SET, new ACLPolicyBatchSetRequest(policies)))
+                .toList();
+    }
+}

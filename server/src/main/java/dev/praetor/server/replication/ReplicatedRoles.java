@@ -1,0 +1,77 @@
+package dev.praetor.server.replication;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.ACLRole;
+import dev.praetor.model.acl.ACLRoleBatchDeleteRequest;
+import dev.praetor.model.acl.ACLRoleBatchGetRequest;
+import dev.praetor.model.acl.ACLRoleBatchSetRequest;
+import dev.praetor.model.acl.ACLRoleCodec;
+import dev.praetor.model.acl.ACLRoleListRequest;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.server.route.AclMethods;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.acl.AclTables;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.command.MessageType;
+import java.util.List;
+
+/**
+ * Replicates roles. A role may arrive before the policies it references.
+ *
+ * @param datacenter the primary datacenter
+ */
+record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACLRole> {
+
+    @Override
+    public String name() {
+        return "ACL role";
+    }
+
+    @Override
+    public String metric() {
+        return "acl-roles";
+    }
+
+    @Override
+    public Reply<Listing<ACLRole>> list(Primary primary, QueryOptions options) {
+        return primary.call(AclMethods.ROLE_LIST, new ACLRoleListRequest("", datacenter, options))
+                .map(answer -> new Listing<>(
+                        AclRows.orNone(answer.roles()), answer.meta().index()));
+    }
+
+    @Override
+    public Entry entry(ACLRole role) {
+        return new Entry(AclRows.key(role.id()), role.hash(), role.raftIndex().modifyIndex());
+    }
+
+    @Override
+    public List<Entry> here(StateSnapshot state) {
+        return AclRows.all(state, AclTables.ROLES).stream().map(this::entry).toList();
+    }
+
+    @Override
+    public Reply<List<ACLRole>> whole(Primary primary, List<ACLRole> listed, QueryOptions options) {
+        List<String> ids = listed.stream().map(ACLRole::id).toList();
+        return primary.call(AclMethods.ROLE_BATCH_READ, new ACLRoleBatchGetRequest(ids, datacenter, options))
+                .map(answer -> AclRows.orNone(answer.roles()));
+    }
+
+    @Override
+    public List<String> inTheWay(StateSnapshot state, List<ACLRole> written) {
+        return AclRows.namesakes(state, AclTables.ROLES, AclTables.ROLES_BY_NAME, written, ACLRole::name, ACLRole::id);
+    }
+
+    @Override
+    public List<Command> removals(List<String> keys) {
+        return Batches.ofKeys(keys).stream()
+                .map(ids -> new Command(MessageType.ACL_ROLE_DELETE, new ACLRoleBatchDeleteRequest(ids)))
+                .toList();
+    }
+
+    @Override
+    public List<Command> writes(List<ACLRole> objects) {
+        return Batches.ofObjects(objects, ACLRoleCodec.INSTANCE).stream()
+                .map(roles -> new Command(MessageType.ACL_ROLE_SET, new ACLRoleBatchSetRequest(roles, true)))
+                .toList();
+    }
+}

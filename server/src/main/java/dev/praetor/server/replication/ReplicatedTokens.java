@@ -1,0 +1,135 @@
+package dev.praetor.server.replication;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
+import dev.praetor.model.acl.ACLTokenBatchGetRequest;
+import dev.praetor.model.acl.ACLTokenBatchSetRequest;
+import dev.praetor.model.acl.ACLTokenCodec;
+import dev.praetor.model.acl.ACLTokenListRequest;
+import dev.praetor.model.acl.ACLTokenListStub;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.server.route.AclMethods;
+import dev.praetor.server.route.RpcException;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.acl.AclTables;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.command.MessageType;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicates global tokens. Local tokens in either datacenter are left alone.
+ *
+ * @param datacenter the primary datacenter
+ */
+record ReplicatedTokens(String datacenter) implements ReplicatedKind<ACLTokenListStub, ACLToken> {
+
+    /** The placeholder for secrets that the requesting token may not read. */
+    private static final String HIDDEN = "<hidden>";
+
+    private static final String NO_SECRETS =
+            "failed to retrieve unredacted tokens - replication token in use does not grant acl:write";
+
+    @Override
+    public String name() {
+        return "ACL token";
+    }
+
+    @Override
+    public String metric() {
+        return "acl-tokens";
+    }
+
+    @Override
+    public Reply<Listing<ACLTokenListStub>> list(Primary primary, QueryOptions options) {
+        ACLTokenListRequest all = new ACLTokenListRequest(false, true, "", "", "", "", datacenter, options);
+        return primary.call(AclMethods.TOKEN_LIST, all).map(answer -> {
+            List<ACLTokenListStub> tokens = AclRows.orNone(answer.tokens());
+            if (tokens.stream().anyMatch(token -> token.secretId().equals(HIDDEN))) {
+                throw new RpcException(NO_SECRETS);
+            }
+            return new Listing<>(tokens, answer.meta().index());
+        });
+    }
+
+    @Override
+    public Entry entry(ACLTokenListStub listed) {
+        return new Entry(
+                AclRows.key(listed.accessorId()),
+                content(listed.hash(), listed.secretId()),
+                listed.raftIndex().modifyIndex());
+    }
+
+    /** The hash does not cover the secret, which changes if a token is deleted and recreated. */
+    private static @Nullable Bytes content(@Nullable Bytes hash, String secret) {
+        if (hash == null) {
+            return null;
+        }
+        byte[] end = secret.getBytes(StandardCharsets.UTF_8);
+        byte[] content = new byte[hash.length() + end.length];
+        System.arraycopy(hash.array(), 0, content, 0, hash.length());
+        System.arraycopy(end, 0, content, hash.length(), end.length);
+        return Bytes.wrap(content);
+    }
+
+    @Override
+    public List<Entry> here(StateSnapshot state) {
+        return AclRows.all(state, AclTables.TOKENS).stream()
+                .filter(token -> !token.local())
+                .map(token -> new Entry(
+                        AclRows.key(token.accessorId()),
+                        content(token.hash(), token.secretId()),
+                        token.raftIndex().modifyIndex()))
+                .toList();
+    }
+
+    @Override
+    public Reply<List<ACLToken>> whole(Primary primary, List<ACLTokenListStub> listed, QueryOptions options) {
+        List<String> accessors =
+                listed.stream().map(ACLTokenListStub::accessorId).toList();
+        return primary.call(AclMethods.TOKEN_BATCH_READ, new ACLTokenBatchGetRequest(accessors, datacenter, options))
+                .map(answer -> {
+                    if (answer.redacted()) {
+                        throw new RpcException(NO_SECRETS);
+                    }
+                    return AclRows.orNone(answer.tokens());
+                });
+    }
+
+    @Override
+    public List<String> inTheWay(StateSnapshot state, List<ACLToken> written) {
+        List<String> keys = new ArrayList<>();
+        for (ACLToken token : written) {
+            ACLToken present = state.table(AclTables.TOKENS).rows().get(AclTables.key(token.accessorId()));
+            if (present != null && !present.secretId().equals(token.secretId())) {
+                keys.add(AclRows.key(present.accessorId()));
+            }
+            ACLToken sameSecret = state.table(AclTables.TOKENS)
+                    .rows(AclTables.TOKENS_BY_SECRET)
+                    .get(AclTables.secretKey(token.secretId()));
+            if (sameSecret != null && !sameSecret.accessorId().equalsIgnoreCase(token.accessorId())) {
+                keys.add(AclRows.key(sameSecret.accessorId()));
+            }
+        }
+        return keys;
+    }
+
+    @Override
+    public List<Command> removals(List<String> keys) {
+        return Batches.ofKeys(keys).stream()
+                .map(ids -> new Command(MessageType.ACL_TOKEN_DELETE, new ACLTokenBatchDeleteRequest(ids)))
+                .toList();
+    }
+
+    @Override
+    public List<Command> writes(List<ACLToken> objects) {
+        return Batches.ofObjects(objects, ACLTokenCodec.INSTANCE).stream()
+                .map(tokens -> new Command(
+                        MessageType.ACL_TOKEN_SET, new ACLTokenBatchSetRequest(tokens, false, true, false, true)))
+                .toList();
+    }
+}

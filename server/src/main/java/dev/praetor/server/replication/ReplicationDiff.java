@@ -1,0 +1,54 @@
+package dev.praetor.server.replication;
+
+import dev.praetor.model.wire.Unsigned;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The changes that bring a replica in line with the primary (semantics.md 11.12).
+ *
+ * @param removed the sorted keys of objects that exist only in the replica
+ * @param written the sorted keys of objects that are missing or different in the replica
+ */
+public record ReplicationDiff(List<String> removed, List<String> written) {
+
+    /**
+     * Compares the objects of two datacenters, given in any order. Keys must be unique on each side.
+     *
+     * @param since the primary's index up to which the replica is known to match; 0 if unknown
+     */
+    public static ReplicationDiff of(List<Entry> original, List<Entry> copy, @Unsigned long since) {
+        List<Entry> there = sorted(original);
+        List<Entry> here = sorted(copy);
+        List<String> removed = new ArrayList<>();
+        List<String> written = new ArrayList<>();
+        int next = 0;
+        for (Entry entry : there) {
+            while (next < here.size() && here.get(next).key().compareTo(entry.key()) < 0) {
+                removed.add(here.get(next++).key());
+            }
+            boolean both = next < here.size() && here.get(next).key().equals(entry.key());
+            if (!both || isChanged(entry, here.get(next), since)) {
+                written.add(entry.key());
+            }
+            next += both ? 1 : 0;
+        }
+        here.subList(next, here.size()).forEach(entry -> removed.add(entry.key()));
+        return new ReplicationDiff(removed, written);
+    }
+
+    private static List<Entry> sorted(List<Entry> entries) {
+        return entries.stream().sorted(Comparator.comparing(Entry::key)).toList();
+    }
+
+    private static boolean isChanged(Entry original, Entry copy, @Unsigned long since) {
+        return Long.compareUnsigned(original.index(), since) > 0
+                && (original.content() == null || !Objects.equals(original.content(), copy.content()));
+    }
+
+    boolean isEmpty() {
+        return removed.isEmpty() && written.isEmpty();
+    }
+}

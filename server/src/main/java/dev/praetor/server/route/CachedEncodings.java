@@ -1,0 +1,30 @@
+package dev.praetor.server.route;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Caches a result's encodings for the lifetime of the result. Only the first few are cached, because clients can
+ * request any number of variants. Thread-safe.
+ */
+public final class CachedEncodings implements Encodings {
+
+    private static final int MAX_ENCODINGS = 16;
+
+    private final Map<Object, byte[]> forms = new ConcurrentHashMap<>();
+
+    @Override
+    public byte[] get(Object form, Supplier<byte[]> encoder) {
+        byte[] kept = forms.get(form);
+        if (kept != null) {
+            return kept;
+        }
+        return forms.size() < MAX_ENCODINGS ? forms.computeIfAbsent(form, _ -> encoder.get()) : encoder.get();
+    }
+
+    @Override
+    public boolean holds(Object form) {
+        return forms.containsKey(form);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.praetor.server.route;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.request.QueryOptions;
+
+/**
+ * A client agent's router for requests that have a fallback if no server responds. It tries two servers, whereas
+ * {@link ClientRouter} waits and retries. Thread-safe.
+ */
+public final class FailFastRouter implements Router {
+
+    private static final int ATTEMPTS = 2;
+
+    private final ServerClient servers;
+    private final CallTimes times;
+
+    /**
+     * @param servers switches to another server after each failed RPC
+     * @param times the RPC timeouts
+     */
+    public FailFastRouter(ServerClient servers, CallTimes times) {
+        this.servers = servers;
+        this.times = times;
+    }
+
+    @Override
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        return attempt(method, request, ATTEMPTS);
+    }
+
+    private <Q, R> Reply<RpcResponse<R>> attempt(Method<Q, R> method, Q request, int left) {
+        QueryOptions options = method.routing().optionsOf(request);
+        return servers.call(method, request, options != null, times.of(options)).otherwise(cause -> {
+            if (!(cause instanceof TryAgainException)) {
+                return Reply.failed(cause);
+            }
+            return left > 1
+                    ? attempt(method, request, left - 1)
+                    : Reply.failed(new RpcException(String.valueOf(cause.getMessage())));
+        });
+    }
+}

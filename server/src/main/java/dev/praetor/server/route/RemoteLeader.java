@@ -1,0 +1,24 @@
+package dev.praetor.server.route;
+
+import dev.praetor.consensus.Consensus;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.ServerLinks;
+
+/**
+ * Finds the leader when it is another server. Thread-safe.
+ *
+ * @param self this server's node ID
+ */
+public record RemoteLeader(Consensus consensus, String self, ServerLinks.Directory servers)
+        implements ServerClient.Destination {
+
+    @Override
+    public ServerAddress server() {
+        String id = consensus.leadership().leaderId();
+        ServerAddress other = id.isEmpty() || id.equals(self) ? null : servers.server(id);
+        if (other == null) {
+            throw new TryAgainException(LeaderHold.NO_LEADER);
+        }
+        return other;
+    }
+}

@@ -1,0 +1,45 @@
+package dev.praetor.server.route;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.server.auth.GuardedCalls;
+import dev.praetor.server.auth.HeldPermissions;
+import dev.praetor.server.auth.StreamTokens;
+import java.util.function.Supplier;
+
+/** Admits change streams. Any server serves them from its own state once it has seen a leader. Thread-safe. */
+public final class StreamAdmission {
+
+    private static final QueryOptions STALE =
+            new QueryOptionsBuilder().allowStale(true).build();
+
+    private static final Routing<DCSpecificRequest> ROUTING = Routing.openRead();
+
+    private final Placement placement;
+    private final GuardedCalls guard;
+    private final StreamTokens tokens;
+
+    /** Creates an instance whose streams end when their token does. */
+    public StreamAdmission(Placement placement, GuardedCalls guard, StreamTokens tokens) {
+        this.tokens = tokens;
+        this.placement = placement;
+        this.guard = guard;
+    }
+
+    /**
+     * Resolves the permissions under which a stream is served.
+     *
+     * @param datacenter the datacenter to read; empty for the local one
+     * @param end notified when the permissions are no longer valid, possibly before the reply completes
+     * @return fails with {@link RpcException} if the stream is rejected
+     */
+    public Reply<HeldPermissions> admit(String datacenter, String token, HeldPermissions.End end) {
+        Supplier<Reply<HeldPermissions>> here = () -> tokens.hold(guard, token, end);
+        DCSpecificRequest request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", STALE);
+        return placement.answer(
+                ROUTING, request, here, here, other -> Reply.failed(new RpcException(DatacenterCalls.NO_PATH)));
+    }
+}

@@ -1,0 +1,165 @@
+package dev.praetor.server.snapshot;
+
+import dev.praetor.model.snapshot.SnapshotMeta;
+import dev.praetor.state.snapshot.StateCheck;
+import dev.praetor.state.snapshot.StateException;
+import dev.praetor.state.snapshot.archive.ArchiveException;
+import dev.praetor.state.snapshot.archive.ArchiveReader;
+import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An uploaded snapshot that is fully on disk, with verified checksums and readable records. Closing it deletes the
+ * file. Owned by the restoring thread.
+ */
+final class IncomingSnapshot implements AutoCloseable {
+
+    private static final String RAFT_ERROR = "Raft error when restoring snapshot: ";
+    private static final long CURRENT_VERSION = 1;
+
+    private final Path file;
+
+    private IncomingSnapshot(Path file) {
+        this.file = file;
+    }
+
+    /**
+     * Receives and validates a whole snapshot.
+     *
+     * @throws ArchiveException with Consul's message if the snapshot cannot be restored
+     * @throws IOException if the source or the disk fails
+     */
+    static IncomingSnapshot receive(InputStream source, SnapshotSettings settings) throws IOException {
+        Path file = newFile(settings.directory());
+        try {
+            StateProblem problem = new StateProblem();
+            ArchiveReader.Contents contents;
+            try (OutputStream copy = Files.newOutputStream(file);
+                    InputStream copied =
+                            new TeeInputStream(source, copy, Files.getFileStore(file), settings.leastRoom())) {
+                contents = ArchiveReader.read(copied, problem::check);
+            }
+            require(contents, problem, settings);
+            return new IncomingSnapshot(file);
+        } catch (IOException | RuntimeException refused) {
+            Files.deleteIfExists(file);
+            throw refused;
+        }
+    }
+
+    private static Path newFile(@Nullable Path directory) throws IOException {
+        // The JDK creates temporary files with owner-only permissions.
+        if (directory == null) {
+            return Files.createTempFile("praetor-restore", ".snap");
+        }
+        Files.createDirectories(directory);
+        return Files.createTempFile(directory, "restore", ".snap");
+    }
+
+    /** Runs the checks in the same order as Consul's Raft. */
+    private static void require(ArchiveReader.Contents contents, StateProblem problem, SnapshotSettings settings)
+            throws ArchiveException {
+        SnapshotMeta meta = contents.meta();
+        if (meta.version() > CURRENT_VERSION || meta.version() < 0) {
+            throw new ArchiveException(RAFT_ERROR + "unsupported snapshot version " + meta.version());
+        }
+        if (meta.version() != CURRENT_VERSION) {
+            throw new ArchiveException(
+                    RAFT_ERROR + "failed to create snapshot: unsupported snapshot version " + meta.version());
+        }
+        if (meta.size() != contents.stateSize()) {
+            throw new ArchiveException(RAFT_ERROR + "failed to write snapshot, size didn't match ("
+                    + contents.stateSize() + " != " + meta.size() + ")");
+        }
+        if (!problem.text.isEmpty()) {
+            throw new ArchiveException(RAFT_ERROR + "failed to restore snapshot: " + problem.text);
+        }
+        if (contents.stateSize() > settings.largestState()) {
+            throw new ArchiveException(RAFT_ERROR + "the state of " + contents.stateSize()
+                    + " bytes does not fit into the memory of this server (" + settings.largestState() + " bytes)");
+        }
+    }
+
+    /** Reads the state again from the file. */
+    void read(ArchiveReader.StateConsumer consumer) throws IOException {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
+            ArchiveReader.read(in, consumer);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        Files.deleteIfExists(file);
+    }
+
+    /** Holds an error in the state until the checksums are verified, because checksum errors take precedence. */
+    private static final class StateProblem {
+
+        private String text = "";
+
+        void check(InputStream state) throws IOException {
+            try {
+                StateCheck.check(state);
+            } catch (StateException damaged) {
+                text = damaged.text();
+            }
+        }
+    }
+
+    /** Copies everything it reads to disk, and fails when free space runs low. */
+    private static final class TeeInputStream extends FilterInputStream {
+
+        private static final long SPACE_CHECK_BYTES = 16 << 20;
+
+        private final OutputStream copy;
+        private final FileStore store;
+        private final long leastRoom;
+        private long sinceSpaceCheck = SPACE_CHECK_BYTES;
+
+        TeeInputStream(InputStream source, OutputStream copy, FileStore store, long leastRoom) {
+            super(source);
+            this.copy = copy;
+            this.store = store;
+            this.leastRoom = leastRoom;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            int count = in.read(target, offset, length);
+            if (count > 0) {
+                sinceSpaceCheck += count;
+                if (sinceSpaceCheck >= SPACE_CHECK_BYTES) {
+                    sinceSpaceCheck = 0;
+                    requireFreeSpace();
+                }
+                copy.write(target, offset, count);
+            }
+            return count;
+        }
+
+        private void requireFreeSpace() throws IOException {
+            long room = store.getUsableSpace();
+            if (room < leastRoom) {
+                throw new IOException(
+                        "not enough disk space to receive the snapshot: " + room + " bytes left on " + store);
+            }
+        }
+
+        /** The caller closes the source. */
+        @Override
+        public void close() {}
+    }
+}

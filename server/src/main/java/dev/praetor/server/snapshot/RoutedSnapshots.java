@@ -1,0 +1,59 @@
+package dev.praetor.server.snapshot;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.snapshot.SnapshotRequest;
+import dev.praetor.server.route.Placement;
+import dev.praetor.server.route.Routing;
+import dev.praetor.server.route.RpcException;
+import java.io.InputStream;
+import java.util.function.Function;
+
+/**
+ * Routes snapshot requests. {@link Placement} decides whether this server or the leader does the work. A save is routed
+ * like a consistent read, or a stale read if the request allows it; a restore is routed like a write. Thread-safe.
+ *
+ * @param here runs the operation on this server
+ * @param atLeader forwards it to the leader; the same as {@code here} on a standalone server
+ * @param elsewhere forwards it to the named datacenter
+ */
+public record RoutedSnapshots(
+        Placement placement,
+        SnapshotService here,
+        SnapshotService atLeader,
+        Function<String, SnapshotService> elsewhere)
+        implements SnapshotService {
+
+    private static final Routing<SnapshotRequest> SAVE = Routing.read(
+            SnapshotRequest::datacenter,
+            request -> new QueryOptionsBuilder()
+                    .token(request.token())
+                    .allowStale(request.allowStale())
+                    .requireConsistent(!request.allowStale())
+                    .build());
+    private static final Routing<SnapshotRequest> RESTORE =
+            Routing.write(SnapshotRequest::datacenter, SnapshotRequest::token);
+
+    @Override
+    public Reply<SavedSnapshot> save(SnapshotRequest request) {
+        return placement.answer(
+                SAVE,
+                request,
+                () -> here.save(request),
+                () -> atLeader.save(request),
+                datacenter -> elsewhere.apply(datacenter).save(request));
+    }
+
+    @Override
+    public Reply<Restored> restore(SnapshotRequest request, InputStream archive) {
+        if (request.allowStale()) {
+            return Reply.failed(new RpcException("stale not allowed for restore"));
+        }
+        return placement.answer(
+                RESTORE,
+                request,
+                () -> here.restore(request, archive),
+                () -> atLeader.restore(request, archive),
+                datacenter -> elsewhere.apply(datacenter).restore(request, archive));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.praetor.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.base.time.SleepingTimers;
+import dev.praetor.model.request.KeyRequest;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.server.route.Caller;
+import dev.praetor.server.route.Methods;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Shutdown of a server that runs on its own threads. */
+class ServerShutdownTest {
+
+    private static final int READS = 200;
+
+    private final SleepingTimers timers = new SleepingTimers("test-timers");
+
+    @AfterEach
+    void close() {
+        timers.close();
+    }
+
+    @Test
+    void closeCompletesBlockingQueries() {
+        close(node -> await().until(() -> node.watches().figures().waiters() == READS));
+    }
+
+    @Test
+    void closeCompletesReadsWaitingForLeader() {
+        close(node -> {});
+    }
+
+    private void close(Consumer<ServerNode> beforeClose) {
+        for (int times = 0; times < 20; times++) {
+            AtomicInteger answered = new AtomicInteger();
+            try (ServerNode node = ServerNode.start(TestServer.settings(), timers, (message, cause) -> {
+                throw new AssertionError(message, cause);
+            })) {
+                for (int read = 0; read < READS; read++) {
+                    KeyRequest request = new KeyRequest(
+                            "",
+                            Bytes.of("key" + read),
+                            new QueryOptionsBuilder()
+                                    .minQueryIndex(1_000_000)
+                                    .maxQueryTime(Duration.ofMinutes(5))
+                                    .build());
+                    node.router().call(Methods.KVS_GET, request, Caller.SELF).whenDone(_ -> answered.incrementAndGet());
+                }
+                beforeClose.accept(node);
+            }
+            assertThat(answered).hasValue(READS);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.praetor.server.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.server.route.RpcException;
+import dev.praetor.state.StateSnapshot;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A follower whose state lags behind that of the leader. */
+class FollowerTokenResolverTest {
+
+    private final AclServer acl = new AclServer();
+
+    @AfterEach
+    void close() {
+        acl.close();
+    }
+
+    private final List<Outcome<Permissions>> outcomes = new ArrayList<>();
+    private StateSnapshot replicated = acl.state();
+    private boolean follows = true;
+
+    private final FollowerTokenResolver rights = new FollowerTokenResolver(
+            new StateTokenResolver(() -> replicated, acl.server.clock, "dc1", false),
+            new FollowerTokenResolver.Leader() {
+                @Override
+                public boolean isRemote() {
+                    return follows;
+                }
+
+                @Override
+                public Reply<?> find(String secret) {
+                    return StateTokenResolver.has(acl.state(), secret)
+                            ? Reply.done()
+                            : Reply.failed(new RpcException("ACL not found"));
+                }
+            },
+            acl.server.timers);
+
+    @Test
+    void waitsUntilANewTokenIsReplicated() {
+        rights.ask(acl.secret("key 'k' { policy = 'read' }")).whenDone(outcomes::add);
+        acl.server.pass(Duration.ofMillis(20));
+        assertThat(outcomes).isEmpty();
+        replicated = acl.state();
+        acl.server.pass(Duration.ofMillis(20));
+        assertThat(((Outcome.Success<Permissions>) outcomes.getFirst()).value().allows(Resource.KEY, Access.READ, "k"))
+                .isTrue();
+    }
+
+    @Test
+    void deniesAnUnknownTokenWithoutWaiting() {
+        rights.ask("unknown").whenDone(outcomes::add);
+        assertThat(((Outcome.Failure<Permissions>) outcomes.getFirst()).cause()).hasMessage("ACL not found");
+    }
+
+    @Test
+    void asksTheLeaderOnlyAboutMissingTokens() {
+        assertThat(rights.ask("")).isNull();
+        assertThat(rights.ask(AclServer.ROOT)).isNull();
+        follows = false;
+        assertThat(rights.ask("unknown")).isNull();
+    }
+
+    @Test
+    void boundsTheNumberAndDurationOfWaits() {
+        String secret = acl.secret("");
+        for (int count = 0; count < FollowerTokenResolver.MAX_LOOKUPS; count++) {
+            rights.ask(secret).whenDone(outcomes::add);
+        }
+        assertThat(rights.ask(secret)).isNull();
+        acl.server.pass(Duration.ofSeconds(3));
+        assertThat(outcomes).hasSize(FollowerTokenResolver.MAX_LOOKUPS).allMatch(Outcome.Failure.class::isInstance);
+        assertThat(rights.ask(secret)).isNotNull();
+    }
+}

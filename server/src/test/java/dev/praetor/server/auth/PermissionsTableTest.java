@@ -1,0 +1,298 @@
+package dev.praetor.server.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.model.acl.ACLLink;
+import dev.praetor.model.acl.ACLPolicy;
+import dev.praetor.model.acl.ACLPolicyBuilder;
+import dev.praetor.model.acl.ACLPolicySetRequest;
+import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenBuilder;
+import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.search.IndexedSearchAnswer;
+import dev.praetor.model.wire.JsonMode;
+import dev.praetor.model.wire.JsonReader;
+import dev.praetor.model.wire.JsonWriter;
+import dev.praetor.server.TestServer;
+import dev.praetor.server.route.AclMethods;
+import dev.praetor.server.route.ConfigMethods;
+import dev.praetor.server.route.FederationMethods;
+import dev.praetor.server.route.IntentionMethods;
+import dev.praetor.server.route.Method;
+import dev.praetor.server.route.Methods;
+import dev.praetor.server.route.PraetorMethods;
+import dev.praetor.server.route.QueryMethods;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Field;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * Tests every RPC method at every access level of its rules, as listed in {@code rights.txt}. A method without a row
+ * fails the test.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PermissionsTableTest {
+
+    private static final String ROOT = "aaaaaaaa-0000-4000-8000-000000000001";
+    private static final Map<String, Integer> LEVELS = Map.of("deny", 0, "read", 1, "list", 2, "write", 3);
+
+    private final TestServer server = new TestServer(
+            new AclSettings(true, false, "extend-cache", false, ROOT, UnaryOperator.identity(), Duration.ofMinutes(1)));
+    private final Map<String, Method<?, ?>> methods = methods();
+    private final Map<String, String> variables = new TreeMap<>();
+    private int tokens;
+
+    /** A line of the table. */
+    private record Row(String method, String request, String rule, String access, String without, String further) {
+
+        static Row of(String line) {
+            String[] cells = line.split(" \\| ", -1);
+            return cells.length == 3
+                    ? new Row(cells[0], cells[1], cells[2], "", "", "")
+                    : new Row(cells[0], cells[1], cells[2], cells[3], cells[4], cells.length > 5 ? cells[5] : "");
+        }
+
+        boolean open() {
+            return rule.equals("open");
+        }
+
+        String resource() {
+            int space = rule.indexOf(' ');
+            return (space < 0 ? rule : rule.substring(0, space)).replace("_prefix", "");
+        }
+
+        String name() {
+            int space = rule.indexOf(' ');
+            return space < 0 ? "" : rule.substring(space + 1);
+        }
+    }
+
+    private static List<Row> rows() throws IOException {
+        try (InputStream in = Objects.requireNonNull(PermissionsTableTest.class.getResourceAsStream("rights.txt"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(Row::of)
+                    .toList();
+        }
+    }
+
+    private static Map<String, Method<?, ?>> methods() {
+        Map<String, Method<?, ?>> methods = new TreeMap<>();
+        Stream.of(
+                        Methods.class,
+                        AclMethods.class,
+                        QueryMethods.class,
+                        ConfigMethods.class,
+                        FederationMethods.class,
+                        IntentionMethods.class,
+                        PraetorMethods.class)
+                .flatMap(each -> Stream.of(each.getFields()))
+                .filter(field -> field.getType() == Method.class)
+                .map(PermissionsTableTest::method)
+                .forEach(method -> methods.put(method.name(), method));
+        return methods;
+    }
+
+    private static Method<?, ?> method(Field field) {
+        try {
+            return (Method<?, ?>) field.get(null);
+        } catch (IllegalAccessException impossible) {
+            throw new AssertionError(impossible);
+        }
+    }
+
+    @AfterAll
+    void close() {
+        server.close();
+    }
+
+    @Test
+    void everyMethodHasARow() throws IOException {
+        assertThat(rows()).extracting(Row::method).containsAll(methods.keySet());
+    }
+
+    @TestFactory
+    Stream<DynamicTest> eachLevelAllowsWhatItShould() throws IOException {
+        return rows().stream()
+                .filter(row -> !row.open())
+                .map(row -> DynamicTest.dynamicTest(
+                        row.method() + " by " + row.rule() + ":" + row.access(), () -> check(row)));
+    }
+
+    private void check(Row row) {
+        List<String> levels = new ArrayList<>(List.of("", "deny", "read", "write"));
+        if (row.resource().equals("key")) {
+            levels.add("list");
+        }
+        for (String level : levels) {
+            boolean allowed = !level.isEmpty()
+                    && Objects.requireNonNull(LEVELS.get(level)) >= Objects.requireNonNull(LEVELS.get(row.access()));
+            for (String rules : rules(row, level)) {
+                prepare();
+                ACLToken token = token(rules + "\n" + row.further());
+                assertThat(outcome(row, token))
+                        .as("%s with: %s", row, rules)
+                        .isEqualTo(allowed ? "" : expected(row, token));
+            }
+        }
+    }
+
+    /** Returns an exact rule and a prefix rule for the name. */
+    private static List<String> rules(Row row, String level) {
+        if (level.isEmpty()) {
+            return List.of("");
+        }
+        if (row.name().isEmpty()) {
+            return List.of(row.resource() + " = \"" + level + "\"");
+        }
+        // Intention access is a field of service rules.
+        boolean ofIntentions = row.resource().equals("intention");
+        String kind = ofIntentions ? "service" : row.resource();
+        String body = ofIntentions
+                ? " { policy = \"deny\" intentions = \"" + level + "\" }"
+                : " { policy = \"" + level + "\" }";
+        String beginning = kind + "_prefix \"" + row.name().charAt(0) + "\"" + body;
+        return row.rule().contains("_prefix")
+                ? List.of(beginning)
+                : List.of(kind + " \"" + row.name() + "\"" + body, beginning);
+    }
+
+    private static String expected(Row row, ACLToken token) {
+        return switch (row.without()) {
+            case "hidden", "nothing" -> row.without();
+            case "bare" -> "Permission denied";
+            default ->
+                "Permission denied: token with AccessorID '" + token.accessorId() + "' lacks permission '"
+                        + row.resource()
+                        + ":" + row.access() + "'"
+                        + (row.name().isEmpty() ? "" : " on \"" + row.name() + "\"");
+        };
+    }
+
+    /** Returns an empty string if the call fully succeeds; otherwise the error, or a marker for filtered results. */
+    private String outcome(Row row, ACLToken token) {
+        return outcome(Objects.requireNonNull(methods.get(row.method())), row.request(), token);
+    }
+
+    private <Q, R> String outcome(Method<Q, R> method, String request, ACLToken token) {
+        TestServer.Call<R> call = server.start(method, read(method, request, token.secretId()));
+        if (call.failed()) {
+            return call.error().contains("Permission denied") ? call.error() : "";
+        }
+        String reply = new String(JsonWriter.encode(call.value(), method.replyCodec()), StandardCharsets.UTF_8);
+        int refusal = reply.indexOf("Permission denied");
+        if (refusal >= 0) {
+            return reply.substring(refusal, reply.indexOf("\"}", refusal)).replace("\\\"", "\"");
+        }
+        if (call.value() instanceof IndexedSearchAnswer search) {
+            // Whether a search is flagged as filtered depends on the rules alone.
+            return search.answer().matches().isEmpty() ? "hidden" : "";
+        }
+        if (reply.contains("\"ServiceNodes\":[]") && reply.contains("\"KnownLeader\":false")) {
+            return "nothing";
+        }
+        boolean empty = reply.contains("\"Results\":[]");
+        return reply.contains("\"ResultsFilteredByACLs\":true") || empty ? "hidden" : "";
+    }
+
+    private <Q> Q read(Method<Q, ?> method, String request, String secret) {
+        String json = request;
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
+            json = json.replace("${" + variable.getKey() + "}", variable.getValue());
+        }
+        String separator = json.equals("{}") ? "" : ", ";
+        json = "{\"Token\": \"" + secret + "\"" + separator + json.substring(1);
+        return JsonReader.decode(
+                json.getBytes(StandardCharsets.UTF_8),
+                method.requestCodec(),
+                JsonMode.STRICT,
+                method.requestCodec().zero());
+    }
+
+    private <Q, R> R asRoot(Method<Q, R> method, String request) {
+        return server.call(method, read(method, request, ROOT));
+    }
+
+    /** Resets the fixtures, which earlier rows may have changed. */
+    private void prepare() {
+        asRoot(Methods.CATALOG_DEREGISTER, "{\"Node\": \"n1\"}");
+        asRoot(Methods.CATALOG_DEREGISTER, "{\"Node\": \"n2\"}");
+        asRoot(Methods.KVS_APPLY, "{\"Op\": \"set\", \"DirEnt\": {\"Key\": \"k/1\", \"Value\": \"ay8x\"}}");
+        asRoot(
+                Methods.CATALOG_REGISTER,
+                "{\"Node\": \"n1\", \"Address\": \"10.0.0.1\", \"Service\": {\"Service\": \"web\"}, \"Checks\": ["
+                        + "{\"CheckID\": \"c1\", \"Name\": \"c1\", \"Status\": \"critical\"},"
+                        + "{\"CheckID\": \"c2\", \"Name\": \"c2\", \"Status\": \"passing\", \"ServiceID\": \"web\"}]}");
+        asRoot(
+                Methods.COORDINATE_UPDATE,
+                "{\"Node\": \"n1\", \"Coord\": {\"Vec\": [0,0,0,0,0,0,0,0], \"Error\": 1.5, \"Height\": 0.00001}}");
+        server.pass(Duration.ofSeconds(6));
+        asRoot(ConfigMethods.DELETE, "{\"Entry\": {\"Kind\": \"service-defaults\", \"Name\": \"api\"}}");
+        asRoot(ConfigMethods.APPLY, "{\"Entry\": {\"Kind\": \"service-defaults\", \"Name\": \"web\"}}");
+        asRoot(
+                IntentionMethods.APPLY,
+                "{\"Op\": \"upsert\", \"Intention\": {\"SourceName\": \"app\", \"DestinationName\": \"db\","
+                        + " \"Action\": \"allow\"}}");
+        variables.put(
+                "session", asRoot(Methods.SESSION_APPLY, "{\"Op\": \"create\", \"Session\": {\"Node\": \"n1\"}}"));
+        variables.put("accessor", token("").accessorId());
+        asRoot(
+                FederationMethods.APPLY,
+                "{\"Op\": \"upsert\", \"State\": {\"Datacenter\": \"dc9\", \"MeshGateways\": ["
+                        + "{\"Node\": {\"Node\": \"n1\"}, \"Service\": {\"Service\": \"gate\"}}]}}");
+        String before = variables.get("query");
+        if (before != null) {
+            // A row may have deleted it.
+            server.start(
+                    QueryMethods.APPLY,
+                    read(QueryMethods.APPLY, "{\"Op\": \"delete\", \"Query\": {\"ID\": \"" + before + "\"}}", ROOT));
+        }
+        variables.put(
+                "query",
+                asRoot(
+                        QueryMethods.APPLY,
+                        "{\"Op\": \"create\", \"Query\": {\"Name\": \"find\", \"Service\": {\"Service\": \"web\"}}}"));
+    }
+
+    private ACLToken token(String rules) {
+        tokens++;
+        ACLPolicy policy = server.call(
+                AclMethods.POLICY_SET,
+                new ACLPolicySetRequest(
+                        new ACLPolicyBuilder()
+                                .name("policy-" + tokens)
+                                .rules(rules)
+                                .build(),
+                        "",
+                        asRoot()));
+        return server.call(
+                AclMethods.TOKEN_SET,
+                new ACLTokenSetRequest(
+                        new ACLTokenBuilder()
+                                .policies(List.of(new ACLLink(policy.id(), "")))
+                                .build(),
+                        true,
+                        "",
+                        asRoot()));
+    }
+
+    private static WriteRequest asRoot() {
+        return new WriteRequest(ROOT);
+    }
+}

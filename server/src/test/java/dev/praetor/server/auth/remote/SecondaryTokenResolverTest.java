@@ -1,0 +1,127 @@
+package dev.praetor.server.auth.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.model.acl.ACLPolicy;
+import dev.praetor.model.acl.ACLPolicyBuilder;
+import dev.praetor.model.acl.ACLRole;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.server.auth.AclLookup;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.route.RpcException;
+import dev.praetor.server.route.TryAgainException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Token resolution in a secondary datacenter (semantics.md 11.13). */
+class SecondaryTokenResolverTest {
+
+    private final ManualClock clock = new ManualClock();
+    private final FakeAclServer primary = new FakeAclServer();
+    private final Map<String, ACLPolicy> copiedPolicies = new HashMap<>();
+    private final AclLookup copies = new AclLookup() {
+        @Override
+        public @Nullable ACLPolicy policy(String id) {
+            return copiedPolicies.get(id);
+        }
+
+        @Override
+        public @Nullable ACLRole role(String id) {
+            return null;
+        }
+    };
+    private boolean copiesTokens;
+    private final SecondaryTokenResolver rights = new SecondaryTokenResolver(
+            () -> copiesTokens,
+            token -> new Permissions(Authorizer.nothing(), "copied"),
+            new RemoteTokenResolver(
+                    new RemoteSettings(false, "extend-cache", AclTtls.DEFAULT),
+                    new AclCalls(primary, "dc2", "dc1", Runnable::run),
+                    () -> copies,
+                    RemoteObserver.NONE,
+                    clock),
+            clock);
+
+    @BeforeEach
+    void prepare() {
+        primary.policy("p", "service \"web\" { policy = \"write\" }");
+        primary.tokens.put(
+                "s", primary.token("s").policies(FakeAclServer.links("p")).build());
+    }
+
+    private String ask(String secret) {
+        Reply<Permissions> reply = rights.ask(secret);
+        assertThat(reply).isNotNull();
+        List<String> texts = new ArrayList<>();
+        reply.whenDone(outcome -> texts.add(
+                switch (outcome) {
+                    case Outcome.Success<Permissions>(Permissions own) -> text(own);
+                    case Outcome.Failure<Permissions>(Throwable cause) -> String.valueOf(cause.getMessage());
+                }));
+        return texts.getFirst();
+    }
+
+    private static String text(Permissions own) {
+        return own.accessorId() + (own.allows(Resource.SERVICE, Access.WRITE, "web") ? " web" : "");
+    }
+
+    private void copy(String rules) {
+        copiedPolicies.put("p", new ACLPolicyBuilder().id("p").rules(rules).build());
+    }
+
+    @Test
+    void fetchesPoliciesFromThePrimaryUntilTheyAreReplicated() {
+        assertThat(ask("s")).isEqualTo("accessor of s web");
+        assertThat(primary.calls).containsExactly("TokenRead", "PolicyResolve");
+        primary.calls.clear();
+        copy("");
+        assertThat(ask("s")).as("a replicated policy applies immediately").isEqualTo("accessor of s");
+        clock.advance(Duration.ofSeconds(31));
+        ask("s");
+        assertThat(primary.calls).containsExactly("TokenRead");
+    }
+
+    @Test
+    void cachedTokenSurvivesAnOutageAndADeletedPolicy() {
+        copy("service \"web\" { policy = \"write\" }");
+        ask("s");
+        primary.failure = "No path to datacenter";
+        clock.advance(Duration.ofDays(1));
+        assertThat(ask("s")).isEqualTo("accessor of s web");
+        copiedPolicies.clear();
+        assertThat(ask("s")).isEqualTo("accessor of s");
+        assertThat(ask("never seen")).isEqualTo("primary-dc-down");
+    }
+
+    @Test
+    void synchronousLookupUsesTheLatestResult() {
+        primary.holding = true;
+        assertThatThrownBy(() -> rights.of("s")).isInstanceOf(TryAgainException.class);
+        primary.holding = false;
+        primary.held.forEach(Runnable::run);
+        assertThat(text(rights.of("s"))).isEqualTo("accessor of s web");
+        assertThatThrownBy(() -> rights.of("none"))
+                .isInstanceOf(RpcException.class)
+                .hasMessage("ACL not found");
+    }
+
+    @Test
+    void resolvesReplicatedTokensLocally() {
+        copiesTokens = true;
+        assertThat(rights.ask("s")).isNull();
+        assertThat(rights.of("s").accessorId()).isEqualTo("copied");
+        assertThat(primary.calls).isEmpty();
+    }
+}

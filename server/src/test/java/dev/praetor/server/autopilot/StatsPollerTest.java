@@ -1,0 +1,44 @@
+package dev.praetor.server.autopilot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.base.task.Tasks;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class StatsPollerTest {
+
+    @Test
+    void keepsServingCallersWhenARoundOrAQueryThrows() {
+        long failuresBefore = Tasks.failures().getOrDefault("autopilot", 0L);
+        AtomicInteger rounds = new AtomicInteger();
+        StatsPoller survey = new StatsPoller(
+                (_, _) -> {
+                    throw new IllegalStateException("query");
+                },
+                Runnable::run,
+                new StatsPoller.Round() {
+                    @Override
+                    public List<KnownServer> begin() {
+                        if (rounds.incrementAndGet() == 1) {
+                            throw new IllegalStateException("begin");
+                        }
+                        return List.of(KnownServer.stranger("a", "127.0.0.1:8300"));
+                    }
+
+                    @Override
+                    public void end() {
+                        throw new IllegalStateException("end");
+                    }
+                });
+        AtomicInteger served = new AtomicInteger();
+
+        survey.ask(served::incrementAndGet);
+        survey.ask(served::incrementAndGet);
+
+        assertThat(served).hasValue(2);
+        assertThat(survey.silent()).containsExactly("a");
+        assertThat(Tasks.failures().get("autopilot")).isGreaterThanOrEqualTo(failuresBefore + 4);
+    }
+}

@@ -1,0 +1,59 @@
+package dev.praetor.server.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.model.catalog.IndexedServices;
+import dev.praetor.model.request.QueryMeta;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A repeated response is decoded and encoded only once. */
+class DecodedResponseCacheTest {
+
+    private final DecodedResponseCache replies = new DecodedResponseCache();
+
+    private static byte[] body(String service, long index) {
+        QueryMeta meta = new QueryMeta(index, Duration.ZERO, true, "", false, 0, false);
+        return CallBodies.encode(
+                new IndexedServices(Map.of(service, List.of("v1")), meta), Methods.CATALOG_LIST_SERVICES.replyCodec());
+    }
+
+    private RpcResponse<IndexedServices> read(String service, long index) {
+        return replies.read(Methods.CATALOG_LIST_SERVICES, body(service, index));
+    }
+
+    @Test
+    void identicalBytesShareResponseAndEncodings() {
+        RpcResponse<IndexedServices> first = read("web", 7);
+        byte[] json = first.encodings().get("json", () -> new byte[] {1});
+        RpcResponse<IndexedServices> second = read("web", 7);
+        assertThat(second).isSameAs(first);
+        assertThat(second.encodings().get("json", () -> new byte[] {2})).isSameAs(json);
+    }
+
+    @Test
+    void differentBytesAreDecodedSeparately() {
+        read("web", 7);
+        assertThat(read("web", 8).value().meta().index()).isEqualTo(8);
+        assertThat(read("api", 7).value().services()).isEqualTo(Map.of("api", List.of("v1")));
+    }
+
+    @Test
+    void evictsOldResponses() {
+        RpcResponse<IndexedServices> first = read("web", 7);
+        for (int number = 0; number < 100; number++) {
+            read("x".repeat(100_000) + number, 7);
+        }
+        assertThat(read("web", 7))
+                .isNotSameAs(first)
+                .isEqualTo(new RpcResponse<>(first.value(), read("web", 7).encodings()));
+    }
+
+    @Test
+    void cachesOnlyCatalogResponses() {
+        byte[] body = CallBodies.encode(Nothing.INSTANCE, Methods.STATUS_PING.replyCodec());
+        assertThat(replies.read(Methods.STATUS_PING, body).encodings()).isEqualTo(Encodings.NONE);
+    }
+}

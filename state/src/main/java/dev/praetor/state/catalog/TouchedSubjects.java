@@ -1,0 +1,109 @@
+package dev.praetor.state.catalog;
+
+import dev.praetor.model.catalog.Coordinate;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.Node;
+import dev.praetor.model.session.Session;
+import dev.praetor.state.system.MarkKind;
+import dev.praetor.state.system.Marks;
+import dev.praetor.state.table.Change;
+import dev.praetor.state.table.Names;
+import dev.praetor.state.table.Transaction;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines which subjects a command touched, as its last step. A subject is touched if a row that its queries read
+ * was written. This determines each result's index and which watchers to wake.
+ */
+public final class TouchedSubjects {
+
+    private final Transaction transaction;
+
+    /** Nodes whose services were already touched by a node check. Avoids work proportional to checks times services. */
+    private final Set<String> checkedNodes = new HashSet<>();
+
+    private TouchedSubjects(Transaction transaction) {
+        this.transaction = transaction;
+    }
+
+    /** Raises the marks of all subjects that the current command touched. */
+    public static void raiseMarks(Transaction transaction) {
+        List<Change<?>> changes = transaction.changes();
+        int written = changes.size();
+        TouchedSubjects touches = new TouchedSubjects(transaction);
+        for (int position = 0; position < written; position++) {
+            Change<?> change = changes.get(position);
+            touches.row(change.before());
+            touches.row(change.after());
+        }
+    }
+
+    /** Raises the marks that one version of a row affects. */
+    private void row(@Nullable Object row) {
+        switch (row) {
+            case Node node -> node(node);
+            case ServiceInstance instance -> {
+                raise(MarkKind.NODE_SERVICES, instance.node());
+                Marks.raise(transaction, MarkKind.SERVICE_NAMES, "");
+                instance(instance);
+                health(instance);
+            }
+            case HealthCheck check -> check(check);
+            case Session session -> {
+                raise(MarkKind.NODE_SESSIONS, session.node());
+                Marks.raise(transaction, MarkKind.SESSION, session.id());
+            }
+            case Coordinate coordinate -> raise(MarkKind.NODE_COORDINATES, coordinate.node());
+            case null, default -> {}
+        }
+    }
+
+    private void node(Node node) {
+        raise(MarkKind.NODE_SERVICES, node.node());
+        for (ServiceInstance instance : CatalogReads.services(transaction, node.node())) {
+            instance(instance);
+            health(instance);
+        }
+    }
+
+    private void check(HealthCheck check) {
+        raise(MarkKind.NODE_CHECKS, check.node());
+        raise(MarkKind.STATUS, check.status());
+        if (!check.serviceName().isEmpty()) {
+            raise(MarkKind.SERVICE_CHECKS, check.serviceName());
+        }
+        if (check.serviceId().isEmpty()) {
+            if (checkedNodes.add(check.node())) {
+                CatalogReads.services(transaction, check.node()).forEach(this::health);
+            }
+            return;
+        }
+        ServiceInstance instance = CatalogReads.service(transaction, check.node(), check.serviceId());
+        if (instance != null) {
+            health(instance);
+        }
+    }
+
+    private void instance(ServiceInstance instance) {
+        raise(MarkKind.INSTANCES, instance.service().service());
+        String destination = CatalogTables.destination(instance.service());
+        if (!destination.isEmpty()) {
+            raise(MarkKind.CONNECT_INSTANCES, destination);
+        }
+    }
+
+    private void health(ServiceInstance instance) {
+        raise(MarkKind.HEALTH, instance.service().service());
+        String destination = CatalogTables.destination(instance.service());
+        if (!destination.isEmpty()) {
+            raise(MarkKind.CONNECT_HEALTH, destination);
+        }
+    }
+
+    private void raise(MarkKind kind, String name) {
+        Marks.raise(transaction, kind, Names.lower(name));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.praetor.testing;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Splits a command line like a shell: on whitespace, except inside single or double quotes. */
+final class ShellWords {
+
+    private ShellWords() {}
+
+    /**
+     * @throws IllegalArgumentException if a quote is not closed
+     */
+    static List<String> of(String line) {
+        List<String> words = new ArrayList<>();
+        StringBuilder word = new StringBuilder();
+        boolean begun = false;
+        char quote = 0;
+        for (int at = 0; at < line.length(); at++) {
+            char letter = line.charAt(at);
+            if (quote != 0) {
+                if (letter == quote) {
+                    quote = 0;
+                } else {
+                    word.append(letter);
+                }
+            } else if (letter == '\'' || letter == '"') {
+                quote = letter;
+                begun = true;
+            } else if (Character.isWhitespace(letter)) {
+                if (begun) {
+                    words.add(word.toString());
+                    word.setLength(0);
+                    begun = false;
+                }
+            } else {
+                word.append(letter);
+                begun = true;
+            }
+        }
+        if (quote != 0) {
+            throw new IllegalArgumentException("unterminated quote: " + line);
+        }
+        if (begun) {
+            words.add(word.toString());
+        }
+        return words;
+    }
+}
