@@ -2,7 +2,7 @@ import dev.praetor.client.PraetorClient;
 import dev.praetor.testing.PraetorServer;
 import java.time.Duration;
 
-/** A program that an older Java runs from its source, with nothing but the two libraries and JUnit's interfaces. */
+/** Runs from source on Java 17, with only the client, the test server and the JUnit API on the class path. */
 public class Outside {
 
     public static void main(String[] arguments) {

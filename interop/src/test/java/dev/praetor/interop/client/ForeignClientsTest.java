@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Independent clients in other languages do their everyday work against the packaged program. */
+/** Runs third-party clients in other languages against the packaged binary. */
 @Tag("slow")
 class ForeignClientsTest {
 

@@ -15,15 +15,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Consul's own tests of its API client for Go, against the packaged program. What runs and why some tests are listed as failing: {@code
- * interop/go-api-suite}. Takes some minutes, so only the profile {@code go-api-suite} runs it; without that this test says so and counts as skipped.
+ * Runs the test suite of Consul's Go API client against the packaged binary. See {@code interop/go-api-suite} for the
+ * tests that run and the known failures. Takes several minutes, so it is skipped unless the {@code go-api-suite}
+ * profile is active.
  */
 @Tag("slow")
 class GoApiSuiteTest {
 
     private static final long LIMIT_MINUTES = 15;
 
-    /** The script's status on a machine whose Go is too old. */
+    /** The script's exit status when the installed Go is too old. */
     private static final int NO_GO = 3;
 
     @TempDir

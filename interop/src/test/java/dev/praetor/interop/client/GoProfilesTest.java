@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Go's own tool reads the profiles of the packaged program as it reads a Consul's. */
+/** Checks that {@code go tool pprof} can read the agent's profiles, as it can Consul's. */
 @Tag("slow")
 class GoProfilesTest {
 

@@ -17,7 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
-/** A gRPC server on a free port of 127.0.0.1 that answers each call with its own name. */
+/** A gRPC server on a free port of 127.0.0.1 that responds to every call with its name. */
 final class GrpcEcho implements AutoCloseable {
 
     private static final MethodDescriptor<String, String> WHO = MethodDescriptor.newBuilder(new Text(), new Text())
@@ -41,7 +41,7 @@ final class GrpcEcho implements AutoCloseable {
                 .start();
     }
 
-    /** The name of the server that a channel leads to now. */
+    /** Makes a call on the channel and returns the name of the server that handled it. */
     static String who(Channel channel) {
         return ClientCalls.blockingUnaryCall(channel, WHO, CallOptions.DEFAULT, "");
     }

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** HAProxy finds its servers by SRV records and follows while instances come and go. */
+/**
+ * Checks that HAProxy discovers its backends through SRV records and tracks instances as they are added and removed.
+ */
 @Tag("slow")
 class HaproxyTest {
 
@@ -35,7 +37,7 @@ class HaproxyTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
 
-    /** A server that answers with its port. */
+    /** Starts an HTTP server that responds with its port number. */
     private static HttpServer server() throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         byte[] body = Integer.toString(server.getAddress().getPort()).getBytes(StandardCharsets.UTF_8);
@@ -121,7 +123,10 @@ class HaproxyTest {
         }
     }
 
-    /** Waits until eight requests in a row reach exactly these servers; {@code 503} is the proxy's own answer without any. */
+    /**
+     * Waits until eight consecutive requests reach exactly these servers. HAProxy returns {@code 503} if it has no
+     * backend.
+     */
     private void awaitServers(int front, Set<String> wanted) {
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofMillis(50))

@@ -22,7 +22,7 @@ import org.kiwiproject.consul.model.health.ServiceHealth;
 import org.kiwiproject.consul.model.kv.Value;
 import org.kiwiproject.consul.model.session.ImmutableSession;
 
-/** A Java client from Maven Central, {@code org.kiwiproject:consul-client}, does its everyday work against the packaged program. */
+/** Runs the third-party Java client {@code org.kiwiproject:consul-client} against the packaged binary. */
 @Tag("slow")
 class JavaClientTest {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client and the test server in a program that runs on Java 17, where the server has a process of its own. */
+/** Tests the client and the test server from a Java 17 application, where the server runs in a separate process. */
 @Tag("slow")
 final class OlderJavaTest {
 

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the Java client promises, held against a running agent. */
+/** Contract tests for the Java client, run against a live agent. */
 abstract class OwnClientContract {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -59,7 +59,7 @@ abstract class OwnClientContract {
     private TestAgent agent;
     private PraetorClient client;
 
-    /** Starts an agent of the program under test, with further flags, and returns at once. */
+    /** Launches the agent under test with the given flags, without waiting for it to be ready. */
     abstract TestAgent launch(Path folder, List<String> flags);
 
     @BeforeEach
@@ -86,7 +86,7 @@ abstract class OwnClientContract {
                 .build();
     }
 
-    /** Kills the agent, and starts one with empty data at the same port. */
+    /** Kills the agent and starts a new agent with no data on the same port. */
     private void restartEmpty() {
         agent.kill();
         int port = agent.httpPort();
@@ -238,7 +238,7 @@ abstract class OwnClientContract {
                 .build();
         assertThat(http.send(restore, HttpResponse.BodyHandlers.ofString()).statusCode())
                 .isEqualTo(200);
-        // A Consul sets its index back: asked with the old one just then, it answers when the wait of a minute ends.
+        // Consul's index goes backwards on restore. A query with the old index blocks for its full one-minute wait.
         await().atMost(PATIENCE.multipliedBy(2))
                 .until(() -> colour.current().orElseThrow().equals("blue"));
         client.keys().put("colour", "green");

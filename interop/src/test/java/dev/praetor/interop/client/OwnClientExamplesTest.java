@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples of the Java client's documentation: all compile, and those that a class begins with run. */
+/** Compiles every example in the Java client's documentation, and runs the examples in class-level Javadoc. */
 @Tag("slow")
 final class OwnClientExamplesTest {
 
     private static final String BEGIN = "{@snippet lang = java :";
 
-    /** What the examples speak of without saying it. */
+    /** Declarations and setup that the examples assume. */
     private static final String AROUND = """
         import dev.praetor.client.*;
         import dev.praetor.client.grpc.*;
@@ -77,7 +77,9 @@ final class OwnClientExamplesTest {
     @TempDir
     private Path directory;
 
-    /** @param begins whether a class's documentation begins with it */
+    /**
+     * @param begins whether the example is in the class-level Javadoc
+     */
     private record Example(String name, String code, boolean begins) {}
 
     @Test
@@ -182,7 +184,7 @@ final class OwnClientExamplesTest {
         return examples;
     }
 
-    /** What stands before the brace that closes the example. */
+    /** Returns the code up to the snippet's closing brace. */
     private static String code(String text) {
         int open = 1;
         int end = 0;

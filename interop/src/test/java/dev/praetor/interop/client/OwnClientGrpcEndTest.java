@@ -17,7 +17,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** A channel that is closed asks agents nothing more. */
+/** Checks that a closed channel stops querying the agent. */
 final class OwnClientGrpcEndTest {
 
     private static final int PATIENCE_MILLIS = 60_000;
@@ -29,11 +29,11 @@ final class OwnClientGrpcEndTest {
         return new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.US_ASCII));
     }
 
-    /** Reads the head of a request up to the empty line and gives its first line. */
+    /** Reads the request line and headers, and returns the request line. */
     private static String request(BufferedReader connection) throws IOException {
         String first = connection.readLine();
         while (!connection.readLine().isEmpty()) {
-            // Headers.
+            // Skip the headers.
         }
         return first;
     }

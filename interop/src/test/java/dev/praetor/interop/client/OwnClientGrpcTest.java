@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** gRPC channels that find their servers by the Java client. */
+/** Tests gRPC channels that discover their servers through the Java client. */
 final class OwnClientGrpcTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

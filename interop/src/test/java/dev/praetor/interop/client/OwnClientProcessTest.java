@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of a registration when the process of the application ends. */
+/** Tests how a service is deregistered when the application process exits or is killed. */
 @Tag("slow")
 final class OwnClientProcessTest {
 
@@ -28,7 +28,7 @@ final class OwnClientProcessTest {
     private static TestAgent agent;
     private static PraetorClient client;
 
-    /** A plain program that registers itself and does its work. */
+    /** A minimal application that registers itself and runs until it is stopped. */
     static final class Application {
 
         private Application() {}
@@ -79,7 +79,7 @@ final class OwnClientProcessTest {
         assertThat(agent.get("/v1/catalog/service/polite").body()).isEqualTo("[]");
     }
 
-    /** Waits for the next change of an answer until nothing is left in it; none within the wait is a failure. */
+    /** Repeats a blocking query until the result is empty. Fails if a query times out without a change. */
     private static void awaitEmpty(String path, String wait) {
         HttpResponse<String> answer = agent.get(path);
         while (!answer.body().equals("[]")) {
@@ -94,7 +94,7 @@ final class OwnClientProcessTest {
     @Test
     @DisplayName("After kill -9 the instance leaves those that are passing, and the catalog within two minutes")
     void instanceOfAKilledProcessIsFoundNoMoreAndLeavesTheCatalog() throws IOException {
-        // It lasts as long as the promise.
+        // This test waits for the real deregistration timeout.
         Profile.require("fault");
         started("killed").destroyForcibly();
         awaitEmpty("/v1/health/service/killed?passing", "1m");

@@ -5,7 +5,7 @@ import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The Java client with the packaged program. */
+/** Runs the Java client contract against the packaged binary. */
 final class OwnClientTest extends OwnClientContract {
 
     @Override

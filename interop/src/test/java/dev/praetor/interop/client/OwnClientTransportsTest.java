@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Java client over Unix sockets, and over HTTPS with the certificates that the program makes. */
+/** Tests the Java client over Unix sockets, and over HTTPS with certificates from {@code praetor tls}. */
 final class OwnClientTransportsTest {
 
     @TempDir
@@ -80,7 +80,9 @@ final class OwnClientTransportsTest {
         }
     }
 
-    /** That JVM resolves two names with underscores to 127.0.0.1. It is Java 17 if one is installed. */
+    /**
+     * Writes from a JVM that resolves two host names with underscores to 127.0.0.1. Uses Java 17 if it is installed.
+     */
     private List<String> writeFromAnotherJvm(String... addresses) throws IOException {
         Files.writeString(directory.resolve("hosts"), "127.0.0.1 consul_server other_server\n");
         Files.writeString(directory.resolve("Write.java"), """

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/** The Java client with a real Consul. */
+/** Runs the Java client contract against a real Consul. */
 @Tag("slow")
 final class OwnClientWithConsulTest extends OwnClientContract {
 

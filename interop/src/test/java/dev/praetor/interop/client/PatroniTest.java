@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Patroni keeps two PostgreSQL servers by the agent's sessions and keys, and clients find the master by its DNS name. */
+/** Patroni manages two PostgreSQL servers with sessions and KV entries, and clients find the primary through DNS. */
 @Tag("slow")
 class PatroniTest {
 
@@ -72,10 +72,10 @@ class PatroniTest {
         }
     }
 
-    /** A PostgreSQL server with its Patroni. */
+    /** A PostgreSQL server and its Patroni process. */
     private record Node(String name, int port, int control) {
 
-        /** Its port as {@code dig} prints it. */
+        /** Returns the port as {@code dig} prints it. */
         String text() {
             return Integer.toString(port);
         }
@@ -132,7 +132,7 @@ class PatroniTest {
                 .start());
     }
 
-    /** The machine of a node is gone: its Patroni, then its PostgreSQL, whose own processes end with it. */
+    /** Simulates a machine failure by killing Patroni and then the postmaster, whose child processes exit with it. */
     private void crash(Node node, Process patroni) throws IOException, InterruptedException {
         patroni.destroyForcibly().waitFor();
         String id = Files.readAllLines(directory.resolve(node.name() + "/data/postmaster.pid"))
@@ -159,7 +159,7 @@ class PatroniTest {
                 .statusCode();
     }
 
-    /** The ports that a client finds under the name of a role, one a line. */
+    /** Returns the ports in the SRV records for a role, one per line. */
     private String portsOf(String role, int dns) {
         String answer = ExternalProgram.run(
                 directory,
@@ -175,7 +175,7 @@ class PatroniTest {
                 "\n", answer.lines().map(line -> line.split(" ", -1)[2]).toList());
     }
 
-    /** Patroni stops its PostgreSQL before it ends. */
+    /** Stops Patroni, which shuts down PostgreSQL before it exits. */
     @AfterEach
     void stop() throws InterruptedException {
         nodes.forEach(Process::destroy);

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A Spring Boot application with the discovery and configuration starters of Spring Cloud Consul does what its
- * documentation promises. The application is the Maven project in {@code interop/spring}, which the profile
- * {@code spring} builds first; without it this test says so and counts as skipped.
+ * Checks that the discovery and configuration starters of Spring Cloud Consul work as documented. The application is
+ * the Maven project in {@code interop/spring}, which the {@code spring} profile builds. The test is skipped if it has
+ * not been built.
  */
 @Tag("slow")
 class SpringCloudTest {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The programs that tutorials of service discovery write in Python, against the packaged program. */
+/** Runs Python programs typical of service discovery tutorials against the packaged binary. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 class TutorialProgramsTest {
@@ -31,7 +31,7 @@ class TutorialProgramsTest {
 
     private static TestAgent agent;
 
-    /** One web service is killed before all other tests, as it takes the agent over a minute to give it up. */
+    /** Kills one web service before the tests start, because the agent takes over a minute to deregister it. */
     @BeforeAll
     static void installAndStart() {
         ExternalProgram.require("python3");
@@ -92,7 +92,7 @@ class TutorialProgramsTest {
         awaitCatalog("/v1/catalog/service/tutorial-web", "[]");
     }
 
-    /** Semantics row 5.9: a minute at least, then the next sweep of 30 s. */
+    /** Deregistration takes at least a minute, plus up to 30 s until the next sweep (semantics.md row 5.9). */
     @Test
     @Order(6)
     void serviceThatWasKilledIsDeregisteredInTheEnd() {

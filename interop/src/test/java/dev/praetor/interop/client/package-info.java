@@ -1,4 +1,4 @@
-/** Clients written by others, run against the packaged program. */
+/** Tests of third-party clients and the Java client against the packaged binary. */
 @NullMarked
 package dev.praetor.interop.client;
 

@@ -7,31 +7,32 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A fenced block of a page.
+ * A fenced code block in a documentation page.
  *
- * <p>What follows the language on the opening line tells the test what to do with it; readers do not see it:
+ * <p>The info string on the opening line tells the test how to treat the block. It is not rendered:
  *
  * <ul>
- *   <li>{@code console}: each line after {@code $} is a command, the lines after it are what it prints
- *   <li>{@code console agent}: starts an agent that goes on running, and waits until it has a leader
- *   <li>{@code console unrun=REASON}: not run, for the reason that follows
- *   <li>{@code json file=NAME} and the like: a file that later commands of the page use
- *   <li>{@code console on=s1,s2} and {@code json file=NAME on=s1,s2}: the same on each of these {@linkplain Terminal#machines machines}
+ *   <li>{@code console}: a line that starts with {@code $} is a command, and the following lines are its output
+ *   <li>{@code console agent}: starts an agent in the background and waits for a leader
+ *   <li>{@code console unrun=REASON}: skipped for the given reason
+ *   <li>{@code json file=NAME} (or another language): a file that later commands use
+ *   <li>{@code console on=s1,s2} and {@code json file=NAME on=s1,s2}: applied on each of these
+ *       {@linkplain Terminal#machines machines}
  * </ul>
  *
- * <p>A line {@code <!-- run: COMMAND -->} or {@code <!-- run on=s1: COMMAND -->} is a command that readers do not see: it prepares the next block or checks
- * the previous one.
+ * <p>A line {@code <!-- run: COMMAND -->} or {@code <!-- run on=s1: COMMAND -->} is a hidden command that sets up the
+ * next block or checks the previous block.
  *
- * @param line the line of the page on which the block opens, from 1
- * @param language the first word of the opening line, empty if there is none
- * @param note the rest of the opening line
+ * @param line the 1-based line number of the opening fence
+ * @param language the first word of the info string, or empty
+ * @param note the rest of the info string
  */
 record Block(int line, String language, String note, List<String> lines) {
 
     private static final Pattern FENCE = Pattern.compile("\\s*```(\\w*)\\s*(.*)");
     private static final Pattern UNSEEN = Pattern.compile("\\s*<!-- run((?: on=[\\w,]+)?): (.*) -->");
 
-    /** The blocks of a page, in order. */
+    /** Parses the blocks of a page, in order. */
     static List<Block> of(String page) {
         List<Block> blocks = new ArrayList<>();
         List<String> lines = page.lines().toList();
@@ -67,12 +68,12 @@ record Block(int line, String language, String note, List<String> lines) {
         return note.equals("agent");
     }
 
-    /** The name of the file that the block is the content of, empty if it is none. */
+    /** Returns the name of the file that this block defines, or an empty string. */
     String file() {
         return option("file=");
     }
 
-    /** The machines that the block applies to, empty for the page's own shell. */
+    /** Returns the machines that the block applies to, or an empty list for the page's main shell. */
     List<String> machines() {
         String names = option("on=");
         return names.isEmpty() ? List.of() : List.of(names.split(",", -1));
@@ -86,7 +87,7 @@ record Block(int line, String language, String note, List<String> lines) {
                 .orElse("");
     }
 
-    /** The commands of a console block with what they print. */
+    /** Returns the commands of a console block with their expected output. */
     List<Command> commands() {
         List<Command> commands = new ArrayList<>();
         for (int at = 0; at < lines.size(); ) {
@@ -104,7 +105,10 @@ record Block(int line, String language, String note, List<String> lines) {
         return commands;
     }
 
-    /** Whether a command goes on in the next line: after a backslash, within single quotes, or until a brace at the end closes a function. */
+    /**
+     * Returns whether a command continues on the next line: after a backslash, inside single quotes, or inside a
+     * function body.
+     */
     private static boolean isUnfinished(StringBuilder command) {
         long quotes = command.chars().filter(each -> each == '\'').count();
         char last = command.charAt(command.length() - 1);
@@ -112,10 +116,10 @@ record Block(int line, String language, String note, List<String> lines) {
     }
 
     /**
-     * A command of a page.
+     * A command in a page.
      *
-     * @param line where it stands, from 1
-     * @param shown what the page says that it prints, empty for nothing said
+     * @param line the 1-based line number
+     * @param shown the output that the page shows, or empty
      */
     record Command(int line, String text, String shown) {}
 }

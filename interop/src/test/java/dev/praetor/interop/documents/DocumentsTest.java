@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whoever follows a page word for word gets what the page shows. */
+/** Runs the commands in the documentation and checks that they produce the output shown. */
 @Tag("slow")
 final class DocumentsTest {
 
@@ -23,7 +23,7 @@ final class DocumentsTest {
             "docs/security.md",
             "docs/reference/README.md");
 
-    /** All pages, or the one that {@code -Dpraetor.document=NAME} names. */
+    /** Returns all pages, or only the page selected with {@code -Dpraetor.document=NAME}. */
     static List<String> pages() {
         String chosen = System.getProperty("praetor.document");
         return chosen == null ? PAGES : List.of(chosen);

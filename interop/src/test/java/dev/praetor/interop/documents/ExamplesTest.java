@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Files as people have them and events as they happen, with the right result of each. The pages stand in the test resources ({@code examples/}) and are
- * written like those of the manual; what they show counts to the digit.
+ * Checks realistic files and events against their expected results. The pages are test resources ({@code examples/}) in
+ * the same format as the manual, but numbers in their output must match exactly.
  */
 @Tag("slow")
 final class ExamplesTest {

@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 
-/** Runs all commands of one page and fails with those that did not end with 0 or printed something else than the page shows. */
+/** Runs all commands of a page and reports those that exit with a nonzero status or print unexpected output. */
 final class PageRun {
 
     private PageRun() {}
 
     /**
-     * @param folder where the commands run; may hold files that they use
-     * @param matches compares what the page shows with what was printed
+     * @param folder the working directory, which may contain files that the commands use
+     * @param matches compares the expected output with the actual output
      */
     static void check(String name, String page, Path folder, BiPredicate<String, String> matches)
             throws IOException, InterruptedException {

@@ -3,7 +3,8 @@ package dev.praetor.interop.documents;
 import java.util.regex.Pattern;
 
 /**
- * Compares what a page shows with what a command printed. Pages shorten with {@code …}, and white space may differ. Pure.
+ * Compares the output shown in a page with the actual output. Whitespace is ignored and {@code …} matches any text.
+ * Pure.
  */
 final class Shown {
 
@@ -13,7 +14,7 @@ final class Shown {
 
     private Shown() {}
 
-    /** Whether the parts of the page's text between its {@code …} stand in the output in this order. */
+    /** Returns whether the fragments between the {@code …} markers appear in the output in order. */
     static boolean matches(String shown, String printed) {
         String output = withoutSpace(printed);
         int from = 0;
@@ -28,7 +29,7 @@ final class Shown {
         return true;
     }
 
-    /** The same for pages that readers follow, whose numbers and UUIDs differ from run to run. */
+    /** Like {@link #matches}, but ignores numbers and UUIDs, which differ between runs. */
     static boolean matchesButForNumbers(String shown, String printed) {
         return matches(withoutNumbers(shown), withoutNumbers(printed));
     }

@@ -30,9 +30,9 @@ final class Terminal {
     private int commands;
 
     /**
-     * What a command came to.
+     * The result of a command.
      *
-     * @param printed its output and errors together
+     * @param printed standard output and standard error combined
      */
     record Result(int status, String printed) {}
 
@@ -43,9 +43,9 @@ final class Terminal {
     }
 
     /**
-     * A single machine with the addresses 10.0.0.1 to 10.0.0.9.
+     * Creates a single machine with the addresses 10.0.0.1 to 10.0.0.9.
      *
-     * @param folder empty; the shell's working directory
+     * @param folder an empty working directory for the shell
      */
     static Terminal local(Path folder) throws IOException {
         Path programs = Files.createDirectories(folder.resolve("bin"));
@@ -63,7 +63,10 @@ final class Terminal {
             """);
     }
 
-    /** A workstation and the machines {@code s1} to {@code s3} and {@code c1}, which have the Debian package installed; see {@code machines.sh}. */
+    /**
+     * Creates a workstation and the machines {@code s1} to {@code s3} and {@code c1}, which have the Debian package
+     * installed. See {@code machines.sh}.
+     */
     static Terminal machines(Path folder) {
         String setup = requireNonNull(Terminal.class.getResource("/packages/machines.sh"))
                 .getPath();
@@ -81,7 +84,7 @@ final class Terminal {
                 == 0;
     }
 
-    /** Whether this machine and user may make a network namespace. */
+    /** Returns whether the current user can create a network namespace. */
     static boolean isAvailable() throws IOException, InterruptedException {
         Process process = new ProcessBuilder("unshare", "-mn", "ip", "link", "set", "lo", "up").start();
         return process.waitFor() == 0;
@@ -91,7 +94,7 @@ final class Terminal {
         Files.writeString(folder.resolve(name), content);
     }
 
-    /** Adds a command to those that are run. */
+    /** Appends a command to the script. */
     void add(String command) {
         int number = commands++;
         script.append("printf '@@ %s\\n'\n{ %s\n} 2>&1 </dev/null\nprintf '\\n@@ %s end %%s\\n' $?\n"
@@ -103,7 +106,7 @@ final class Terminal {
         add("on %s <<'END_OF_COMMAND'\n%s\nEND_OF_COMMAND".formatted(machine, command));
     }
 
-    /** Adds an agent that goes on running; the next command begins when the one at {@code CONSUL_HTTP_ADDR} has a leader. */
+    /** Adds a background agent. The next command starts once the agent at {@code CONSUL_HTTP_ADDR} reports a leader. */
     void addAgent(String command) {
         add("""
             %s >agent-%d.log 2>&1 &
@@ -111,7 +114,7 @@ final class Terminal {
             """.formatted(command, commands));
     }
 
-    /** Runs all that was added. */
+    /** Runs the script and returns a result for each command. */
     List<Result> run() throws IOException, InterruptedException {
         Path file = folder.resolve("commands.sh");
         Path output = folder.resolve("output");

@@ -1,4 +1,4 @@
-/** The commands of the README and of the pages in {@code docs/}, run as they stand there. */
+/** Tests that run the commands in the README and {@code docs/} exactly as written. */
 @NullMarked
 package dev.praetor.interop.documents;
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever may not do something learns which rule keeps them from it and which one would let them. */
+/** Checks that an access explanation names the rule that denies a request and the rule that would allow it. */
 final class ExplainAccessTest {
 
     private static final String AS_ROOT = DenyingAgents.AS_ROOT;

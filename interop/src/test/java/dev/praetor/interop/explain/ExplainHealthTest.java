@@ -15,7 +15,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A red mark has its cause beside it: which check, since when, and what would help. */
+/** Checks that a health explanation names the failing check, the time it began to fail and a remedy. */
 final class ExplainHealthTest {
 
     private static final Pattern SINCE = Pattern.compile("\"Since\":\"(2[^\"]+Z)\"");

@@ -18,7 +18,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever wants something out of the catalog learns why it is there, and the command that they are given takes it out. */
+/** Checks that a listing explanation says why an entry is in the catalog and gives a command that removes it. */
 final class ExplainListingTest {
 
     private static final Pattern COMMAND = Pattern.compile("\"Command\":\"((?:[^\"\\\\]|\\\\.)*)\"");
@@ -41,7 +41,7 @@ final class ExplainListingTest {
         return agent.get("/v1/praetor/explain/listing?" + of).body();
     }
 
-    /** Runs the command of an explanation as a shell would, with the agent in place of one at the usual address. */
+    /** Runs the explanation's command in a shell, replacing the default address with the agent's. */
     private static void follow(String explanation, TestAgent agent) throws IOException, InterruptedException {
         Matcher command = COMMAND.matcher(explanation);
         assertThat(command.find()).as(explanation).isTrue();

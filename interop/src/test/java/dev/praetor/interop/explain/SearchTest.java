@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A search finds what a token may see, on a server and through a client agent. */
+/** Checks that search results are filtered by the token's permissions, both on a server and through a client agent. */
 final class SearchTest {
 
     private static final String AS_ROOT = DenyingAgents.AS_ROOT;

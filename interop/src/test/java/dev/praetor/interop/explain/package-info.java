@@ -1,4 +1,4 @@
-/** Praetor's own endpoints, which find things and say why they are as they are. */
+/** Tests of Praetor's search and explain endpoints. */
 @NullMarked
 package dev.praetor.interop.explain;
 

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers that acknowledge too early are found out by the same clients and the same judgement that find nothing wrong with ours. */
+/** Checks that the fault suite detects deliberately broken servers that acknowledge writes too early. */
 @Tag("slow")
 final class BrokenBuildTest {
 
     @TempDir
     private Path directory;
 
-    /** One server whose disk says that it has synced when it has not: it acknowledges before anything is durable. */
+    /** The disk reports syncs that never happened, so the server acknowledges writes that are not durable. */
     @Test
     void acknowledgingBeforeTheDiskHasItIsFoundOut() throws IOException, InterruptedException {
         Profile.require("fault");
@@ -39,7 +39,7 @@ final class BrokenBuildTest {
             DiskAndClock disk = server.faults().orElseThrow();
             disk.lieAboutSyncs();
             try (Workload workload = Workload.start(cluster, new SplittableRandom(Settings.seed()))) {
-                // Less time than until the next snapshot, which would be lost as a whole and stop the start.
+                // Kill before the next snapshot, which would be lost entirely and prevent the restart.
                 letPass(Duration.ofSeconds(3));
                 server.kill();
                 assertThat(disk.losePower()).isPositive();
@@ -54,7 +54,7 @@ final class BrokenBuildTest {
         }
     }
 
-    /** Three servers whose leader counts its own vote as all votes: it acknowledges before anything is committed. */
+    /** The leader of three servers treats its own vote as a quorum, so it acknowledges uncommitted writes. */
     @Test
     void acknowledgingBeforeTheQuorumHasItIsFoundOut() throws IOException, InterruptedException {
         Profile.require("fault");
@@ -71,7 +71,7 @@ final class BrokenBuildTest {
                         .atMost(Duration.ofMinutes(1))
                         .until(() -> workload.tally().total() > before + 300);
                 isolateLeader(cluster);
-                // The others elect a new leader; the old one goes on acknowledging until it notices.
+                // The followers elect a new leader. The old leader keeps acknowledging writes until it notices.
                 letPass(Duration.ofSeconds(8));
                 cluster.heal();
                 cluster.awaitWritable(Duration.ofSeconds(90));

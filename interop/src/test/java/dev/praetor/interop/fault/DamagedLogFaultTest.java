@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A byte of the log changes on disk: the server refuses to start and names the file, or has everything; it never starts with less than it acknowledged. */
+/**
+ * Corrupts one byte of the log on disk. The server must either refuse to start and name the file, or start with every
+ * acknowledged write.
+ */
 @Tag("slow")
 final class DamagedLogFaultTest {
 
@@ -69,7 +72,7 @@ final class DamagedLogFaultTest {
                 Settings.seed(), refused, whole);
     }
 
-    /** Whether it serves; false when it has ended. */
+    /** Returns true once the server is serving requests, or false if it exits. */
     private static boolean startsOrEnds(Cluster cluster, ServerProcess server) {
         try (HttpLine line = cluster.line(server)) {
             Awaitility.await()

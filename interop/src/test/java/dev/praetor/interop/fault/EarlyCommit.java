@@ -20,8 +20,9 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Java agent that breaks the program it is loaded into: Raft's ballot box takes the first vote for an entry, mostly the leader's own, for a quorum, so that the
- * leader acknowledges before anything is committed. Elections stay as they are. Nothing in the program knows of it.
+ * A Java instrumentation agent that injects a Raft bug. The ballot box treats the first vote for an entry, usually the
+ * leader's own, as a quorum, so the leader acknowledges uncommitted writes. Elections are unaffected, and the
+ * production code needs no hook for it.
  */
 public final class EarlyCommit {
 
@@ -29,7 +30,7 @@ public final class EarlyCommit {
 
     private EarlyCommit() {}
 
-    /** Called by the JVM before the program's {@code main}. */
+    /** Called by the JVM before {@code main}. */
     public static void premain(String arguments, Instrumentation instrumentation) {
         instrumentation.addTransformer(new Breaker());
     }
@@ -62,14 +63,14 @@ public final class EarlyCommit {
                 System.err.println("BROKEN ON PURPOSE: every vote is a quorum");
                 return broken;
             } catch (RuntimeException failure) {
-                // The JVM would go on without a word.
+                // The JVM silently ignores exceptions from transformers.
                 failure.printStackTrace();
                 throw failure;
             }
         }
     }
 
-    /** Packs it for {@code -javaagent}. */
+    /** Writes a jar for {@code -javaagent}. */
     static Path jar(Path file) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");

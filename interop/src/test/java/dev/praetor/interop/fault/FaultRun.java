@@ -18,22 +18,22 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
 /**
- * One run: a cluster, clients, and faults drawn by lot one after the other; after each the cluster has to accept writes on every server again. Every kind of fault
- * comes once before any comes twice, if time allows.
+ * Runs clients against a cluster while injecting random faults one at a time. After each fault, every server must
+ * accept writes again. Each kind of fault is injected once before any kind repeats.
  *
- * @param title what is run, for the report
- * @param time how long faults go on
- * @param seed of everything that is drawn by lot
- * @param wanted which kinds of faults
+ * @param title the name of the run in the report
+ * @param time how long to keep injecting faults
+ * @param seed the seed for all random choices
+ * @param wanted selects the kinds of faults
  */
 record FaultRun(String title, Layout layout, Duration time, long seed, Predicate<Nemesis> wanted) {
 
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
 
-    /** What a run came to. */
+    /** The result of a run. */
     record Result(Judgement judgement, Tally faults) {}
 
-    /** Runs and prints the report. */
+    /** Runs the test and prints a report. */
     Result run(Path directory) throws IOException {
         long began = System.nanoTime();
         SplittableRandom random = new SplittableRandom(seed);

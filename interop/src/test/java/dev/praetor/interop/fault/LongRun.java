@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
 
-/** A class whose tests take as long as {@code -Dpraetor.fault.time} says. They may pass the limit after which other tests count as hanging. */
+/** Marks a test class whose duration is set by {@code -Dpraetor.fault.time} and may exceed the default test timeout. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Timeout(value = 7, unit = TimeUnit.DAYS)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One durable server under every fault that one server can have. */
+/** Tests a single durable server under every applicable fault. */
 @LongRun
 @Tag("slow")
 final class OneServerFaultTest {

@@ -4,21 +4,23 @@ import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.fault.nemesis.Nemesis;
 import java.time.Duration;
 
-/** What the suite takes from the command line: {@code -Pfault}, {@code -Dpraetor.fault.time=MINUTES} for all tests together, {@code -Dpraetor.seed=N}, {@code
- * -Dpraetor.fault.kinds=REGEX}. */
+/**
+ * Command-line settings of the fault suite: {@code -Pfault}, {@code -Dpraetor.fault.time=MINUTES} (the total for all
+ * tests), {@code -Dpraetor.seed=N} and {@code -Dpraetor.fault.kinds=REGEX}.
+ */
 final class Settings {
 
-    /** What continuous integration spends on faults; starts and judgements come on top. */
+    /** The default time for fault injection, as used in CI. Excludes startup and history checking. */
     private static final long MINUTES = 13;
 
     private Settings() {}
 
-    /** Skips the test, loudly, when there is a reason why it cannot run here. */
+    /** Skips the test and prints the reason, unless the reason is empty. */
     static void require(String refusal) {
         Prerequisites.assume(refusal.isEmpty(), refusal);
     }
 
-    /** Only the kinds of faults whose names match {@code -Dpraetor.fault.kinds=REGEX}; all without it. */
+    /** Returns whether the fault's name matches {@code -Dpraetor.fault.kinds=REGEX}. All faults match by default. */
     static boolean wants(Nemesis nemesis) {
         return nemesis.name().matches(System.getProperty("praetor.fault.kinds", ".*"));
     }
@@ -27,7 +29,7 @@ final class Settings {
         return Long.getLong("praetor.seed", 1);
     }
 
-    /** A share of the whole time. */
+    /** Returns a fraction of the total time. */
     static Duration time(double share) {
         double minutes = Double.parseDouble(System.getProperty("praetor.fault.time", Long.toString(MINUTES)));
         return Duration.ofMillis((long) (minutes * share * 60_000));

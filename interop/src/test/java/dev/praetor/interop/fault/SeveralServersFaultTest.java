@@ -11,12 +11,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three and five durable servers, each with a network namespace and a small disk of its own, under every fault. */
+/**
+ * Tests three and five durable servers under every fault. Each server has its own network namespace and a small disk.
+ */
 @LongRun
 @Tag("slow")
 final class SeveralServersFaultTest {
 
-    /** Room for the log, its snapshots and some more: filled by hand when it is to be full. */
+    /** Enough for the log and snapshots, with headroom. The disk is full only when a fault fills it. */
     private static final int DISK_MEGABYTES = 192;
 
     @TempDir

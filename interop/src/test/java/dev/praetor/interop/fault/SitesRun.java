@@ -28,23 +28,23 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * One run: two datacenters at work, whose line is cut and healed again and again. While it is cut the leader of one of them is killed, in turns. Owned by one
- * thread, used once.
+ * Runs clients against two datacenters while repeatedly cutting and healing the WAN link. Each partition also kills a
+ * leader, alternating between the datacenters. Owned by one thread; single use.
  */
 final class SitesRun {
 
     private static final int SERVERS = 3;
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    /** How long copies may differ from their originals when the line is whole again. */
+    /** How long replication may take to catch up after the link is healed. */
     private static final Duration COPY_LIMIT = Duration.ofMinutes(1);
 
     private static final int MOST_ELECTIONS = 4;
 
-    /** So many more writes show that a datacenter serves its clients. */
+    /** The number of new writes that shows a datacenter is serving its clients. */
     private static final int WRITES = 30;
 
-    /** Of each client between two requests: six servers share a machine, and what is tested here is no question of load. */
+    /** Each client's pause between requests. Six servers share one machine, and this is not a load test. */
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final Duration time;
@@ -54,8 +54,8 @@ final class SitesRun {
     private final List<String> violations = new ArrayList<>();
 
     /**
-     * @param time how long faults go on
-     * @param seed of everything that is drawn by lot
+     * @param time how long to keep injecting faults
+     * @param seed the seed for all random choices
      */
     SitesRun(Duration time, long seed) {
         this.time = time;
@@ -63,19 +63,19 @@ final class SitesRun {
         this.random = new SplittableRandom(seed);
     }
 
-    /** A datacenter and the clients that work on its keys. */
+    /** A datacenter and the clients that use its keys. */
     private record Site(String name, Cluster cluster, Workload workload) {}
 
     /**
-     * What a run came to.
+     * The result of a run.
      *
-     * @param judgements of both datacenters
-     * @param violations what was wrong while faults came and went
-     * @param lost the share of packets that the line lost
+     * @param judgements the results for both datacenters
+     * @param violations the violations observed during fault injection
+     * @param lost the fraction of packets that the link dropped
      */
     record Result(List<Judgement> judgements, List<String> violations, double lost) {}
 
-    /** Runs and prints the report. */
+    /** Runs the test and prints a report. */
     Result run(Path directory) throws IOException {
         try (TwoSites sites = TwoSites.start(SERVERS, directory, seed)) {
             say("both datacenters serve");
@@ -100,7 +100,9 @@ final class SitesRun {
         }
     }
 
-    /** @param struck loses its leader too */
+    /**
+     * @param struck the datacenter whose leader is also killed
+     */
     private void cutAndHeal(TwoSites sites, Site struck, Site spared) throws IOException {
         List<Way> ways = List.of(Way.straight(sites.primary()), Way.straight(sites.secondary()));
         try (SharedWork shared = SharedWork.start(ways, random.split())) {
@@ -140,8 +142,8 @@ final class SitesRun {
     }
 
     /**
-     * Waits until the secondary datacenter has what the primary one has, and answers that. Its leader copies, so the time begins anew when there is another one, as
-     * there may be on a machine that is slow.
+     * Waits until the secondary datacenter has replicated the primary's objects, and returns them. Replication runs on
+     * the leader, so the timeout restarts after an election, which can happen on a slow machine.
      */
     private SharedObjects awaitCopies(TwoSites sites) {
         for (int elections = 0; ; elections++) {

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two datacenters of three durable servers each, on a line as it is between cities, which is cut now and then. */
+/**
+ * Tests two datacenters of three durable servers each, connected by a slow, lossy WAN link that is periodically cut.
+ */
 @LongRun
 @Tag("slow")
 final class TwoDatacentersFaultTest {

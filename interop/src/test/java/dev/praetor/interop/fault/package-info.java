@@ -1,4 +1,7 @@
-/** The fault suite: servers that are killed, paused, cut off and given bad disks and clocks while clients write down what they see. */
+/**
+ * The fault suite. Kills, pauses and partitions servers and injects disk and clock faults while clients record their
+ * histories.
+ */
 @NullMarked
 package dev.praetor.interop.fault;
 

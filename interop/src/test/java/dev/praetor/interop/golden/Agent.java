@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** An agent of a scenario, which may be stopped and started again. Owned by {@link Agents}. */
+/** A restartable agent in a scenario. Owned by {@link Agents}. */
 final class Agent implements AutoCloseable {
 
     private static final long START_NANOS = 40_000_000_000L;
@@ -22,7 +22,7 @@ final class Agent implements AutoCloseable {
     private final Map<String, String> environment;
     private @Nullable Process process;
 
-    /** Starts nothing yet; {@code folder} holds its files. */
+    /** Creates the agent without starting it. Its files go in {@code folder}. */
     Agent(Path executable, Path folder, AgentSettings settings, Map<String, String> environment) {
         this.executable = executable;
         this.folder = folder;
@@ -30,7 +30,7 @@ final class Agent implements AutoCloseable {
         this.environment = environment;
     }
 
-    /** Starts its process, and waits until it has a leader and knows itself if that is wanted. */
+    /** Starts the process. If {@code ready} is set, waits until the agent has a leader and appears in the catalog. */
     void start(boolean ready) throws IOException, InterruptedException {
         Files.writeString(settings.file(), Json.write(settings.values()));
         List<String> command = new ArrayList<>(List.of(executable.toString(), "agent"));
@@ -57,7 +57,7 @@ final class Agent implements AutoCloseable {
     }
 
     private Path log() {
-        // Scenarios know that of the first one by this name.
+        // Scenarios refer to the first agent's log by this name.
         return folder.resolve(settings.name().equals(Agents.FIRST) ? "log" : settings.name() + ".log");
     }
 
@@ -92,7 +92,7 @@ final class Agent implements AutoCloseable {
         return RawHttp.send(port("http"), method, target, headers, body);
     }
 
-    /** The headers that carry the management token of the scenario's configuration, where it has one. */
+    /** Returns headers with the scenario's management token, if it configures one. */
     Map<String, String> rights() {
         String token = settings.token();
         return token == null ? Map.of() : Map.of("X-Consul-Token", token);

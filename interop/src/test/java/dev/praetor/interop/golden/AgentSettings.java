@@ -8,12 +8,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an agent of a scenario is configured.
+ * The configuration of an agent in a scenario.
  *
- * @param ports by name, such as {@code http}
- * @param keeps whether it keeps its data while it is stopped: it is no development agent then, but as quick as one
- * @param values of its configuration file
- * @param file its configuration file
+ * @param ports the ports by name, such as {@code http}
+ * @param keeps whether data survives a restart; such an agent runs without {@code -dev} but with the same fast timings
+ * @param values the contents of the configuration file
+ * @param file the path of the configuration file
  */
 record AgentSettings(
         String name, Map<String, Integer> ports, boolean keeps, Map<String, @Nullable Object> values, Path file) {
@@ -23,11 +23,11 @@ record AgentSettings(
     private static final long FIRST_ID = 555_555_555_555L;
 
     /**
-     * Those of an agent.
+     * Builds the settings for an agent.
      *
-     * @param number how many agents the scenario had before
-     * @param own what the scenario sets
-     * @param folder where its file is to be
+     * @param number the number of agents created earlier in the scenario
+     * @param own the scenario's overrides
+     * @param folder the directory for the configuration file
      */
     static AgentSettings of(String name, int number, Map<String, Integer> ports, @Nullable Object own, Path folder) {
         Map<String, @Nullable Object> given = own == null ? Map.of() : Paths.map(own);
@@ -52,7 +52,7 @@ record AgentSettings(
         return new AgentSettings(name, ports, keeps, values, folder.resolve(file));
     }
 
-    /** What a development agent has that matters here. */
+    /** Returns the {@code -dev} settings that the scenarios rely on. */
     private static Map<String, @Nullable Object> quick() {
         Map<String, @Nullable Object> gossip = new LinkedHashMap<>(Map.of(
                 "gossip_interval", "100ms",
@@ -79,7 +79,7 @@ record AgentSettings(
         return both;
     }
 
-    /** The token with all rights that the configuration sets; {@code null} for none. */
+    /** Returns the configured management token, or {@code null} if there is none. */
     @Nullable
     String token() {
         Object tokens = Paths.field(values.get("acl"), "tokens");

@@ -10,8 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agents of one scenario: one named {@code golden} from the beginning, further ones as its steps start them. Their ports are variables: {@code http} of the
- * first one, {@code east_http} of one named {@code east}. Owned by one replay.
+ * The agents of one scenario. The first is named {@code golden}, and steps may start more. Their ports are available as
+ * variables: {@code http} for the first agent, {@code east_http} for an agent named {@code east}. Owned by one replay.
  */
 final class Agents implements AutoCloseable {
 
@@ -24,7 +24,7 @@ final class Agents implements AutoCloseable {
     private final Variables variables;
     private final Map<String, Agent> agents = new LinkedHashMap<>();
 
-    /** Starts none yet; {@code folder} is scratch space of its own. */
+    /** Creates an empty set of agents with {@code folder} as its private scratch directory. */
     Agents(Path executable, Path folder, Map<String, String> environment, boolean prometheus) {
         this.executable = executable;
         this.folder = folder;
@@ -34,10 +34,10 @@ final class Agents implements AutoCloseable {
     }
 
     /**
-     * Starts an agent, or one that was stopped again with what it had.
+     * Starts a new agent, or restarts a stopped agent with its previous settings.
      *
-     * @param configuration over the defaults; counts at the first start
-     * @param ready whether to wait until it has a leader and knows itself
+     * @param configuration overrides the defaults; used only on the first start
+     * @param ready whether to wait until the agent has a leader and appears in the catalog
      */
     void start(String name, @Nullable Object configuration, boolean ready) throws IOException, InterruptedException {
         Agent agent = agents.get(name);
@@ -58,12 +58,12 @@ final class Agents implements AutoCloseable {
         agent.start(ready);
     }
 
-    /** Kills an agent, which says no farewell. */
+    /** Kills an agent without a graceful leave. */
     void stop(String name) {
         Objects.requireNonNull(agents.get(name), name).close();
     }
 
-    /** The agent that a step is about. */
+    /** Returns the agent that a step targets. */
     Agent of(Map<String, @Nullable Object> step) {
         String name = String.valueOf(step.getOrDefault("at", FIRST));
         return Objects.requireNonNull(agents.get(name), name);

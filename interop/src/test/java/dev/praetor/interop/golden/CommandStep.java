@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One command line against the agent: exit code and both outputs. */
+/** Runs a CLI command against an agent and captures its exit code, standard output and standard error. */
 final class CommandStep {
 
     private static final int TIMEOUT_SECONDS = 60;
@@ -45,7 +45,7 @@ final class CommandStep {
         try (OutputStream input = process.getOutputStream()) {
             input.write(((String) step.getOrDefault("stdin", "")).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // A command that does not read its input is free not to.
+            // The command may exit without reading its input.
         }
         if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();

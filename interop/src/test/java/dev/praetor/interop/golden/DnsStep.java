@@ -38,8 +38,8 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
 /**
- * One query as {@code dig} sends it, and its answer as {@code dig} prints it: the code, the flags, the records of each section with one blank between their
- * fields, serial numbers masked. The EDNS record is none of them.
+ * Sends a DNS query and formats the response as {@code dig} does: the response code, the flags and each section's
+ * records. Fields are separated by single spaces, serial numbers are masked and the EDNS record is omitted.
  */
 final class DnsStep {
 
@@ -76,7 +76,7 @@ final class DnsStep {
         return got;
     }
 
-    /** A number as it is read from JSON. */
+    /** Returns the number in the form that the JSON parser produces. */
     private static BigDecimal number(int size) {
         return BigDecimal.valueOf(size).stripTrailingZeros();
     }
@@ -100,7 +100,7 @@ final class DnsStep {
                 case "+cdflag" -> header.setFlag(Flags.CD);
                 case "+dnssec" -> extendedFlags |= ExtendedFlags.DO;
                 case "CH" -> recordClass = DClass.CH;
-                // The class follows; flags that are always sent; what concerns the printing only.
+                // These need no action: -c precedes the class, AD is always set, and the rest only affect output.
                 case "-c", "+adflag", "+ignore", "+noanswer", "+noadditional" -> {}
                 default -> other(option, header, edns);
             }
@@ -125,7 +125,7 @@ final class DnsStep {
         edns.add(new ClientSubnetOption(Integer.parseInt(parts[1]), 0, masked(parts[0], Integer.parseInt(parts[1]))));
     }
 
-    /** A network's address: the bits beyond its prefix are zero. */
+    /** Returns the network address, with the bits after the prefix cleared. */
     private static InetAddress masked(String address, int bits) throws UnknownHostException {
         byte[] bytes = InetAddress.getByName(address).getAddress();
         for (int bit = bits; bit < bytes.length * 8; bit++) {
@@ -224,7 +224,7 @@ final class DnsStep {
         return out.append('"').toString();
     }
 
-    /** An IPv6 address with its longest run of zeros left out (RFC 5952). */
+    /** Formats an IPv6 address with its longest run of zeros compressed (RFC 5952). */
     private static String shortest(byte[] address) {
         if (address.length == 4) {
             return "::ffff:" + (address[0] & 0xFF) + "." + (address[1] & 0xFF) + "." + (address[2] & 0xFF) + "."

@@ -5,7 +5,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a help text must offer whatever its words: the usage line, the flags with their kinds of value, the subcommands. */
+/**
+ * Reduces help output to the parts that must match Consul's: the usage line, the flags with their value types, and the
+ * subcommands.
+ */
 final class HelpShape {
 
     private static final Pattern USAGE = Pattern.compile("^Usage: (?:consul|praetor)( .*)$", Pattern.MULTILINE);
@@ -16,7 +19,7 @@ final class HelpShape {
 
     private HelpShape() {}
 
-    /** The shape of a text that has a usage line; any other text as it is. */
+    /** Returns the reduced form of help output. Output without a usage line is returned unchanged. */
     static String of(String text) {
         Matcher usage = USAGE.matcher(text);
         if (!usage.find()) {

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** One request and its answer: status, the headers that clients look at, the body as JSON, else text, else base64. */
+/**
+ * Sends an HTTP request and captures the status, the headers that clients use, and the body as JSON, text or base64, in
+ * that order of preference.
+ */
 final class HttpStep {
 
     private static final List<String> KEPT_HEADERS = List.of(
@@ -102,7 +105,7 @@ final class HttpStep {
                         default -> value;
                     });
         }
-        // Consul says false there even with a leader.
+        // Consul reports false in these responses even when there is a leader.
         if (answer.status() >= 400 || "streaming".equals(answer.headers().get("X-Consul-Query-Backend"))) {
             kept.remove("X-Consul-KnownLeader");
         }
@@ -170,7 +173,7 @@ final class HttpStep {
                 : ((List<?>) list).stream().map(String.class::cast).toList();
     }
 
-    /** The virtual address reaches the agent's own view some time after the registration. */
+    /** Removes the virtual address, which the agent learns asynchronously after registration. */
     private static void forgetVirtual(@Nullable Object value) {
         if (value instanceof List<?> list) {
             list.forEach(HttpStep::forgetVirtual);

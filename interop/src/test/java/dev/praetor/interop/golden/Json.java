@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A strict JSON reader (RFC 8259) into maps, lists, strings, {@link BigDecimal}s without trailing zeros, booleans and null, and a writer
- * of one fixed form. It shares no code with the program that it helps to judge.
+ * A strict JSON parser (RFC 8259) and a canonical writer. Values are maps, lists, strings, {@link BigDecimal}s without
+ * trailing zeros, booleans and null. Shares no code with the implementation under test.
  */
 final class Json {
 
-    /** What is not JSON, with the place where it stops to be. */
+    /** Reports invalid JSON and the offset of the error. */
     static final class Malformed extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -31,7 +31,7 @@ final class Json {
         this.text = text;
     }
 
-    /** The one value that the text holds. */
+    /** Parses a single JSON value. */
     static @Nullable Object parse(String text) throws Malformed {
         Json reader = new Json(text);
         Object value = reader.value();
@@ -42,7 +42,7 @@ final class Json {
         return value;
     }
 
-    /** Keys sorted, a space after every comma and colon, everything outside ASCII escaped. */
+    /** Writes JSON with sorted keys, a space after each comma and colon, and non-ASCII characters escaped. */
     static String write(@Nullable Object value) {
         return switch (value) {
             case null -> "null";

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Blanks what changes from run to run: indexes, UUIDs (numbered by first appearance, so that equal ones stay equal), times, the agent's
- * ports and scratch folder, versions, random secrets. Owned by one replay, whose UUIDs it remembers.
+ * Masks values that vary between runs: indexes, UUIDs, times, the agent's ports and scratch directory, versions and
+ * random secrets. UUIDs are numbered by first appearance, so equal UUIDs stay equal. Owned by one replay.
  */
 final class Masks {
 
@@ -43,8 +43,8 @@ final class Masks {
     }
 
     /**
-     * The version, the words in which the recorded program speaks of its own inside, and places in faulty files, which it does not tell: kept to what a
-     * client could rely on.
+     * Removes details that clients cannot rely on: the version, Go internals in error messages, and the error positions
+     * that only Praetor reports.
      */
     private static final List<Rule> RULES = List.of(
             new Rule("\\bv?1\\.(10\\.11|21\\.4)(-\\w+)?(\\+\\w+)?(:\\w*)?", "<version>"),
@@ -81,14 +81,14 @@ final class Masks {
         return masked.replace(folder, "<dir>");
     }
 
-    /** What a command printed, its further patterns applied as well. */
+    /** Masks command output, which needs extra patterns. */
     String commandOutput(String text) {
         String masked = DATE.matcher(text(text)).replaceAll("<time>");
         masked = COMMAND_INDEX.matcher(masked).replaceAll("$1<index>");
         return COMMAND_HASH.matcher(masked).replaceAll("$1<masked>");
     }
 
-    /** A JSON value, {@code name} being the field it stands in. */
+    /** Masks a JSON value. {@code name} is the field that contains it. */
     @Nullable
     Object json(@Nullable Object value, String name) {
         boolean secret = SECRET_NAME.matcher(name).matches();
@@ -106,7 +106,10 @@ final class Masks {
         };
     }
 
-    /** A list in the order of its items' text without times, UUIDs and what stands for masked values, numbers (not digits in texts) by size; anything else as it is. */
+    /**
+     * Sorts a list by the JSON encoding of its items, ignoring times, UUIDs and placeholders, and comparing number
+     * fields numerically. Other values are returned unchanged.
+     */
     static @Nullable Object inOrder(@Nullable Object value) {
         if (!(value instanceof List<?> list)) {
             return value;
@@ -118,7 +121,7 @@ final class Masks {
                 .toList();
     }
 
-    /** A list in the order of what stands at a path of its items, those without it first. */
+    /** Sorts a list by the value at a path in each item. Items without that path come first. */
     static List<@Nullable Object> inOrder(List<?> list, String path) {
         List<@Nullable Object> sorted = new ArrayList<>(list);
         sorted.sort(Comparator.comparing(item -> {

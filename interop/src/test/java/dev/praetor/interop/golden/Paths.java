@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Dotted paths into JSON values: names, positions in lists, {@code *} for all. */
+/** Dotted paths into JSON values. A segment is a field name, a list index or the wildcard {@code *}. */
 final class Paths {
 
     private Paths() {}
 
-    /** The value at the path; throws where there is none. */
+    /** Returns the value at the path, or throws if there is none. */
     static @Nullable Object get(@Nullable Object value, String path) {
         Object found = value;
         for (String name : path.split("\\.", -1)) {
@@ -26,7 +26,7 @@ final class Paths {
         return found;
     }
 
-    /** Masks what stands at the path, where there is something. */
+    /** Masks the value at the path, if present. */
     static void blank(@Nullable Object value, List<String> path) {
         if (value instanceof List<?>) {
             blankItems(list(value), path);
@@ -68,19 +68,19 @@ final class Paths {
         }
     }
 
-    /** A field of a JSON object, or null. */
+    /** Returns a field of a JSON object, or null. */
     static @Nullable Object field(@Nullable Object value, String name) {
         return value instanceof Map<?, ?> map ? map.get(name) : null;
     }
 
-    /** A JSON object as what {@link Json} makes of one. */
-    @SuppressWarnings("unchecked") // Json makes no other maps
+    /** Casts a value parsed by {@link Json} to a map. */
+    @SuppressWarnings("unchecked") // Json creates only this map type
     static Map<String, @Nullable Object> map(@Nullable Object value) {
         return (Map<String, @Nullable Object>) Objects.requireNonNull(value);
     }
 
-    /** A JSON list as what {@link Json} makes of one. */
-    @SuppressWarnings("unchecked") // Json makes no other lists
+    /** Casts a value parsed by {@link Json} to a list. */
+    @SuppressWarnings("unchecked") // Json creates only this list type
     static List<@Nullable Object> list(@Nullable Object value) {
         return (List<@Nullable Object>) Objects.requireNonNull(value);
     }

@@ -15,15 +15,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/1.1 request on a connection of its own, the target sent byte for byte as written: a client library would refuse or repair some of
- * the targets that the transcripts ask for.
+ * Sends an HTTP/1.1 request on a new connection, with the request target exactly as written. A client library would
+ * reject or normalize some of the targets in the transcripts.
  */
 final class RawHttp {
 
-    /** How long an answer may take, in milliseconds; the longest blocking query of the transcripts waits some seconds. */
+    /** The response timeout. The longest blocking query in the transcripts waits a few seconds. */
     private static final int TIMEOUT_MILLIS = 30_000;
 
-    /** An answer; the headers' names compare without case, of a repeated one the first counts. A status of 0: the server hung up. */
+    /**
+     * A response. Header names are case-insensitive, and the first of repeated headers wins. Status 0 means that the
+     * server closed the connection.
+     */
     record Answer(int status, Map<String, String> headers, byte[] body) {
         boolean hungUp() {
             return status == 0;
@@ -103,7 +106,7 @@ final class RawHttp {
             body.writeBytes(exactly(in, size));
             if (size == 0) {
                 while (!line(in).isEmpty()) {
-                    // Trailers say nothing of interest.
+                    // Skip the trailers.
                 }
                 return body.toByteArray();
             }

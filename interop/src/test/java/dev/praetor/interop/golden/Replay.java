@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the steps of one scenario in order and says how each one's answer differs from the recorded one. */
+/** Runs the steps of a scenario in order and reports how each response differs from the recording. */
 final class Replay {
 
     /**
@@ -76,7 +76,10 @@ final class Replay {
         return shortened;
     }
 
-    /** Waits for the text that is listed for a read. When it never comes, the step itself shows what is missing. */
+    /**
+     * Waits until the response contains the string listed for this step. On timeout, the step itself reports the
+     * difference.
+     */
     private void awaitListed(String key, Map<String, @Nullable Object> step) throws InterruptedException {
         String text = listed.awaited(key);
         if (text != null) {
@@ -167,8 +170,8 @@ final class Replay {
     }
 
     /**
-     * Waits until the first agent has measured the way to a server of another datacenter, as it had when the scenario was recorded: it goes on listing where the server was.
-     * On a busy machine that takes some probes.
+     * Waits until the first agent has a WAN coordinate for the server, as it did during recording, because the
+     * coordinate stays listed after the server stops. On a busy machine this takes several probes.
      */
     private void awaitMeasured(Map<String, @Nullable Object> step, String name)
             throws IOException, InterruptedException {
@@ -189,7 +192,7 @@ final class Replay {
         try {
             String text =
                     new String(agent.send(request[0], request[1], headers, body).body(), StandardCharsets.UTF_8);
-            // Scenarios and agents spell JSON with blanks or without.
+            // Match JSON with or without a space after colons.
             return text.contains(wanted)
                     || Json.write(Json.parse(text)).replace("\": ", "\":").contains(wanted.replace("\": ", "\":"));
         } catch (IOException | Json.Malformed notYet) {
@@ -222,7 +225,7 @@ final class Replay {
         Map<String, @Nullable Object> want =
                 expected == null ? new LinkedHashMap<>() : new LinkedHashMap<>(Paths.map(expected));
         if (Boolean.TRUE.equals(step.get("sort")) && want.containsKey("json") && got.containsKey("json")) {
-            // Both were put in order while they still had indexes, which sort in another way on each program.
+            // Sort again: both were first sorted with unmasked indexes, which differ between implementations.
             want.put("json", Masks.inOrder(want.get("json")));
             got.put("json", Masks.inOrder(got.get("json")));
         }

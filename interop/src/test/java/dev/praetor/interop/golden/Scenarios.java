@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * The recorded scenarios as tests, each with an agent of its own. Some run side by side, for they wait more than they compute.
+ * Turns the recorded scenarios into tests, each with its own agents. Several run concurrently because they mostly wait.
  *
- * @param scratch where the agents keep their files
- * @param environment what the agents find in it
+ * @param scratch the directory for the agents' files
+ * @param environment extra environment variables for the agents
  */
 record Scenarios(Path scratch, Map<String, String> environment) {
 
@@ -29,11 +29,11 @@ record Scenarios(Path scratch, Map<String, String> environment) {
     private static final int SIDE_BY_SIDE = 4;
 
     /**
-     * What this stage of the program has to answer. Those named {@code shapes} hold well over a thousand requests of odd shape, each parameter on each
-     * read for example, that the other scenarios leave out.
+     * The scenarios to replay. The {@code shapes} scenarios hold over a thousand unusual requests that the others omit,
+     * such as every parameter on every read endpoint.
      */
     private static final List<String> SCENARIOS = List.of(
-            // These take a minute or two. They begin first, so that the others run meanwhile.
+            // These take a minute or two, so they start first and overlap with the others.
             "wan-dc-unreachable",
             "secondary-alone",
             "shapes-cli",
@@ -186,7 +186,10 @@ record Scenarios(Path scratch, Map<String, String> environment) {
             "wan-unknown-dc",
             "primary-config");
 
-    /** A test for each scenario whose name is wanted; it waits for the scenario's replay. Closing the stream ends those that still run. */
+    /**
+     * Returns a test for each wanted scenario, which waits for that scenario's replay. Closing the stream cancels any
+     * replays that are still running.
+     */
     Stream<DynamicTest> tests(Predicate<Transcript> wanted) {
         String chosen = System.getProperty(SELECTION);
         ExecutorService replays = Executors.newFixedThreadPool(SIDE_BY_SIDE);
@@ -206,13 +209,13 @@ record Scenarios(Path scratch, Map<String, String> environment) {
         return tests.stream().onClose(replays::shutdownNow);
     }
 
-    /** What is wrong with the answers. */
+    /** Replays a scenario and returns the mismatches. */
     private List<String> replay(Transcript transcript) throws IOException, InterruptedException {
         String name = transcript.name();
         String executable = System.getProperty("praetor.golden.executable");
         ListedSteps listed = executable == null ? ListedSteps.forPraetor() : ListedSteps.forOtherBinary();
         Path folder = Files.createDirectory(scratch.resolve(name));
-        // Users run it under this name, where the output must be Consul's.
+        // Under the name "consul", the output must match Consul's.
         Path program = Files.createSymbolicLink(
                 Files.createDirectory(scratch.resolve(name + "-bin")).resolve("consul"),
                 Path.of(executable == null ? Executable.path() : executable).toAbsolutePath());

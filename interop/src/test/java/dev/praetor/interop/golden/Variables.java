@@ -10,7 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What <code>${name}</code> stands for in a scenario: values saved by earlier steps, the agent's ports, its scratch folder. */
+/**
+ * Resolves <code>${name}</code> references in a scenario to values saved by earlier steps, agent ports or the scratch
+ * directory.
+ */
 final class Variables {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{(\\w+)}");
@@ -22,7 +25,7 @@ final class Variables {
     Variables(Map<String, Integer> ports, String folder) {
         this.ports = ports;
         this.folder = folder;
-        saved.put("private", "PRIVATE"); // scenarios spell the word of a test key so
+        saved.put("private", "PRIVATE"); // used in the PEM headers of test keys
     }
 
     Map<String, Integer> ports() {
@@ -37,7 +40,7 @@ final class Variables {
         saved.put(name, value instanceof BigDecimal number ? number.toPlainString() : String.valueOf(value));
     }
 
-    /** The value with every reference in its strings replaced; unknown names stay as they stand. */
+    /** Returns the value with all references in its strings expanded. Unknown names are left unchanged. */
     @Nullable
     Object fill(@Nullable Object value) {
         if (value instanceof String text) {

@@ -1,6 +1,6 @@
 /**
- * Replays transcripts of a real Consul: fixed requests, and what they were answered with whatever changes from run to run masked. The
- * scenario files in {@code src/test/resources/golden} are data; each one names what it shows.
+ * Replays transcripts recorded from a real Consul: fixed requests and their responses, with run-specific values masked.
+ * The scenario files are in {@code src/test/resources/golden}, and each describes what it covers.
  */
 @NullMarked
 package dev.praetor.interop.golden;

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The package and the archive with its own Java runtime, on a fresh Debian system without Java. Only the profile {@code packages} runs it; without root or
- * {@code debootstrap}, which makes such a system in a folder, it says so and counts as skipped.
+ * Tests the Debian package and the archive with a bundled Java runtime on a fresh Debian system without Java. Runs only
+ * in the {@code packages} profile, and is skipped without root or {@code debootstrap}.
  */
 @Tag("slow")
 final class DebianTest {
@@ -41,11 +41,14 @@ final class DebianTest {
 
         Files.copy(Outside.made("-linux-x64.tar.gz"), root.resolve("praetor.tar.gz"));
         assertThat(Outside.within(root, "archive.sh", folder)).endsWith("blue\n");
-        // JUnit would warn of each link in it.
+        // JUnit's cleanup would warn about every symbolic link.
         Outside.run(folder, "rm", "-rf", root.toString());
     }
 
-    /** As far as an emulator goes, which no other test can use: the launcher and the package's scripts start programs of their own. */
+    /**
+     * Runs under an emulator. The other tests cannot, because the launcher and the package scripts start further
+     * programs.
+     */
     @Test
     void serverForArm64KeepsAKey(@TempDir Path folder) throws IOException, InterruptedException, URISyntaxException {
         Profile.require("packages");

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The image for containers, unpacked and run as an engine does it, and by the runtime {@code runc}. Only the profile {@code packages} runs it; without
- * root it says so and counts as skipped.
+ * Tests the container image, both unpacked the way a container engine would and under {@code runc}. Runs only in the
+ * {@code packages} profile, and is skipped without root.
  */
 @Tag("slow")
 final class ImageTest {
@@ -22,7 +22,7 @@ final class ImageTest {
     void serverKeepsAKeyInItsVolume(@TempDir Path folder) throws IOException, InterruptedException, URISyntaxException {
         Profile.require("packages");
         Outside.require("/usr/bin/unshare");
-        // With mounts, network and processes of its own, which end with it.
+        // Runs in temporary mount, network and PID namespaces.
         String printed = Outside.inside(
                 "image.sh",
                 folder,
@@ -43,7 +43,7 @@ final class ImageTest {
                 .contains("The interface 'eth7' has no IPv4 address")
                 .contains(" dev.praetor.cli.Main source: shared objects file\n")
                 .endsWith("an older processor runs it, or there is no emulator\n");
-        // JUnit would warn of each link in it.
+        // JUnit's cleanup would warn about every symbolic link.
         Outside.run(folder, "rm", "-rf", folder.resolve("root").toString());
     }
 

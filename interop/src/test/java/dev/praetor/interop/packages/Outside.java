@@ -13,14 +13,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What tests of packages need of the machine: root's rights, its programs, and the packages that the build made. */
+/** Provides what the package tests need from the host: root privileges, system tools and the built packages. */
 final class Outside {
 
     private static final Duration LIMIT = Duration.ofMinutes(15);
 
     private Outside() {}
 
-    /** Skips the test, loudly, where the file is missing or the tests may not do what root may, mounting in namespaces of their own among it. */
+    /**
+     * Skips the test with a notice unless the file exists and the test runs as root with permission to mount in new
+     * namespaces.
+     */
     static void require(String file) throws IOException, InterruptedException {
         boolean able = "root".equals(System.getProperty("user.name"))
                 && new ProcessBuilder("unshare", "-mnpf", "mount", "-t", "proc", "proc", "/proc")
@@ -31,12 +34,15 @@ final class Outside {
         Prerequisites.requireInstalled(Files.exists(Path.of(file)), file);
     }
 
-    /** Skips the test, loudly, where something is not there. */
+    /** Skips the test with a notice if a prerequisite is missing. */
     static void require(boolean there, String what) {
         Prerequisites.assume(there, "this test needs " + what);
     }
 
-    /** Makes a fresh Debian system in a folder; skips the test, loudly, where Debian's packages cannot be had. */
+    /**
+     * Bootstraps a fresh Debian system in a directory. Skips the test with a notice if Debian's packages are
+     * unavailable.
+     */
     static Path debian(Path folder, String... options) {
         Path root = folder.resolve("system");
         Stream<String> command = Stream.concat(Stream.of("debootstrap", "--variant=minbase"), Stream.of(options));
@@ -45,12 +51,15 @@ final class Outside {
         return root;
     }
 
-    /** The file in {@code packages/target} whose name ends so. */
+    /** Returns the file in {@code packages/target} with the given suffix. */
     static Path made(String end) throws IOException {
         return find(end).orElseThrow(() -> new AssertionError("no file *" + end + " in packages/target"));
     }
 
-    /** The same for what the build makes only where it can have Debian's packages; without it the test is skipped, loudly. */
+    /**
+     * Like {@link #made}, but skips the test if the file is missing. The build creates these files only if Debian's
+     * packages are available.
+     */
     static Path madeWithDebian(String end) throws IOException {
         Optional<Path> file = find(end);
         require(file.isPresent(), "packages/target/*" + end);
@@ -63,7 +72,7 @@ final class Outside {
         }
     }
 
-    /** Runs a script of the test resources with mounts, network and processes of its own, which end with it. */
+    /** Runs a script from the test resources in temporary mount, network and PID namespaces. */
     static String inside(String script, Path folder, Path... arguments) throws URISyntaxException {
         Stream<String> command =
                 Stream.of("unshare", "-mnpf", "sh", script(script).toString());
@@ -71,7 +80,7 @@ final class Outside {
                 .succeeded();
     }
 
-    /** The same inside of a system in a folder. */
+    /** Like {@link #inside}, but runs the script in the system at {@code root}. */
     static String within(Path root, String script, Path folder) throws URISyntaxException {
         return inside("enter.sh", folder, root, script(script));
     }

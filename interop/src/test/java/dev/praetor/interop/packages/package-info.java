@@ -1,4 +1,4 @@
-/** What is installed, on systems that have nothing but Debian's minimum. */
+/** Tests of the release packages on minimal Debian systems. */
 @NullMarked
 package dev.praetor.interop.packages;
 

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With {@code auto_reload_config} an agent applies changed files by itself: definitions, and certificates under the same names. */
+/**
+ * Checks that {@code auto_reload_config} picks up changed service definitions and certificates that are replaced in
+ * place.
+ */
 @Tag("slow")
 final class AutoReloadTest {
 
@@ -86,7 +89,7 @@ final class AutoReloadTest {
         assertThat(process.waitFor()).isZero();
     }
 
-    /** The serial number of the certificate that is shown on a port. */
+    /** Returns the serial number of the certificate served on a port. */
     private static BigInteger serial(int port) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new Anybody()}, null);
@@ -96,7 +99,7 @@ final class AutoReloadTest {
         }
     }
 
-    /** Trusts every certificate: the test reads it and sends nothing. */
+    /** Trusts every certificate, because the test only inspects it and sends no data. */
     private static final class Anybody extends X509ExtendedTrustManager {
 
         @Override

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A client agent beside a server, with encrypted gossip: it joins, carries calls, brings its services into the catalog, leaves, and is missed. The test with a
- * server that is a real Consul needs its executable in the environment variable {@code CONSUL_BINARY}.
+ * Tests a client agent and a server with gossip encryption: joining, RPC forwarding, catalog sync, leaving and failure
+ * detection. The test with a real Consul server needs {@code CONSUL_BINARY}.
  */
 @Tag("slow")
 final class ClientAgentTest {
@@ -104,8 +104,7 @@ final class ClientAgentTest {
             assertThat(client.log()).contains("client starting leave", "Graceful exit completed");
             await().until(() ->
                     server.get("/v1/agent/members?filter=Status+==+3").body().contains("\"client\""));
-            // Sooner than the leader's next look at all members, which would take out a node that a late write brought
-            // back.
+            // Time out before the leader's next reconciliation, which would hide a node re-registered by a late write.
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> !server.get("/v1/catalog/nodes").body().contains("\"client\""));
         }

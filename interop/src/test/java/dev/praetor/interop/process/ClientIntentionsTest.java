@@ -19,13 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Client agents write and read intentions through a server (wire-rpc.md section 5): those of a real Consul, whose executable the environment variable
- * {@code CONSUL_BINARY} names, and ours.
+ * Checks that Praetor and Consul client agents can write and read intentions through a server (wire-rpc.md section 5).
+ * The Consul cases need {@code CONSUL_BINARY}.
  */
 @Tag("slow")
 final class ClientIntentionsTest {
 
-    /** Whose client agent asks whose server. */
+    /** The implementations of the client agent and the server, in that order. */
     enum Pair {
         CONSUL_AND_OURS,
         OURS_AND_OURS,
@@ -47,7 +47,7 @@ final class ClientIntentionsTest {
                 : TestAgent.start(Executable.path(), directory, flags);
     }
 
-    /** The client agent shows what the server shows itself. */
+    /** Asserts that the client agent and the server return the same response. */
     private static void isSame(TestAgent client, TestAgent server, String path) {
         String seen = client.get(path).body();
         assertThat(seen.replaceAll("\\s", "")).isEqualTo(server.get(path).body().replaceAll("\\s", ""));

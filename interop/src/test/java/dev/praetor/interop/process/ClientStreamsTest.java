@@ -30,13 +30,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Client agents, with their default settings, answer cached and blocking health reads from a stream of a server (wire-grpc.md section 5.4): those of a real Consul, whose
- * executable the environment variable {@code CONSUL_BINARY} names, and ours.
+ * Checks that Praetor and Consul client agents with default settings serve cached and blocking health queries from the
+ * streaming backend (wire-grpc.md section 5.4). The Consul cases need {@code CONSUL_BINARY}.
  */
 @Tag("slow")
 final class ClientStreamsTest {
 
-    /** Whose client agent follows whose server. */
+    /** The implementations of the client agent and the server, in that order. */
     enum Pair {
         CONSUL_AND_OURS,
         OURS_AND_OURS,
@@ -72,7 +72,10 @@ final class ClientStreamsTest {
         return client;
     }
 
-    /** The instances of an answer. The stream does not tell empty metadata from none, and agents before 1.13 say of no instance that it has no peer. */
+    /**
+     * Returns the normalized instances of a response. Streaming does not distinguish empty from absent metadata, and
+     * agents before 1.13 omit {@code PeerName}.
+     */
     private static @Nullable Object instances(HttpResponse<String> answer) {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return withoutEmpty(JsonTree.parse(answer.body().getBytes(StandardCharsets.UTF_8)));

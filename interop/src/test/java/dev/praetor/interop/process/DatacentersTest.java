@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Datacenters answer for each other, whether their servers are ours or those of a real Consul. */
+/** Tests request forwarding between datacenters of Praetor servers and real Consul servers. */
 @Tag("slow")
 final class DatacentersTest {
 
@@ -71,7 +71,7 @@ final class DatacentersTest {
         answersFor(theirs, ours, "dc1");
     }
 
-    /** Writes, reads, waits and falls back over one agent, in the datacenter of the other. */
+    /** Tests writes, reads, blocking queries and prepared query failover from one agent to the other's datacenter. */
     private static void answersFor(TestAgent here, TestAgent there, String name) {
         String dc = "?dc=" + name;
         String key = "/v1/kv/in-" + name;
@@ -147,7 +147,7 @@ final class DatacentersTest {
             far.add(started(TestAgent.launch(Executable.path(), directory, flags)));
         }
         far.forEach(TestAgent::awaitLeader);
-        // Servers that join their own datacenter only are introduced to the wide pool by the first one.
+        // The first server adds the servers that joined only the LAN pool to the WAN pool.
         await().atMost(PATIENCE)
                 .until(() -> near.get("/v1/agent/members?wan=1").body().contains("far-3.dc2"));
         assertThat(text(near.put("/v1/kv/key?dc=dc2", "kept"))).startsWith("true");

@@ -24,8 +24,8 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
 /**
- * 200 services with HTTP checks in one agent: an instance that dies or hangs is gone from health answers and from DNS after one interval and the check's
- * timeout (semantics.md 5.1, 5.2). What that costs the agent is printed.
+ * Runs 200 services with HTTP checks on one agent. An instance that dies or hangs must disappear from health and DNS
+ * responses within one interval plus the check timeout (semantics.md 5.1, 5.2). Also reports the agent's CPU usage.
  */
 @Tag("slow")
 final class DeadInstancesTest {
@@ -33,7 +33,7 @@ final class DeadInstancesTest {
     private static final int SERVICES = 200;
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
-    /** For a machine with much else to do; not part of the rule. */
+    /** Slack for a busy machine; not part of the guarantee. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     @TempDir
@@ -83,7 +83,7 @@ final class DeadInstancesTest {
         assertThat(agent.put("/v1/agent/service/register", body).statusCode()).isEqualTo(200);
     }
 
-    /** How many of the services pass; the agent's own node has a check of another ID. */
+    /** Returns the number of passing service checks, excluding the node's own check. */
     private static long passing(TestAgent agent) {
         return agent.get("/v1/health/state/passing").body().split("\"CheckID\":\\s*\"service:", -1).length - 1L;
     }

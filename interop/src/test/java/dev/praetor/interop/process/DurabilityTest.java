@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nothing acknowledged is lost: {@code agent -server -bootstrap -data-dir} killed with signal 9 in the middle of writes. */
+/**
+ * Checks that no acknowledged write is lost when {@code agent -server -bootstrap -data-dir} is killed with SIGKILL
+ * during writes.
+ */
 @Tag("slow")
 final class DurabilityTest {
 
@@ -41,7 +44,10 @@ final class DurabilityTest {
         }
     }
 
-    /** Writes keys one after the other, kills the agent once {@code killAt} is acknowledged, and returns the first key not acknowledged. */
+    /**
+     * Writes keys sequentially, kills the agent once {@code killAt} is acknowledged, and returns the first
+     * unacknowledged key.
+     */
     private static int writeUntilKilled(TestAgent agent, int first, int killAt) {
         AtomicInteger next = new AtomicInteger(first);
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Processor profiles of a durable server. The JVM samples by SIGUSR2, which the Raft engine would like to have for itself. */
+/**
+ * Tests CPU profiling of a durable server. The JVM samples with SIGUSR2, which the Raft library also tries to handle.
+ */
 @Tag("slow")
 final class DurableProfileTest {
 
@@ -54,7 +56,7 @@ final class DurableProfileTest {
             }
             try (InputStream in =
                     new GZIPInputStream(new ByteArrayInputStream(profile.join().body()))) {
-                // The names of the functions that were running stand in the profile as they are.
+                // Function names appear in the profile as plain strings.
                 assertThat(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1))
                         .contains("dev.praetor.");
             }

@@ -21,8 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * No request holds an event loop for longer than a millisecond: the other clients of that loop would wait. What counts is the processor time of the loop's
- * threads as the kernel counts it, which other processes do not change, and of several tries the least, so that neither compilation nor collection counts.
+ * Checks that no request occupies an event loop for more than a millisecond, which would stall the loop's other
+ * clients. Measures the kernel's CPU time for the loop threads, which other processes do not affect. Takes the minimum
+ * of several attempts to exclude JIT compilation and garbage collection.
  */
 final class EventLoopTest {
 
@@ -33,7 +34,7 @@ final class EventLoopTest {
 
     private static final long LIMIT_NANOS = 1_000_000;
 
-    /** Long answers go out piece by piece, with other work in between. */
+    /** Extra allowance for large responses, which are written in chunks interleaved with other work. */
     private static final long LIMIT_NANOS_PER_MEGABYTE = 1_000_000;
 
     private static TestAgent agent;
@@ -128,7 +129,7 @@ final class EventLoopTest {
                 .isLessThan(LIMIT_NANOS + LIMIT_NANOS_PER_MEGABYTE * length / 1_000_000);
     }
 
-    /** The processor time that the threads of the HTTP server's loops have taken. */
+    /** Returns the total CPU time of the HTTP server's event loop threads. */
     private static long loopNanos() throws IOException {
         long nanos = 0;
         try (Stream<Path> threads =

@@ -10,7 +10,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A service's instance on 127.0.0.1 that answers health checks until it is told to hang or killed. Any thread. */
+/**
+ * A service instance on 127.0.0.1 that responds to health checks until it is told to hang or is killed. Thread-safe.
+ */
 final class FakeInstance implements Closeable {
 
     private static final int BACKLOG = 1000;
@@ -27,17 +29,17 @@ final class FakeInstance implements Closeable {
         server.start();
     }
 
-    /** Where it is checked. */
+    /** Returns the health check URL. */
     String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/health";
     }
 
-    /** From now on it takes connections and requests, and answers none. */
+    /** Keeps accepting requests but stops responding. */
     void hang() {
         hanging = true;
     }
 
-    /** From now on it refuses connections. */
+    /** Starts refusing connections. */
     void kill() {
         server.stop(0);
     }

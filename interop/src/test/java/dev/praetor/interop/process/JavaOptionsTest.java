@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What users give the JVM in {@code PRAETOR_JAVA_OPTIONS} wins over the launcher's own options, and over its cache. */
+/** Checks that {@code PRAETOR_JAVA_OPTIONS} takes precedence over the launcher's JVM options and startup cache. */
 final class JavaOptionsTest {
 
     @TempDir
@@ -56,7 +56,10 @@ final class JavaOptionsTest {
         return builder.start();
     }
 
-    /** A service manager can start it again; an agent that lives on without memory would answer for itself and serve nobody. */
+    /**
+     * Exiting lets a service manager restart the agent. If it kept running without memory, it would look alive but
+     * serve no requests.
+     */
     @Test
     void agentWhoseHeapIsFullEndsAndSaysWhatToDo() throws IOException {
         Path script = directory.resolve("praetor");
@@ -78,7 +81,7 @@ final class JavaOptionsTest {
         try {
             agent.put("/v1/kv/" + key, value);
         } catch (UncheckedIOException ended) {
-            // It ends in the middle of a request.
+            // The agent exits in the middle of a request.
         }
     }
 }

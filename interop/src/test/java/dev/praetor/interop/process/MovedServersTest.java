@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers that come back with their data and other addresses are the members that they were: Raft knows them by their node IDs. */
+/**
+ * Checks that servers that restart with their data at new addresses keep their membership, because Raft identifies them
+ * by node ID.
+ */
 @Tag("slow")
 final class MovedServersTest {
 
@@ -37,7 +40,7 @@ final class MovedServersTest {
         return "127.0.0." + (first + number);
     }
 
-    /** Starts the servers at addresses from a first one on. */
+    /** Starts the servers at consecutive addresses beginning with {@code first}. */
     private void start(int first) {
         for (int number = 0; number < NAMES.size(); number++) {
             running.add(launch(NAMES.get(number), address(first, number), first));
@@ -45,7 +48,7 @@ final class MovedServersTest {
         running.forEach(TestAgent::awaitLeader);
     }
 
-    /** Starts a server that joins those at addresses from a first one on. */
+    /** Starts a server that joins the servers whose addresses begin with {@code first}. */
     private TestAgent launch(String name, String address, int first) {
         return TestAgent.launch(
                 Executable.path(),

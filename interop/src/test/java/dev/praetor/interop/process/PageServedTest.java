@@ -18,7 +18,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packaged program serves its web page, or one of the user's own. */
+/** Checks that the packaged binary serves the built-in web UI or a custom UI. */
 class PageServedTest {
 
     private static final Pattern SCRIPT = Pattern.compile("src=\"\\./(assets/[^\"]+\\.js)\"");
@@ -27,7 +27,9 @@ class PageServedTest {
     @TempDir
     Path directory;
 
-    /** @param headers names and values in turn */
+    /**
+     * @param headers alternating names and values
+     */
     private static HttpResponse<byte[]> get(TestAgent agent, String path, String... headers) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(agent.url() + path));
         if (headers.length > 0) {

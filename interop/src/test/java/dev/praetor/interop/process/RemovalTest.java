@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code PUT /v1/praetor/remove} takes out what it names so that it does not come back, whoever has it registered. The tests with agents of a real Consul need its
- * executable in the environment variable {@code CONSUL_BINARY}.
+ * Checks that {@code PUT /v1/praetor/remove} removes its target permanently, however it was registered. The tests with
+ * real Consul agents need {@code CONSUL_BINARY}.
  */
 @Tag("slow")
 final class RemovalTest {
@@ -86,7 +86,7 @@ final class RemovalTest {
                 server.get("/v1/agent/members?filter=Status+==+4").body().contains("\"client\""));
     }
 
-    /** Waits until an agent has told the catalog all that it has, a new service of this name among it. */
+    /** Registers a marker service and waits for it to reach the catalog, which shows that the agent has synced. */
     private void awaitSynchronisation(TestAgent client, String name) {
         client.put("/v1/agent/service/register", "{\"Name\": \"" + name + "\"}");
         await().until(() -> server.get("/v1/catalog/services").body().contains("\"" + name + "\""));
@@ -114,7 +114,7 @@ final class RemovalTest {
         try (TestAgent client = TestAgent.start(directory, client())) {
             register(client);
             remove(REMOVE_WEB, "agent");
-            // Before the agent has heard of the removal, or just after.
+            // Races with the agent learning of the removal.
             register(client);
             awaitSynchronisation(client, "later");
             assertThat(isInCatalog()).isTrue();

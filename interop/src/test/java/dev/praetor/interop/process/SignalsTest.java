@@ -14,7 +14,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What signals do to an agent that was started under {@code nohup} (docs/reference/cli.md section 1.7). */
+/** Tests signal handling in an agent started under {@code nohup} (docs/reference/cli.md section 1.7). */
 final class SignalsTest {
 
     @TempDir
@@ -41,7 +41,10 @@ final class SignalsTest {
         }
     }
 
-    /** Asks again and again: each signal prints the intervals of ten seconds that have ended by then, and the first ones may lack the metric. */
+    /**
+     * Signals repeatedly, because each signal prints only completed ten-second intervals and the first intervals may
+     * lack the metric.
+     */
     private static void awaitMetric(TestAgent agent, String pattern) {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))

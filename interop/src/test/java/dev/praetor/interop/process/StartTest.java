@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every way in which the program is started. */
+/** Tests the different ways to start the binary. */
 final class StartTest {
 
     @TempDir
@@ -50,7 +50,9 @@ final class StartTest {
         assertThat(run(directory, "bin/consul", "version")).startsWith("Consul v");
     }
 
-    /** The language of another machine, which comes along with {@code ssh}: without it the JVM would read names as ASCII. */
+    /**
+     * {@code ssh} can forward a locale that is not installed, in which case the JVM would decode file names as ASCII.
+     */
     @Test
     void readsNamesInUtf8UnderALanguageThatIsNotInstalled() throws IOException, InterruptedException {
         String command = "LC_ALL=xx_XX.UTF-8 \"$0\" snapshot inspect \"$(printf 'n\\303\\266')\" || true";
@@ -65,7 +67,7 @@ final class StartTest {
                     .findFirst()
                     .orElseThrow();
         }
-        // Over an older release, whose cache holds classes that are no more.
+        // Unpack over an older release, whose cache holds classes that no longer exist.
         Files.createDirectory(directory.resolve("cache"));
         Files.writeString(directory.resolve("cache/jdk"), "JAVA_VERSION=\"25\"");
         Files.writeString(directory.resolve("cache/command.aot"), "classes of an older release");
@@ -100,7 +102,7 @@ final class StartTest {
         assertThat(printed).contains("no JDK 25").endsWith("praetor:   " + command + "\n");
     }
 
-    /** A client agent and a development agent need less memory with caches of their own. */
+    /** Client agents and development agents use less memory with their own caches. */
     @ParameterizedTest
     @CsvSource({
         "-retry-join=10.0.0.1 -data-dir DIRECTORY, client",

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An agent tells who started it what it does (sd_notify(3); docs/install.md). */
+/** Checks that the agent reports its state to the service manager (sd_notify(3); docs/install.md). */
 @Tag("slow")
 final class SystemdTest {
 
@@ -101,7 +101,7 @@ final class SystemdTest {
         }
     }
 
-    /** The program with a socket to talk to. */
+    /** Writes a wrapper script that sets {@code NOTIFY_SOCKET}. */
     private String wrapper() throws IOException {
         Path script = directory.resolve("praetor");
         Files.writeString(

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs of users that the agent and commands start: whatever they do with signals and terminals, who started them goes on. */
+/** Checks that the agent and CLI commands survive whatever their child processes do with signals and terminals. */
 @Tag("slow")
 final class UserProgramsTest {
 

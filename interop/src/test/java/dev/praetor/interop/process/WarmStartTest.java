@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What makes a server quick from its first request. How quick it is, {@code bench} measures. */
+/** Tests the mechanisms that make a server fast from its first request. {@code bench} measures the actual speed. */
 @Tag("slow")
 final class WarmStartTest {
 
@@ -27,7 +27,7 @@ final class WarmStartTest {
 
     @Test
     void onlyTheOptimizingCompilerRunsBelowThePriorityOfTheServer() throws IOException {
-        // With eight processors the JVM has several threads for that compiler.
+        // With eight processors, the JVM runs several C2 compiler threads.
         try (TestAgent server = serverUnder("env PRAETOR_JAVA_OPTIONS=-XX:ActiveProcessorCount=8 nice -n 3")) {
             int own = niceValues(server, "(java)").getFirst();
             Awaitility.await()
@@ -51,7 +51,7 @@ final class WarmStartTest {
         }
     }
 
-    /** The JVM loads all classes of its cache at the start, also those that a single server never needs. */
+    /** The JVM loads every cached class at startup, including classes that a single server never uses. */
     @Test
     void cacheHoldsWhatServersNeedForEachOther() throws IOException {
         Path classes = directory.resolve("classes");
@@ -64,7 +64,7 @@ final class WarmStartTest {
         }
     }
 
-    /** Starts a durable server through a command that runs its arguments. */
+    /** Starts a durable server under a wrapper command. */
     private TestAgent serverUnder(String command) throws IOException {
         Path launcher = script("praetor", "exec " + command + " '" + Executable.path() + "' \"$@\"");
         return TestAgent.start(
@@ -78,7 +78,7 @@ final class WarmStartTest {
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 
-    /** The nice values of the threads whose line in {@code /proc} holds the name. */
+    /** Returns the nice values of the threads whose {@code stat} line in {@code /proc} contains the name. */
     private static List<Integer> niceValues(TestAgent server, String name) throws IOException {
         try (Stream<Path> threads =
                 Files.list(Path.of("/proc/" + server.process().pid() + "/task"))) {

@@ -1,4 +1,4 @@
-/** The program as a process: how it starts, under which names, what a kill leaves behind, how it ends. */
+/** Tests of the binary as a process: startup, command names, crash recovery and shutdown. */
 @NullMarked
 package dev.praetor.interop.process;
 

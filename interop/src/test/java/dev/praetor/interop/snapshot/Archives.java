@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Archives, what agents answer about them, and what a Consul answered. */
+/** Helpers for building, saving and restoring snapshots, and for reading responses recorded from Consul. */
 final class Archives {
 
     private static final HttpClient HTTP =
@@ -36,7 +36,7 @@ final class Archives {
 
     private Archives() {}
 
-    /** A status and a body. */
+    /** An HTTP response. */
     record Answer(int status, byte[] body) {
 
         String text() {
@@ -52,7 +52,7 @@ final class Archives {
         }
     }
 
-    /** The recorded answers of a Consul: the bodies by path. */
+    /** Returns the response bodies recorded from Consul, by path. */
     static Map<String, @Nullable Object> answers(String name) {
         Map<String, @Nullable Object> bodies = new TreeMap<>();
         map(json(recorded(name)))
@@ -61,7 +61,7 @@ final class Archives {
         return bodies;
     }
 
-    @SuppressWarnings("unchecked") // objects have keys of text
+    @SuppressWarnings("unchecked") // JSON object keys are strings
     static Map<String, @Nullable Object> map(@Nullable Object value) {
         return (Map<String, @Nullable Object>) Objects.requireNonNull(value);
     }
@@ -78,7 +78,9 @@ final class Archives {
         return restore(url, "", archive);
     }
 
-    /** @param query of the request, with its question mark */
+    /**
+     * @param query the query string, including the question mark
+     */
     static Answer restore(String url, String query, byte[] archive) {
         return send(HttpRequest.newBuilder(URI.create(url + "/v1/snapshot" + query))
                 .PUT(HttpRequest.BodyPublishers.ofByteArray(archive))
@@ -116,7 +118,7 @@ final class Archives {
         }
     }
 
-    /** The same value with what a Consul gives in any order sorted, and without what changes by itself. */
+    /** Normalizes a response by sorting the lists that Consul returns unordered and removing volatile fields. */
     static @Nullable Object settled(String path, @Nullable Object value) {
         return switch (value) {
             case Map<?, ?> object -> {
@@ -124,9 +126,9 @@ final class Archives {
                 map(object).forEach((key, part) -> settled.put(key, settled(path, part)));
                 settled.remove("StreamStatus");
                 if (path.startsWith("/v1/config/")) {
-                    // Each program computes it in its own way, and compares it with its own only.
+                    // The hash is implementation-specific and is never compared across implementations.
                     settled.remove("Hash");
-                    // The recorded answers do not show it.
+                    // The recorded responses omit it.
                     settled.remove("PrivateKey");
                 }
                 if (path.equals("/v1/operator/usage")) {
@@ -147,7 +149,7 @@ final class Archives {
         };
     }
 
-    /** An archive of so many keys below a prefix. */
+    /** Builds a snapshot with the given number of keys under a prefix. */
     static byte[] ofKeys(String prefix, int keys) {
         MsgpackWriter state = new MsgpackWriter();
         state.mapHeader(1);

@@ -30,15 +30,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The whole state of three durable servers is replaced, by a restore or by a snapshot from the leader, while clients watch all of them: each sees the new data, no
- * index goes backwards, and a restore that is cut off changes nothing (ARCHITECTURE.md section 3).
+ * Replaces the state of three durable servers, by a restore or by a snapshot from the leader, while clients watch every
+ * server. Every client must see the new data, no index may go backwards, and an interrupted restore must change nothing
+ * (ARCHITECTURE.md section 3).
  */
 @Tag("slow")
 final class ClusterRestoreTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** On each server: through the leader, and what the server itself has. */
+    /** The paths watched on each server, covering both leader reads and stale reads. */
     private static final List<String> WATCHED = List.of(
             "/v1/kv/dir/watched?raw",
             "/v1/kv/dir/watched?raw&stale",
@@ -66,7 +67,7 @@ final class ClusterRestoreTest {
         cluster.close();
     }
 
-    /** Every test begins with the same keys, and one instance and one session of a node that runs no agent. */
+    /** Resets the keys and registers an instance and a session on an external node. */
     @BeforeEach
     void describe() {
         String first = url(cluster.servers().getFirst());
@@ -121,7 +122,10 @@ final class ClusterRestoreTest {
         }
     }
 
-    /** Sends half of an archive to a follower; when this returns the leader had some of it and has given it up. */
+    /**
+     * Sends half of a snapshot to a follower and disconnects. Returns once the leader has received and discarded the
+     * partial upload.
+     */
     private static void breakOff(ServerProcess follower, ServerProcess leader, byte[] archive) throws IOException {
         InetSocketAddress http = (InetSocketAddress) follower.http();
         try (Socket socket = new Socket(http.getAddress(), http.getPort())) {
@@ -135,7 +139,7 @@ final class ClusterRestoreTest {
         eventually(() -> arriving(leader) == 0);
     }
 
-    /** How many archives a server is receiving. */
+    /** Returns the number of snapshots that a server is receiving. */
     private static long arriving(ServerProcess server) throws IOException {
         Path restores = server.data().resolve("restore");
         if (!Files.isDirectory(restores)) {
@@ -185,7 +189,7 @@ final class ClusterRestoreTest {
         try (Watchers watchers = Watchers.of(others, WATCHED)) {
             watchers.awaitBodies(bodies());
             back.kill();
-            // What came since the snapshot before the last one is kept in the log.
+            // The log keeps all entries since the second most recent snapshot, so force two snapshots.
             for (int round = 0; round < 2; round++) {
                 long written = raft(leader(), "commit_index");
                 bulk();
@@ -229,7 +233,7 @@ final class ClusterRestoreTest {
                         + port + "}}");
     }
 
-    /** Through the leader as it is now; tried again while there is none. */
+    /** Writes through the current leader, retrying while there is none. */
     private static void put(String path, String body) {
         eventually(() -> Archives.put(url(leader()), path, body).status() == 200);
     }
@@ -238,7 +242,7 @@ final class ClusterRestoreTest {
         return Archives.get(url(server), path).text().strip();
     }
 
-    /** What the leader has, by path. */
+    /** Returns the leader's response bodies, by path. */
     private static Map<String, String> bodies() {
         Map<String, String> bodies = new TreeMap<>();
         WATCHED.forEach(path -> bodies.put(path, get(leader(), path)));

@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Archives of a real Consul 1.21.4 and 1.10.11 restore into agents, and all that is built answers as that Consul did. */
+/**
+ * Restores snapshots from Consul 1.21.4 and 1.10.11 and checks that all implemented endpoints respond as Consul did.
+ */
 final class ConsulArchivesTest {
 
-    /** Answers 200 already, without the mesh that it is about. */
+    /** This endpoint returns 200, but the service mesh behind it is not implemented. */
     private static final String LATER = "/v1/catalog/gateway-services/";
 
     @TempDir
@@ -48,12 +50,13 @@ final class ConsulArchivesTest {
         assertThat(compare(agent, expected, new ArrayList<>(expected.keySet()))).isGreaterThanOrEqualTo(32);
     }
 
-    /** What was answered before saving, but for what a restore into a real Consul changes too. */
+    /**
+     * Returns the responses recorded before the save, adjusted for the changes that a restore also causes in Consul.
+     */
     private static Map<String, @Nullable Object> expectedOf1214() {
         Map<String, @Nullable Object> expected = Archives.answers("full-1.21.4.expected.json");
         expected.putAll(Archives.answers("full-1.21.4.differs-after-restore.json"));
-        // The leader tells anew by which gateways its datacenter is reached, since archives leave out where their nodes
-        // are.
+        // The leader republishes its datacenter's gateways, because Consul's snapshots omit node locality.
         expected.remove("/v1/internal/federation-states");
         return expected;
     }
@@ -64,7 +67,7 @@ final class ConsulArchivesTest {
         assertThat(answer.body()).isEmpty();
     }
 
-    /** Compares all that this agent answers at all; gives how much that was. */
+    /** Compares the paths that the agent serves and returns how many were compared. */
     private static int compare(TestAgent agent, Map<String, @Nullable Object> expected, List<String> paths) {
         int compared = 0;
         for (String path : paths) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server that is killed with signal 9 in the middle of a restore has the old state or the new one, never a mix. */
+/** Checks that a server killed with SIGKILL during a restore has either the old state or the new state, never a mix. */
 @Tag("slow")
 final class KilledRestoreTest {
 
@@ -50,7 +50,10 @@ final class KilledRestoreTest {
         System.out.println("seed " + seed + ": " + taken + " of " + ROUNDS + " killed restores had taken effect");
     }
 
-    /** The prefix that all keys share, which are all of that archive; empty when there are none. */
+    /**
+     * Asserts that the keys are exactly those of one snapshot and returns their prefix, or an empty string if there are
+     * no keys.
+     */
     private static String found(TestAgent agent) {
         String folders = agent.get("/v1/kv/?keys&separator=/").body();
         String folder = folders.replaceAll("[\\[\\]\"\\s/]", "");

@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a Consul 1.21.4 answered to the restore of good and bad archives, in the order in which it was asked (restore-answers.json), is what agents answer. Where it
- * died of an archive they refuse it with the reason that its log gave, and keep what they have.
+ * Restores valid and invalid snapshots in the recorded order and compares the responses with Consul 1.21.4's
+ * (restore-answers.json). If a snapshot crashed Consul, the agent must reject it with the reason that Consul logged,
+ * and keep its state.
  */
 @Tag("slow")
 final class RestoreAnswersTest {
@@ -64,7 +65,7 @@ final class RestoreAnswersTest {
         }
     }
 
-    /** What its log said as it died, without the name that it gave the snapshot. */
+    /** Returns the error that Consul logged when it crashed, without the snapshot name. */
     private static String reason(Map<String, @Nullable Object> consul) {
         List<?> log = (List<?>) Objects.requireNonNull(consul.get("log"));
         String line = String.valueOf(log.getFirst());
@@ -82,7 +83,7 @@ final class RestoreAnswersTest {
         return ((List<?>) Objects.requireNonNull(keys)).size();
     }
 
-    /** An archive with one thing wrong with it, which its name tells, made from a good one. */
+    /** Returns the named snapshot. An {@code x-} name describes a single modification to a valid snapshot. */
     private static byte[] archive(String name) {
         if (!name.startsWith("x-")) {
             return Archives.recorded(name + ".snap");
@@ -132,13 +133,13 @@ final class RestoreAnswersTest {
         return tar.with("meta.json", latin(meta)).summed().archive();
     }
 
-    /** With another state, whose sum and size are right. */
+    /** Replaces the state and updates its checksum and size. */
     private static byte[] state(Tar tar, byte[] state) {
         String meta = tar.meta().replace("\"Size\":137814", "\"Size\":" + state.length);
         return meta(tar.with("state.bin", state), meta);
     }
 
-    /** With one more record, an empty one of this type. */
+    /** Appends an empty record of the given type. */
     private static byte[] record(Tar tar, int type) {
         return state(tar, join(tar.file("state.bin"), new byte[] {(byte) type, (byte) 0x80}));
     }
@@ -150,7 +151,7 @@ final class RestoreAnswersTest {
                 .with("state.bin", tar.file("state.bin"));
     }
 
-    /** To a whole number of records of tar, which are of 20 blocks. */
+    /** Pads to a whole number of 20-block tar records. */
     private static byte[] padded(byte[] tar) {
         return Arrays.copyOf(tar, (tar.length + 10_239) / 10_240 * 10_240);
     }

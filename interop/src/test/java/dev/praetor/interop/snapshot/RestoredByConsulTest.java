@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * An archive that Praetor saves restores into a real Consul, which then answers as it does after restoring the archive
- * that Praetor had restored, objects of features that Praetor has not yet among them. Needs the executable of a Consul in
- * the environment variable {@code CONSUL_BINARY}. One older than 1.21 is not given what it does not know: the archive of a 1.21.4.
+ * Restores a Consul snapshot into Praetor, saves it, and restores the result into a real Consul. Consul must then
+ * respond as it does after restoring the original, even for features that Praetor does not implement. Needs
+ * {@code CONSUL_BINARY}. The 1.21.4 snapshot is skipped for a Consul older than 1.21.
  */
 @Tag("slow")
 final class RestoredByConsulTest {
@@ -45,7 +45,7 @@ final class RestoredByConsulTest {
         }
     }
 
-    /** A Consul in development mode, killed by its process ID when closed. */
+    /** A Consul agent in development mode. Closing it kills the process. */
     private record Consul(TestAgent agent, int minorRelease) implements AutoCloseable {
 
         private static final String NODE = "restorer";
@@ -55,7 +55,7 @@ final class RestoredByConsulTest {
                     TestAgent.start(executable, directory, List.of("-dev", "-node", NODE)), executable.minorRelease());
         }
 
-        /** The recorded archives of releases that are not later than its own. */
+        /** Returns the recorded snapshots from releases no newer than this Consul. */
         List<String> knownArchives() {
             if (minorRelease < 21) {
                 System.err.println("SKIPPED: the archive of 1.21.4, as CONSUL_BINARY is a Consul 1." + minorRelease);
@@ -64,7 +64,7 @@ final class RestoredByConsulTest {
             return List.of("full-1.21.4", "full-1.10.11");
         }
 
-        /** What it answers once it has restored an archive; parts that it builds afterwards are waited for. */
+        /** Restores a snapshot and returns the responses once they have stabilized. */
         Map<String, @Nullable Object> answersAfter(byte[] archive, List<String> paths) {
             Archives.Answer restored = Archives.restore(agent.url(), archive);
             assertThat(restored.status()).as(restored.text()).isEqualTo(200);
@@ -85,7 +85,10 @@ final class RestoredByConsulTest {
             return answers;
         }
 
-        /** Releases before 1.11 hang up on some proxies with a configuration of their own, also of archives of theirs. */
+        /**
+         * Releases before 1.11 drop the connection for some proxies with custom configuration, even with their own
+         * snapshots.
+         */
         private @Nullable Object answer(String path) {
             Archives.Answer answer;
             try {
@@ -98,7 +101,7 @@ final class RestoredByConsulTest {
                     : answer.status() + answer.text();
         }
 
-        /** Its own node it registers anew after a restore, in steps and at indexes of its own. */
+        /** Removes Consul's own node, which it re-registers in several steps and at new indexes after a restore. */
         private static @Nullable Object withoutItself(@Nullable Object value) {
             if (value instanceof Map<?, ?> answer && answer.get("Usage") instanceof Map<?, ?> datacenters) {
                 datacenters.values().forEach(counts -> ((Map<?, ?>) counts).remove("Nodes"));

@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tokens that come with an archive of a real Consul protect from the moment of the restore. */
+/** Checks that the ACL tokens in a Consul snapshot are enforced as soon as it is restored. */
 final class RestoredRulesTest {
 
-    /** The token with all rights of the cluster that the archive is from. */
+    /** The management token of the cluster that the snapshot came from. */
     private static final String THEIRS = "?token=11111111-1111-1111-1111-111111111111";
 
     @Test

@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** The files of an archive in their order, to be changed and put together again. */
+/** The files of a snapshot archive in order, for modifying and repacking. */
 record Tar(Map<String, byte[]> files) {
 
     private static final int BLOCK = 512;
 
-    /** Takes an archive apart. */
+    /** Unpacks a snapshot archive. */
     static Tar of(byte[] archive) {
         byte[] tar = gunzip(archive);
         Map<String, byte[]> files = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ record Tar(Map<String, byte[]> files) {
         return Bytes.wrap(file("meta.json")).utf8();
     }
 
-    /** With a file of this content, in the place of the one of this name or at the end. */
+    /** Returns a copy with the named file replaced or appended. */
     Tar with(String name, byte[] content) {
         Map<String, byte[]> changed = new LinkedHashMap<>(files);
         changed.put(name, content);
@@ -64,12 +64,12 @@ record Tar(Map<String, byte[]> files) {
         return new Tar(changed);
     }
 
-    /** With sums that are right. */
+    /** Returns a copy with correct checksums. */
     Tar summed() {
         return with("SHA256SUMS", (sum("meta.json") + sum("state.bin")).getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** The line of a file in the list of sums. */
+    /** Returns a file's line for {@code SHA256SUMS}. */
     String sum(String name) {
         try {
             byte[] sum = MessageDigest.getInstance("SHA-256").digest(file(name));
@@ -79,7 +79,7 @@ record Tar(Map<String, byte[]> files) {
         }
     }
 
-    /** All of it, not compressed. */
+    /** Returns the uncompressed tar data. */
     byte[] bytes() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         files.forEach((name, content) -> {
@@ -112,7 +112,7 @@ record Tar(Map<String, byte[]> files) {
         System.arraycopy(bytes, 0, header, at, bytes.length);
     }
 
-    /** As an archive. */
+    /** Returns the gzipped snapshot archive. */
     byte[] archive() {
         return gzip(bytes());
     }

@@ -13,8 +13,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client that reads one address with blocking queries, one after the other, until it is closed. It asks again while it gets no answer, and keeps every index that
- * was lower than one before. May be looked at by any thread.
+ * Watches a URL with blocking queries until closed. Retries failed requests and records every time the index goes
+ * backwards. Any thread may read its state.
  */
 final class Watcher implements AutoCloseable {
 
@@ -30,7 +30,7 @@ final class Watcher implements AutoCloseable {
     private final Thread thread;
     private volatile Seen seen = new Seen(0, "");
 
-    /** The last answer: its index, 0 before the first one, and its body, empty when there is nothing. */
+    /** The latest response. The index is 0 before the first response, and the body is empty if nothing was found. */
     record Seen(long index, String body) {}
 
     private Watcher(String url) {
@@ -38,7 +38,7 @@ final class Watcher implements AutoCloseable {
         thread = Thread.ofVirtual().name("watcher of " + url).unstarted(this::run);
     }
 
-    /** Begins to watch. */
+    /** Starts watching. */
     static Watcher of(String url) {
         Watcher watcher = new Watcher(url);
         watcher.thread.start();
@@ -56,7 +56,7 @@ final class Watcher implements AutoCloseable {
         }
     }
 
-    /** Waits for the next answer; answers whether there was one. */
+    /** Runs one blocking query and returns whether it received a valid response. */
     private boolean look() throws InterruptedException {
         Seen last = seen;
         String separator = url.contains("?") ? "&" : "?";
@@ -86,7 +86,7 @@ final class Watcher implements AutoCloseable {
         return seen;
     }
 
-    /** Where the index went backwards. */
+    /** Describes each time the index went backwards. */
     List<String> fallen() {
         return fallen;
     }

@@ -8,33 +8,33 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 
-/** Watchers of the same paths on several servers. Owned by the test's thread. */
+/** Watches the same paths on several servers. Owned by the test thread. */
 final class Watchers implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final List<Watcher> all = new ArrayList<>();
 
-    /** Begins to watch each path on each server. */
+    /** Starts watching each path on each server. */
     static Watchers of(List<String> urls, List<String> paths) {
         Watchers watchers = new Watchers();
         urls.forEach(url -> paths.forEach(path -> watchers.all.add(Watcher.of(url + path))));
         return watchers;
     }
 
-    /** What each saw last, by its URL. */
+    /** Returns each watcher's latest response, by URL. */
     Map<String, Watcher.Seen> seen() {
         Map<String, Watcher.Seen> seen = new TreeMap<>();
         all.forEach(watcher -> seen.put(watcher.url(), watcher.seen()));
         return seen;
     }
 
-    /** Waits until each has seen this body of its path. */
+    /** Waits until each watcher has seen the expected body for its path. */
     void awaitBodies(Map<String, String> bodies) {
         await("see " + bodies, watcher -> watcher.seen().body().equals(expected(bodies, watcher)));
     }
 
-    /** Waits until each has seen this body of its path, at an index above the one that it saw before. */
+    /** Waits until each watcher has seen the expected body for its path at a higher index than before. */
     void awaitBodiesAbove(Map<String, Watcher.Seen> before, Map<String, String> bodies) {
         await(
                 "see anew " + bodies,
@@ -65,7 +65,7 @@ final class Watchers implements AutoCloseable {
                 });
     }
 
-    /** Where an index went backwards. */
+    /** Describes each time an index went backwards. */
     List<String> fallen() {
         return all.stream().flatMap(watcher -> watcher.fallen().stream()).toList();
     }

@@ -1,4 +1,4 @@
-/** Backup and restore between running agents, Praetor's and Consul's. */
+/** Tests of snapshot save and restore between running Praetor and Consul agents. */
 @NullMarked
 package dev.praetor.interop.snapshot;
 

@@ -88,7 +88,7 @@ class GoYamuxTest {
         loops.close();
     }
 
-    /** Sends back what comes; takes more only when that has gone out. */
+    /** Echoes its input, and extends the receive window only after the echo has been sent. */
     private static final class Echo implements StreamHandler {
         private final Stream stream;
         private int owed;
@@ -171,7 +171,7 @@ class GoYamuxTest {
         }
     }
 
-    /** Sends bytes and gathers what comes back. */
+    /** Sends random bytes and collects the echo. */
     private static final class Caller implements StreamHandler {
         final byte[] sent;
         final byte[] got;

@@ -3,24 +3,24 @@ package dev.praetor.interop.fault.check;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a server answers to a {@link KvCall}. */
+/** A server's response to a {@link KvCall}. */
 public sealed interface KvAnswer {
 
-    /** A put or a plain delete took place. */
+    /** A put or an unconditional delete succeeded. */
     record Done() implements KvAnswer {}
 
-    /** Whether a conditional write took place. */
+    /** Whether a conditional write succeeded. */
     record Swapped(boolean done) implements KvAnswer {}
 
-    /** What a key holds; nothing when it is absent. */
+    /** The entry for a key, or empty if the key is absent. */
     record Found(Optional<KvEntry> entry) implements KvAnswer {}
 
-    /** What all keys of a group hold. */
+    /** All entries in a group. */
     record Listed(Map<String, KvEntry> entries) implements KvAnswer {}
 
-    /** A transaction took place; what its reads found and its writes left, by key. Removed keys are not in it. */
+    /** A transaction committed. Holds the entries it read or wrote, by key, excluding deleted keys. */
     record Committed(Map<String, KvEntry> entries) implements KvAnswer {}
 
-    /** A transaction did not take place. */
+    /** A transaction was rolled back. */
     record RolledBack() implements KvAnswer {}
 }

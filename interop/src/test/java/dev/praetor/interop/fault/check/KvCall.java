@@ -5,8 +5,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client asks of keys. Keys come in groups, the folders of the store: transactions and listings see all keys of one group. Every value is written at
- * most once in a run, so that a value names the write it came from.
+ * A KV request. Keys are grouped by prefix, and transactions and listings cover one group. Each value is written at
+ * most once per run, so a value identifies its write.
  */
 public sealed interface KvCall {
 
@@ -21,7 +21,7 @@ public sealed interface KvCall {
         }
     }
 
-    /** Reads all keys of the group at once. */
+    /** Reads all keys of the group atomically. */
     record ListGroup(String group) implements KvCall {
 
         @Override
@@ -39,7 +39,7 @@ public sealed interface KvCall {
         }
     }
 
-    /** Sets a key that is still as the client has read it; {@code expected} is null when it was absent. */
+    /** Sets a key if it is unchanged since the client read it. {@code expected} is null if the key was absent. */
     record Swap(String group, String key, @Nullable KvEntry expected, String value) implements KvCall {
 
         @Override
@@ -57,7 +57,7 @@ public sealed interface KvCall {
         }
     }
 
-    /** Removes a key that is still as the client has read it. */
+    /** Removes a key if it is unchanged since the client read it. */
     record DeleteSwap(String group, String key, KvEntry expected) implements KvCall {
 
         @Override
@@ -66,7 +66,7 @@ public sealed interface KvCall {
         }
     }
 
-    /** All of the steps or none. */
+    /** Applies the steps atomically. */
     record Transaction(String group, List<Step> steps) implements KvCall {
 
         @Override
@@ -80,16 +80,16 @@ public sealed interface KvCall {
 
         String key();
 
-        /** Reads a key, or fails the transaction when it is absent. */
+        /** Reads a key, or fails the transaction if it is absent. */
         record Read(String key) implements Step {}
 
         /** Sets a key. */
         record Write(String key, String value) implements Step {}
 
-        /** Sets a key that is still as it was read, or fails the transaction. */
+        /** Sets a key if it is unchanged since it was read, and otherwise fails the transaction. */
         record WriteIf(String key, KvEntry expected, String value) implements Step {}
 
-        /** Fails the transaction unless the key is as it was read. */
+        /** Fails the transaction if the key has changed since it was read. */
         record Check(String key, KvEntry expected) implements Step {}
 
         /** Removes a key. */

@@ -1,6 +1,6 @@
 package dev.praetor.interop.fault.check;
 
-/** A value and the ModifyIndex that was shown with it. */
+/** A value and the ModifyIndex returned with it. */
 public record KvEntry(String value, long index) {
 
     @Override

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Histories that a right store would have given: every operation takes place at one moment of a store that is a {@link TreeMap}, and its client sees it some time
- * before and after. Owned by one thread.
+ * Generates linearizable histories. Each operation is applied atomically to a {@link TreeMap} at some point between its
+ * call and return times. Owned by one thread.
  */
 final class KvHistories {
 
@@ -25,8 +25,8 @@ final class KvHistories {
     private int values;
 
     /**
-     * @param clients about how many operations overlap
-     * @param lostAnswers the share of operations whose answer is lost; half of those took place
+     * @param clients the approximate number of concurrent operations
+     * @param lostAnswers the fraction of operations whose response is lost; half of those take effect
      */
     KvHistories(SplittableRandom random, int keys, int clients, double lostAnswers) {
         this.random = random;

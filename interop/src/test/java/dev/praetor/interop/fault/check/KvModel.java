@@ -11,24 +11,25 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys with a value and a ModifyIndex. Every value is written once, so a value shown with an index tells the index of the write it came from, and writes take
- * place in the order of their indexes, for the log gives each a higher one (semantics.md 2.3).
+ * Models keys with a value and a ModifyIndex. Each value is written once, so any response that contains a value reveals
+ * the index of its write. Writes take effect in index order, because the log assigns increasing indexes (semantics.md
+ * 2.3).
  *
- * @param indexes the index of every value that any answer has shown
+ * @param indexes the index of every value seen in a response
  */
 public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State, KvCall, KvAnswer> {
 
     /**
-     * A group of keys.
+     * The state of a group of keys.
      *
-     * @param keys what they hold; index 0 where no answer ever shows it
-     * @param floor the highest known index of a write that took place
+     * @param keys the entries, with index 0 if no response reveals the index
+     * @param floor the highest known index of an applied write
      */
     public record State(Map<String, KvEntry> keys, long floor) {}
 
     private static final State EMPTY = new State(Map.of(), 0);
 
-    /** A model that knows no index yet. */
+    /** Creates a model with no known indexes. */
     public KvModel() {
         this(Map.of());
     }
@@ -95,7 +96,7 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
                         ? swapped(true, answer, set(state, swap.key(), swap.value(), state.floor()))
                         : swapped(false, answer, state);
             case KvCall.DeleteSwap swap ->
-                // An absent key counts as removed, whatever the index (http-api.md row 86).
+                // Deleting an absent key succeeds regardless of the index (http-api.md row 86).
                 !state.keys().containsKey(swap.key()) || matches(state, swap.key(), swap.expected())
                         ? swapped(true, answer, removed(state, swap.key()))
                         : swapped(false, answer, state);
@@ -107,7 +108,7 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
         return answer instanceof KvAnswer.Swapped(boolean done) && done != fits ? null : after;
     }
 
-    /** Null when the index is known and not above those of earlier writes. */
+    /** Returns null if the write's index is known and is not higher than those of earlier writes. */
     private @Nullable State set(State state, String key, String value, long above) {
         long index = indexes.getOrDefault(value, 0L);
         if (index != 0 && index <= above) {
@@ -127,7 +128,7 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
         return new State(keys, state.floor());
     }
 
-    /** The value tells as much as the index, which may not be known here. */
+    /** Compares values, which are unique, because the index may be unknown. */
     private static boolean matches(State state, String key, @Nullable KvEntry expected) {
         KvEntry held = state.keys().get(key);
         return Objects.equals(held == null ? null : held.value(), expected == null ? null : expected.value());
@@ -158,7 +159,7 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
         return state;
     }
 
-    /** A key stands in one step of a transaction only, so that each step can be judged by the state before the first. */
+    /** A key appears in at most one step of a transaction, so every step can be checked against the initial state. */
     private static boolean fits(State before, KvCall.Step step) {
         return switch (step) {
             case KvCall.Step.Read read -> before.keys().containsKey(read.key());

@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides whether histories are linearizable: whether every operation can have taken place at one moment between its call and its answer. Part by part, each
- * within a bound of time. Any thread.
+ * Checks whether a history is linearizable, that is, whether every operation could have taken effect atomically between
+ * its call and its response. Each part of the state is checked separately, with a time limit. Thread-safe.
  *
- * @param model what a single client would see
- * @param limit how long one part may take
+ * @param model the sequential specification
+ * @param limit the time limit per part
  */
 public record Linearizability<S, I, O>(Model<S, I, O> model, Duration limit) {
 
     private static final long MAX_STATES = 2_000_000;
 
-    /** The bound of a search that only makes a report shorter. */
+    /** The time limit for searches that only shrink a counterexample. */
     private static final Duration QUICK = Duration.ofMillis(500);
 
     private static final long QUICK_STATES = 20_000;
 
-    /** Judges a whole history; answers only what is not linearizable or not decided. */
+    /** Checks a history and returns verdicts only for the parts that are not linearizable or are undecided. */
     public List<Verdict<I, O>> check(List<Operation<I, O>> history) {
         Linearizability<S, I, O> informed = new Linearizability<>(model.informed(history), limit);
         List<Verdict<I, O>> verdicts = new ArrayList<>();
@@ -44,7 +44,7 @@ public record Linearizability<S, I, O>(Model<S, I, O> model, Duration limit) {
         return parts;
     }
 
-    /** How many parts a history has. */
+    /** Returns the number of parts in a history. */
     public int count(List<Operation<I, O>> history) {
         return parts(history).size();
     }
@@ -67,7 +67,7 @@ public record Linearizability<S, I, O>(Model<S, I, O> model, Duration limit) {
         return new Search<>(model, operations, System.nanoTime() + time.toNanos(), states);
     }
 
-    /** Whether it is soon found that there is no order; a search given up counts as a doubt. */
+    /** Returns whether a short search proves that no valid order exists. Returns false if the search gives up. */
     boolean quicklyBroken(List<Operation<I, O>> operations) {
         return search(operations, QUICK, QUICK_STATES).run() == Search.End.NONE;
     }

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The checker finds what is wrong, and nothing else. */
+/** Checks that the checker rejects invalid histories and accepts valid histories. */
 final class LinearizabilityTest {
 
     private static final long SEED = Long.getLong("praetor.seed", 1);
@@ -173,7 +173,7 @@ final class LinearizabilityTest {
         assertThat(KEYS.check(history)).as("seed %d", SEED).isEmpty();
     }
 
-    /** A read that shows what another write had replaced for sure before the read began. */
+    /** Adds a read of a value that was definitely overwritten before the read began. */
     @Test
     void rejectsARightHistoryWithOneStaleRead() {
         SplittableRandom random = new SplittableRandom(SEED);

@@ -1,17 +1,20 @@
 package dev.praetor.interop.fault.check;
 
-/** What a server answers to a {@link LockCall}. */
+/** A server's response to a {@link LockCall}. */
 public sealed interface LockAnswer {
 
-    /** Whether the lock was taken or given back. */
+    /** Whether the lock was acquired or released. */
     record Changed(boolean done) implements LockAnswer {}
 
-    /** The session is gone. */
+    /** The session was destroyed. */
     record Destroyed() implements LockAnswer {}
 
-    /** The session was gone before. */
+    /** The session no longer existed. */
     record NoSuchSession() implements LockAnswer {}
 
-    /** Who holds the lock, empty when nobody does, and how often it was taken: its LockIndex, 0 when the key was never made. */
+    /**
+     * The session that holds the lock (empty if none) and the LockIndex, which counts acquisitions and is 0 if the key
+     * was never created.
+     */
     record Holder(String session, long lockIndex) implements LockAnswer {}
 }

@@ -1,19 +1,19 @@
 package dev.praetor.interop.fault.check;
 
-/** What a client asks of a lock: a key that a session may hold. A session is used for one lock. */
+/** A request on a lock, which is a key that a session can hold. Each session is used for only one lock. */
 public sealed interface LockCall {
 
     String lock();
 
-    /** Takes the lock for a session. */
+    /** Acquires the lock for a session. */
     record Acquire(String lock, String session) implements LockCall {}
 
-    /** Gives the lock back. */
+    /** Releases the lock. */
     record Release(String lock, String session) implements LockCall {}
 
-    /** Ends a session, which gives back what it holds. */
+    /** Destroys a session, which releases its lock. */
     record Destroy(String lock, String session) implements LockCall {}
 
-    /** Reads who holds the lock. */
+    /** Reads the lock's holder. */
     record Look(String lock) implements LockCall {}
 }

@@ -4,15 +4,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A lock without lock-delay (semantics.md section 2): one holder at a time, a LockIndex that counts the holders. */
+/**
+ * Models a lock without lock-delay (semantics.md section 2). It has one holder at a time, and its LockIndex counts
+ * acquisitions.
+ */
 public final class LockModel implements Model<LockModel.State, LockCall, LockAnswer> {
 
     /**
-     * A lock.
+     * The state of a lock.
      *
-     * @param holder its session, or empty
-     * @param taken how often another holder took it
-     * @param destroyed the sessions that are gone
+     * @param holder the session that holds the lock, or empty
+     * @param taken the number of acquisitions by a new holder
+     * @param destroyed the destroyed sessions
      */
     public record State(String holder, long taken, Set<String> destroyed) {}
 

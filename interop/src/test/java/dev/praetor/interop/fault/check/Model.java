@@ -4,43 +4,46 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one client alone would see, one operation after the other. Pure.
+ * A sequential specification: the behavior that a single client would observe. Pure.
  *
- * @param <S> the state of a part; compared with {@code equals}
- * @param <I> what is asked
- * @param <O> what is answered
+ * @param <S> the state of a part, compared with {@code equals}
+ * @param <I> the request type
+ * @param <O> the response type
  */
 public interface Model<S, I, O> {
 
-    /** The same model, with what the answers of a whole history give away and each single one does not. */
+    /** Returns this model refined with facts that can only be derived from the whole history. */
     default Model<S, I, O> informed(List<Operation<I, O>> history) {
         return this;
     }
 
-    /** The part of the state that an operation touches: a history is linearizable when that of each part is (Herlihy and Wing 1990, theorem 1). */
+    /**
+     * Returns the part of the state that an operation touches. A history is linearizable if the history of each part is
+     * (Herlihy and Wing 1990, theorem 1).
+     */
     Object part(I input);
 
-    /** The state of every part before its first operation. */
+    /** Returns the initial state of every part. */
     S initial();
 
     /**
-     * The state after an operation.
+     * Returns the state after an operation.
      *
-     * @param output the answer; null when it is not known
-     * @return null when the operation cannot have taken place in this state with this answer
+     * @param output the response, or null if it is unknown
+     * @return null if the operation cannot produce this response in this state
      */
     @Nullable
     S step(S state, I input, @Nullable O output);
 
     /**
-     * Whether the operation changed nothing, judged by what it is and what was answered: a read, or a write that was refused. It is best placed as soon as its
-     * answer fits; without an answer it tells nothing.
+     * Returns whether the request and response show that the operation changed nothing, as with a read or a rejected
+     * write. The search places such an operation as soon as its response fits, and ignores it if it has no response.
      */
     boolean idle(I input, @Nullable O output);
 
     /**
-     * Whether one operation has to do with what another one, a write, left behind. Only for reports: a write without an answer that nothing kept has to do
-     * with is left out of them.
+     * Returns whether an operation may depend on the effect of a write. Used only to shorten reports, which omit
+     * unanswered writes that no remaining operation depends on.
      */
     boolean concerns(Operation<I, O> operation, I write);
 }

@@ -3,19 +3,19 @@ package dev.praetor.interop.fault.check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a client and what became of it.
+ * A client call and its outcome.
  *
- * @param client who called; one client waits for the end of its call before it makes another
- * @param input what was asked
- * @param output what was answered; null when nobody knows whether it took place
- * @param callNanos when it was sent, by one clock for all clients
- * @param returnNanos when its answer came; {@link #NEVER} when none came, for it may still take place
+ * @param client the calling client, which makes one call at a time
+ * @param input the request
+ * @param output the response, or null if the outcome is unknown
+ * @param callNanos when the request was sent, on a clock shared by all clients
+ * @param returnNanos when the response arrived, or {@link #NEVER} if none did and the call may still take effect
  */
 public record Operation<I, O>(int client, I input, @Nullable O output, long callNanos, long returnNanos) {
 
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** An operation without an answer: open for ever. */
+    /** Creates an operation that never receives a response. */
     public static <I, O> Operation<I, O> open(int client, I input, long callNanos) {
         return new Operation<>(client, input, null, callNanos, NEVER);
     }
@@ -24,7 +24,7 @@ public record Operation<I, O>(int client, I input, @Nullable O output, long call
         return returnNanos != NEVER;
     }
 
-    /** The same call as if its answer had never come. */
+    /** Returns this operation with its response removed. */
     public Operation<I, O> withoutAnswer() {
         return open(client, input, callNanos);
     }

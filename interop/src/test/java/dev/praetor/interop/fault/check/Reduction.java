@@ -11,20 +11,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Makes a history that has no order small enough to be read, without making a false claim of it: each step keeps it a history that the same servers might have
- * given, and without an order.
+ * Shrinks a non-linearizable history to a readable counterexample. After each step, the history is still
+ * non-linearizable and could still have come from the same servers.
  *
  * <ul>
- *   <li>It ends with the first answer that leaves no order. A linearizable history is so at every moment of its course, so that answer is found by halving.
- *   <li>What changed nothing and is not needed goes.
- *   <li>Writes whose answer is not needed become writes without one, and go when nothing that is kept has to do with them.
+ *   <li>Truncate after the first response that rules out every order. Every prefix of a linearizable history is
+ *       linearizable, so binary search finds that response.
+ *   <li>Drop unneeded operations that changed nothing.
+ *   <li>Remove unneeded responses from writes, and drop those writes if no remaining operation depends on them.
  * </ul>
  *
- * <p>Owned by one thread, used once.
+ * <p>Owned by one thread; single use.
  */
 final class Reduction<S, I, O> {
 
-    /** How long it tries in all: what it leaves is right at any time, only longer. */
+    /** The total time limit. Stopping early leaves a longer but still valid counterexample. */
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Linearizability<S, I, O> judge;
@@ -45,7 +46,10 @@ final class Reduction<S, I, O> {
                 .toList();
     }
 
-    /** Tries a change on many operations at once, then on ever fewer (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", 2002). */
+    /**
+     * Tries a change on progressively smaller chunks of operations (Zeller and Hildebrandt, "Simplifying and isolating
+     * failure-inducing input", 2002).
+     */
     private void inChunks(
             Predicate<Operation<I, O>> concerned, Function<Set<Operation<I, O>>, List<Operation<I, O>>> change) {
         List<Operation<I, O>> all = operations.stream().filter(concerned).toList();
@@ -82,7 +86,7 @@ final class Reduction<S, I, O> {
         }
     }
 
-    /** The history as it was known at a moment. */
+    /** Returns the history as it was known at the given time. */
     private List<Operation<I, O>> until(long nanos) {
         List<Operation<I, O>> known = new ArrayList<>();
         for (Operation<I, O> operation : operations) {
@@ -105,7 +109,7 @@ final class Reduction<S, I, O> {
         List<Operation<I, O>> changed = operations.stream()
                 .map(operation -> unanswered.contains(operation) ? operation.withoutAnswer() : operation)
                 .toList();
-        // Writes without an answer that no answer has to do with, directly or through others, explain nothing.
+        // Drop unanswered writes that no response depends on, directly or transitively.
         Set<Operation<I, O>> needed = Collections.newSetFromMap(new IdentityHashMap<>());
         changed.stream().filter(Operation::completed).forEach(needed::add);
         boolean grown = true;

@@ -11,23 +11,24 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for an order of the operations of one part in which every answer fits and no operation comes before one that had ended when it began. Owned by one
- * thread, used once.
+ * Searches for a linearization of one part's operations: an order that is consistent with every response and with real
+ * time. Owned by one thread; single use.
  *
- * <p>The search is that of Wing and Gong ("Testing and verifying concurrent objects", 1993) with the memory of Lowe ("Testing for linearizability", 2017):
- * one step chooses an operation that had begun before any other open one ended, applies it to the state, and takes it out; where no choice fits, the last one
- * is taken back. A set of chosen operations that leads to a state already seen is not tried again. Two things make it quick where servers fail:
+ * <p>Uses the algorithm of Wing and Gong ("Testing and verifying concurrent objects", 1993) with Lowe's memoization
+ * ("Testing for linearizability", 2017). Each step chooses an operation that began before any remaining operation
+ * ended, applies it to the state and removes it. If no choice fits, the search backtracks. A combination of chosen
+ * operations and state is never explored twice. Two optimizations keep it fast when servers fail:
  *
  * <ul>
- *   <li>An operation that changed nothing and fits now is taken at once, and no other choice is tried in its place: whatever could follow later can
- *       follow behind it.
- *   <li>An operation whose answer never came may take place at any later time or never. It is tried after all others, and the search ends when those are
- *       placed.
+ *   <li>An operation that changed nothing and fits the current state is placed without trying alternatives, because it
+ *       cannot rule out any later operation.
+ *   <li>An operation without a response may take effect at any later time, or never. It is tried last, and the search
+ *       ends once all completed operations are placed.
  * </ul>
  *
- * @param <S> the state
- * @param <I> what is asked
- * @param <O> what is answered
+ * @param <S> the state type
+ * @param <I> the request type
+ * @param <O> the response type
  */
 final class Search<S, I, O> {
 
@@ -37,13 +38,16 @@ final class Search<S, I, O> {
     private final long deadlineNanos;
     private final long maxStates;
 
-    /** Those with an answer, by the time of their call. */
+    /** Operations with a response, sorted by call time. */
     private final List<Operation<I, O>> completed = new ArrayList<>();
 
-    /** Those without, by the time of their call. */
+    /** Operations without a response, sorted by call time. */
     private final List<Operation<I, O>> open = new ArrayList<>();
 
-    /** The events in a doubly linked list: {@code 2 * number} is a call, {@code 2 * number + 1} its return, the last one both ends. */
+    /**
+     * A doubly linked list of events. {@code 2 * number} is a call, {@code 2 * number + 1} is its return, and the last
+     * element is the sentinel.
+     */
     private final int[] next;
 
     private final int[] previous;
@@ -54,14 +58,14 @@ final class Search<S, I, O> {
     private List<Operation<I, O>> longest = List.of();
     private int longestPlaced = -1;
 
-    /** How a search ended. */
+    /** The outcome of a search. */
     enum End {
         FOUND,
         NONE,
         GIVEN_UP
     }
 
-    /** A state and which operations led to it. */
+    /** A state and the set of operations that led to it. */
     private record Seen<S>(long[] chosen, S state) {
 
         @Override
@@ -78,17 +82,17 @@ final class Search<S, I, O> {
     }
 
     /**
-     * An operation that was placed.
+     * A placed operation.
      *
-     * @param number among the completed ones, or behind their count among the open ones
-     * @param before the state that it was applied to
-     * @param forced whether no other choice needs to be tried in its place
+     * @param number the index of the operation, with open operations numbered after completed operations
+     * @param before the state it was applied to
+     * @param forced whether alternatives can be skipped when backtracking
      */
     private record Choice<S>(int number, S before, boolean forced) {}
 
     /**
-     * @param deadlineNanos when it gives up, by {@link System#nanoTime}
-     * @param maxStates how many states it may remember, then it gives up too
+     * @param deadlineNanos the {@link System#nanoTime} at which the search gives up
+     * @param maxStates the number of memoized states at which the search gives up
      */
     Search(Model<S, I, O> model, List<Operation<I, O>> operations, long deadlineNanos, long maxStates) {
         this.model = model;
@@ -110,8 +114,7 @@ final class Search<S, I, O> {
         for (int event = 0; event < end; event++) {
             events.add(event);
         }
-        // At the same moment calls come first: the operations then overlap, and nothing is called wrong for a coarse
-        // clock.
+        // Calls sort first on ties, so the operations overlap and a coarse clock causes no false violations.
         events.sort(Comparator.comparingLong(this::time).thenComparingInt(event -> event % 2));
         int last = end;
         for (int event : events) {
@@ -128,12 +131,12 @@ final class Search<S, I, O> {
         return event % 2 == 0 ? operation.callNanos() : operation.returnNanos();
     }
 
-    /** How many states were looked at. */
+    /** Returns the number of states visited. */
     long states() {
         return seen.size();
     }
 
-    /** The longest order found, when there is none of all. */
+    /** Returns the longest partial order found, for use when no complete order exists. */
     List<Operation<I, O>> longest() {
         return longest;
     }
@@ -189,7 +192,10 @@ final class Search<S, I, O> {
         return number < completed.size() ? completed.get(number) : open.get(number - completed.size());
     }
 
-    /** The next operation without an answer, from a number on, that began before every placeable one ended; -1 when there is none. */
+    /**
+     * Returns the next unplaced open operation, starting at {@code from}, that began before the earliest remaining
+     * return, or -1 if there is none.
+     */
     private int openCandidate(int from) {
         long bound = time(firstReturn());
         for (int candidate = from; candidate < open.size(); candidate++) {

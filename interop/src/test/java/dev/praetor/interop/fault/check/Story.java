@@ -3,7 +3,7 @@ package dev.praetor.interop.fault.check;
 import java.util.List;
 import java.util.Locale;
 
-/** Tells a {@link Verdict} so that a person can follow it. */
+/** Formats a {@link Verdict} as a human-readable report. */
 public final class Story {
 
     private static final int MAX_LINES = 60;

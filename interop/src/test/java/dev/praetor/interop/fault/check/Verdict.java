@@ -3,25 +3,25 @@ package dev.praetor.interop.fault.check;
 import java.util.List;
 
 /**
- * What a history of one part was found to be.
+ * The result of checking one part of a history.
  *
- * @param <I> what is asked
- * @param <O> what is answered
+ * @param <I> the request type
+ * @param <O> the response type
  */
 public sealed interface Verdict<I, O> {
 
-    /** There is an order that explains every answer. */
+    /** Some order explains every response. */
     record Linearizable<I, O>() implements Verdict<I, O> {}
 
     /**
-     * There is none.
+     * No order explains every response.
      *
-     * @param kept operations that have no such order by themselves, as few as were found
-     * @param explained the longest order of them that was found
+     * @param kept the smallest counterexample found
+     * @param explained the longest valid order found for the counterexample
      */
     record Violation<I, O>(Object part, List<Operation<I, O>> kept, List<Operation<I, O>> explained)
             implements Verdict<I, O> {}
 
-    /** The search was given up at its bound. */
+    /** The search reached its time or state limit. */
     record Undecided<I, O>(Object part, int operations, long states) implements Verdict<I, O> {}
 }

@@ -1,4 +1,6 @@
-/** Judges what clients saw: histories of concurrent operations, models of what they may see, and the search for an order that explains it. */
+/**
+ * A linearizability checker: histories of concurrent operations, sequential models and the search for a valid order.
+ */
 @NullMarked
 package dev.praetor.interop.fault.check;
 

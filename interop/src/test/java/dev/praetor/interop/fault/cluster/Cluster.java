@@ -24,8 +24,8 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Servers of one datacenter as processes of the packaged program, on 127.x.y.z or in a {@link Network} of their own. Owned by the thread that runs the faults;
- * {@link #servers} may be read by any.
+ * The servers of one datacenter, run as processes of the packaged binary on 127.x.y.z or in a private {@link Network}.
+ * Owned by the fault thread, but any thread may call {@link #servers}.
  */
 public final class Cluster implements Closeable {
 
@@ -61,13 +61,13 @@ public final class Cluster implements Closeable {
         block = freeBlock();
     }
 
-    /** Makes the servers' places and starts them all; returns when they accept writes. */
+    /** Creates and starts all servers, and waits until they accept writes. */
     public static Cluster start(Layout layout, Path directory) throws IOException {
         FaultLibrary library = library(layout, directory);
         return start(new Cluster(layout, directory, library, layout.network() ? Network.make() : null, 0, true));
     }
 
-    /** The same in a site of a network that exists already, and that whoever made it closes. */
+    /** Starts a cluster in one site of an existing network. The caller closes the network. */
     static Cluster start(Layout layout, Path directory, Network network, int site) throws IOException {
         return start(new Cluster(layout, directory, library(layout, directory), network, site, false));
     }
@@ -93,7 +93,7 @@ public final class Cluster implements Closeable {
         }
     }
 
-    /** Why a network of servers cannot be made on this machine; empty when it can. */
+    /** Returns the reason this machine cannot create a network, or an empty string if it can. */
     public static String networkRefusal() {
         return Network.refusal();
     }
@@ -128,14 +128,14 @@ public final class Cluster implements Closeable {
         return server;
     }
 
-    /** Adds a server that joins the others and starts it; returns at once. */
+    /** Starts a new server that joins the cluster, without waiting for it. */
     public ServerProcess addServer() throws IOException {
         ServerProcess server = add(layout.joining(joinAddresses(layout.servers())));
         server.start();
         return server;
     }
 
-    /** Ends a server that has left, for good. */
+    /** Permanently stops and removes a server that has left the cluster. */
     public void forget(ServerProcess server) throws IOException {
         server.close();
         servers = servers.stream().filter(other -> other != server).toList();
@@ -149,7 +149,7 @@ public final class Cluster implements Closeable {
         return Map.of("http", 18500, "server", 18300, "serf_lan", 18301, "serf_wan", 18302);
     }
 
-    /** A block of loopback addresses on which nobody listens. */
+    /** Finds an unused block of loopback addresses. */
     private static int freeBlock() {
         SplittableRandom random = new SplittableRandom();
         while (true) {
@@ -160,7 +160,7 @@ public final class Cluster implements Closeable {
                         InetAddress.getByName(address), loopbackPorts().get("http")));
                 return candidate;
             } catch (BindException taken) {
-                // Another run uses it: one more try.
+                // Another run is using this block. Try again.
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }
@@ -179,29 +179,32 @@ public final class Cluster implements Closeable {
         return network != null;
     }
 
-    /** Whether the disks and clocks of all servers can be made bad: the library was compiled, and the program calls it. */
+    /**
+     * Returns whether disk and clock faults can be injected into every server: the library was compiled and is
+     * intercepting syncs.
+     */
     public boolean hasDisksInHand() {
         return servers.stream()
                 .allMatch(server ->
                         server.faults().isPresent() && server.faults().get().syncs() > 0);
     }
 
-    /** Closes what takes too long. */
+    /** Returns the executor that closes connections on timeout. */
     public ScheduledExecutorService timers() {
         return timers;
     }
 
-    /** A new connection to a server. */
+    /** Returns a new connection to a server. */
     public HttpLine line(ServerProcess server) {
         return line(server, "");
     }
 
-    /** A new connection to a server for requests about a datacenter; about its own when that is empty. */
+    /** Returns a new connection whose requests target the given datacenter, or the server's own if it is empty. */
     public HttpLine line(ServerProcess server, String datacenter) {
         return new HttpLine(server.http(), datacenter, CALL_LIMIT, timers);
     }
 
-    /** The server that the most others call the leader. */
+    /** Returns the server that the most servers report as the leader. */
     public Optional<ServerProcess> leader() {
         Map<String, Integer> votes = new HashMap<>();
         for (ServerProcess server : servers) {
@@ -213,7 +216,7 @@ public final class Cluster implements Closeable {
                             .strip();
                     votes.merge(named, 1, Integer::sum);
                 } catch (IOException silent) {
-                    // It has no vote.
+                    // An unreachable server gets no vote.
                 }
             }
         }
@@ -222,7 +225,7 @@ public final class Cluster implements Closeable {
                 .max(Comparator.comparing(server -> votes.get(server.serverAddress())));
     }
 
-    /** A living server that is not the leader. */
+    /** Returns a random running server other than the leader. */
     public Optional<ServerProcess> follower(SplittableRandom random) {
         ServerProcess leader = leader().orElse(null);
         List<ServerProcess> others = servers.stream()
@@ -232,8 +235,9 @@ public final class Cluster implements Closeable {
     }
 
     /**
-     * Waits until every server that runs accepts a write, and answers how long that took. Servers that were cut off find each other by themselves after half a
-     * minute at the latest, as serf tries those that failed; after some seconds they are told to join each other, as an operator in a hurry would tell them.
+     * Waits until every running server accepts a write, and returns the elapsed time. Serf retries failed members, so
+     * partitioned servers reconnect on their own within 30 seconds. To save time, this method tells them to rejoin
+     * after a few seconds, as an operator might.
      */
     public Duration awaitWritable(Duration limit) throws IOException {
         long began = System.nanoTime();
@@ -276,7 +280,7 @@ public final class Cluster implements Closeable {
                 try (HttpLine line = line(server)) {
                     line.put("/v1/agent/join/" + other.serfAddress(), "");
                 } catch (IOException silent) {
-                    // The next one may answer.
+                    // Try the next server.
                 }
             }
         }
@@ -295,7 +299,7 @@ public final class Cluster implements Closeable {
         return log.substring(Math.max(0, log.length() - 6000));
     }
 
-    /** Drops what goes from one server to another. */
+    /** Drops all packets from one server to another. */
     public void cut(ServerProcess from, ServerProcess to) throws IOException {
         requireNetwork().cut(from.address(), to.address());
     }
@@ -307,7 +311,7 @@ public final class Cluster implements Closeable {
         return network;
     }
 
-    /** Ends every fault: nothing is cut, slow, full, paused or stopped. */
+    /** Clears all faults: heals partitions, repairs disks and clocks, and resumes or restarts servers. */
     public void heal() throws IOException {
         if (network != null) {
             network.heal();

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The disk and the clock of one server as {@code faults.c} shows them to it. Changes take effect at once. Also knows what was synced, and can lose the rest.
- * Owned by the thread that runs the faults.
+ * Controls one server's disk and clock through {@code faults.c}. Changes take effect immediately. Also tracks synced
+ * data so that it can simulate power loss. Owned by the fault thread.
  */
 public final class DiskAndClock {
 
@@ -45,9 +45,9 @@ public final class DiskAndClock {
     private record Inode(long device, long number) {}
 
     /**
-     * @param directory where the control file lies
-     * @param data the data directory as the server names it: the only place where the disk is bad
-     * @param dataFromHere the same as it is reached from here
+     * @param directory the directory for the control file
+     * @param data the data directory as the server sees it; disk faults apply only there
+     * @param dataFromHere the data directory as the test process sees it
      */
     DiskAndClock(FaultLibrary library, Path directory, Path data, Path dataFromHere) throws IOException {
         this.library = library;
@@ -70,37 +70,37 @@ public final class DiskAndClock {
                 "PRAETOR_FAULT_JOURNAL", journal.toString());
     }
 
-    /** Every sync takes so much longer. */
+    /** Adds a delay to every sync. */
     public void slowSyncs(Duration by) {
         words.putLong(SYNC_DELAY_MICROS, by.toNanos() / 1000);
     }
 
-    /** Every sync fails with an error of input or output. */
+    /** Makes every sync fail with {@code EIO}. */
     public void failSyncs() {
         words.putLong(SYNC_ERRNO, EIO);
     }
 
-    /** There is no room for more. */
+    /** Makes writes fail with {@code ENOSPC}. */
     public void fill() {
         words.putLong(WRITE_ERRNO, ENOSPC);
     }
 
-    /** The clock of the day is wrong by so much. */
+    /** Offsets the wall clock. */
     public void shiftClock(Duration by) {
         words.putLong(CLOCK_OFFSET_NANOS, by.toNanos());
     }
 
-    /** Syncs report success and do nothing: a server on such a disk acknowledges what is not durable. */
+    /** Makes syncs report success without syncing, so the server acknowledges writes that are not durable. */
     public void lieAboutSyncs() {
         words.putLong(SYNC_LIES, 1);
     }
 
-    /** Syncs are what they say from now on. */
+    /** Undoes {@link #lieAboutSyncs}. */
     public void tellTheTruth() {
         words.putLong(SYNC_LIES, 0);
     }
 
-    /** All is well again, but a lie that was told. */
+    /** Clears all faults except {@link #lieAboutSyncs}. */
     public void heal() {
         words.putLong(SYNC_DELAY_MICROS, 0);
         words.putLong(SYNC_ERRNO, 0);
@@ -108,20 +108,20 @@ public final class DiskAndClock {
         words.putLong(CLOCK_OFFSET_NANOS, 0);
     }
 
-    /** How many syncs there were, so that a test knows that it has the disk in its hand. */
+    /** Returns the number of intercepted syncs, which lets a test confirm that the library is loaded. */
     public long syncs() {
         return words.getLong(SYNCS);
     }
 
-    /** How many syncs, writes and readings of the clock were bad. */
+    /** Returns the number of syncs, writes and clock reads that a fault affected. */
     public long hits() {
         return words.getLong(SYNCS_HIT) + words.getLong(WRITES_HIT) + words.getLong(CLOCKS_HIT);
     }
 
     /**
-     * Cuts every file of a server that was killed to the length that it had at its last sync, as a loss of power may do.
+     * Simulates power loss by truncating every file of a killed server to its last synced length.
      *
-     * @return how many bytes are gone
+     * @return the number of bytes lost
      */
     public long losePower() throws IOException {
         readJournal();

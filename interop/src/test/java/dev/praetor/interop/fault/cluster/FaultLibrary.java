@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The library of {@code faults.c}, compiled for this machine: it makes disks slow, full or lying and clocks wrong, and needs no privileges. */
+/**
+ * The compiled {@code faults.c} library, which simulates slow or full disks, fake syncs and clock skew. Needs no
+ * privileges.
+ */
 public record FaultLibrary(Path file) {
 
-    /** Compiles it; nothing on a machine without a C compiler, which is said loudly. */
+    /** Compiles the library. Prints a notice and returns empty if there is no C compiler. */
     public static Optional<FaultLibrary> compile(Path directory) throws IOException {
         Optional<Path> library = SourceInC.compile(directory, "faults.c", "libfaults.so", "-shared", "-fPIC", "-ldl");
         if (library.isEmpty()) {

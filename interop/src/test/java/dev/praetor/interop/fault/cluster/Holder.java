@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Namespaces of their own, held by a process that waits for the end of its input: when this process ends, however, that one ends too, and with it everything
- * that was mounted or configured there. Needs no privileges where users may make namespaces.
+ * A process that keeps a set of namespaces alive until its standard input closes. It exits whenever the test process
+ * does, which removes all mounts and network settings in the namespaces. Needs no privileges if user namespaces are
+ * enabled.
  */
 final class Holder implements Closeable {
 
@@ -20,12 +21,12 @@ final class Holder implements Closeable {
         this.process = process;
     }
 
-    /** Makes user, network and mount namespaces in which this user is root. */
+    /** Creates user, network and mount namespaces in which the current user is root. */
     static Holder root() throws IOException {
         return start(List.of("unshare", "--user", "--map-root-user", "--net", "--mount"));
     }
 
-    /** Makes network and mount namespaces below, of the same root. */
+    /** Creates new network and mount namespaces in the same user namespace. */
     Holder child() throws IOException {
         return start(enter(List.of("unshare", "--net", "--mount")));
     }
@@ -47,7 +48,7 @@ final class Holder implements Closeable {
         return process.pid();
     }
 
-    /** The command that runs a program inside; the started process is the program itself. */
+    /** Returns a command that runs a program in these namespaces, with no wrapper process left in between. */
     List<String> enter(List<String> program) {
         List<String> command = new ArrayList<>(List.of(
                 "nsenter",

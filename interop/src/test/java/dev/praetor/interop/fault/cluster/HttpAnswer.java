@@ -1,6 +1,6 @@
 package dev.praetor.interop.fault.cluster;
 
-/** An answer of a server: its status and its body. */
+/** An HTTP response. */
 public record HttpAnswer(int status, String body) {
 
     public boolean ok() {

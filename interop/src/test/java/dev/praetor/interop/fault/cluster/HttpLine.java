@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to one server, over TCP or a Unix socket, made when it is needed and kept until it fails. Every call has a limit of time, by which the connection
- * is closed. Owned by one thread.
+ * A connection to one server over TCP or a Unix socket, opened lazily and reused until it fails. A call that times out
+ * closes the connection. Owned by one thread.
  */
 public final class HttpLine implements AutoCloseable {
 
@@ -30,8 +30,8 @@ public final class HttpLine implements AutoCloseable {
     private @Nullable SocketChannel channel;
 
     /**
-     * @param datacenter that all requests are about; that of the server when it is empty
-     * @param timers close connections that take too long
+     * @param datacenter the target datacenter of all requests, or empty for the server's own
+     * @param timers closes connections on timeout
      */
     HttpLine(SocketAddress address, String datacenter, Duration limit, ScheduledExecutorService timers) {
         this.address = address;
@@ -53,10 +53,10 @@ public final class HttpLine implements AutoCloseable {
     }
 
     /**
-     * Sends a request and waits for its answer.
+     * Sends a request and waits for the response.
      *
-     * @throws NotSentException when nothing was sent
-     * @throws IOException when no answer came; the request may have taken place, or may later
+     * @throws NotSentException if the request was not sent
+     * @throws IOException if no response arrived; the request may have taken effect, or still may
      */
     private HttpAnswer call(String method, String path, String body) throws IOException {
         SocketChannel open = connect();
@@ -172,7 +172,7 @@ public final class HttpLine implements AutoCloseable {
         try {
             open.close();
         } catch (IOException alreadyBroken) {
-            // Nobody uses it any more.
+            // The connection is being discarded anyway.
         }
     }
 

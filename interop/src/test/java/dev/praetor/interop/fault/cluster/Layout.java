@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a cluster is made of.
+ * The configuration of a test cluster.
  *
- * @param servers how many: 1, 3 or 5
- * @param network whether each has a network namespace of its own, so that they can be cut off from each other
- * @param diskMegabytes the size of a disk of its own for each; 0 for a folder. Needs {@code network}
- * @param faultyDisks whether disks and clocks can be made bad
- * @param raftMultiplier {@code performance.raft_multiplier}, by which the times of elections grow
- * @param environment further variables of the processes
- * @param settings further settings of each server, as fragments of HCL
+ * @param servers the number of servers: 1, 3 or 5
+ * @param network whether each server has its own network namespace, which allows partitions
+ * @param diskMegabytes the size of each server's private disk, which requires {@code network}, or 0 for a plain
+ *     directory
+ * @param faultyDisks whether disk and clock faults can be injected
+ * @param raftMultiplier {@code performance.raft_multiplier}, which scales election timeouts
+ * @param environment extra environment variables
+ * @param settings extra server settings, as HCL fragments
  */
 public record Layout(
         int servers,
@@ -24,19 +25,19 @@ public record Layout(
         Map<String, String> environment,
         List<String> settings) {
 
-    /** Servers that notice the loss of a leader as soon as they can. */
+    /** Returns a layout with the shortest election timeouts. */
     public static Layout of(int servers, boolean network, int diskMegabytes, boolean faultyDisks) {
         return new Layout(servers, network, diskMegabytes, faultyDisks, 1, Map.of(), List.of());
     }
 
-    /** The flags of a server that starts the cluster with the others. */
+    /** Returns the flags for a server that bootstraps the cluster. */
     List<String> flags(List<String> joinAddresses) {
         List<String> flags = joining(servers == 1 ? List.of() : joinAddresses);
         flags.add(servers == 1 ? "-bootstrap" : "-bootstrap-expect=" + servers);
         return flags;
     }
 
-    /** The flags of a server that joins the cluster. */
+    /** Returns the flags for a server that joins an existing cluster. */
     List<String> joining(List<String> joinAddresses) {
         List<String> flags = new ArrayList<>();
         settings.forEach(setting -> flags.add("-hcl=" + setting));

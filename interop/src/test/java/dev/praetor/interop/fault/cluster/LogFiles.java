@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** The write-ahead files of a server that does not run, newest last: to be damaged. Owned by the thread that runs the faults. */
+/**
+ * Corrupts the write-ahead log files of a stopped server. The files are sorted oldest first. Owned by the fault thread.
+ */
 public record LogFiles(List<Path> files) {
 
-    /** RocksDB's block, within which records lie, and the head of a record: checksum, length, type. */
+    /** RocksDB's log block size, followed by the size of a record header (checksum, length and type). */
     private static final int BLOCK = 32 * 1024;
 
     private static final int HEAD = 7;
@@ -32,7 +34,7 @@ public record LogFiles(List<Path> files) {
         }
     }
 
-    /** Appends the beginning of a record whose rest never reached the disk; tells what it did. */
+    /** Appends a partial record to simulate a torn write, and returns a description of it. */
     public String tear(SplittableRandom random) throws IOException {
         if (files.isEmpty()) {
             return "no log";
@@ -48,7 +50,7 @@ public record LogFiles(List<Path> files) {
         random.nextBytes(record);
         ByteBuffer bytes = ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN);
         if (record.length >= HEAD) {
-            // A whole record in one part, that was to be longer than what is there.
+            // Write the header of an unfragmented record whose length exceeds the data present.
             bytes.putShort(4, (short) (whole - HEAD)).put(6, (byte) 1);
         }
         try (FileChannel channel = FileChannel.open(newest, StandardOpenOption.WRITE, StandardOpenOption.APPEND)) {
@@ -57,7 +59,7 @@ public record LogFiles(List<Path> files) {
         return record.length + " of " + whole + " bytes of a record at byte " + size + " of " + newest.getFileName();
     }
 
-    /** The bytes of a file, to be put back. */
+    /** The original contents of a file. */
     public record Saved(Path file, byte[] bytes) {
 
         public void putBack() throws IOException {
@@ -66,8 +68,8 @@ public record LogFiles(List<Path> files) {
     }
 
     /**
-     * Inverts a few bits of one byte, and gives back what was there. Not near the end: what is wrong with the last record cannot be told from an append that a
-     * crash cut short.
+     * Flips some bits of one byte and returns the original contents. Avoids the end of the file, because a corrupt last
+     * record is indistinguishable from a torn write.
      */
     public Saved flip(SplittableRandom random) throws IOException {
         List<Path> filled = files.stream().filter(LogFiles::isFilled).toList();

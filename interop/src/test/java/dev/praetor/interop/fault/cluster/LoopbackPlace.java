@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A loopback address of this machine, 127.x.y.z: no privileges needed, and no network between the servers that could be cut. */
+/** A loopback address, 127.x.y.z. Needs no privileges, but does not support partitions. */
 record LoopbackPlace(String address, Map<String, Integer> ports, Path data) implements Place {
 
     @Override

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A place in a {@link Network}. Its HTTP API is reached over a Unix socket, which no network namespace hides. */
+/** A place in a {@link Network}. The HTTP API uses a Unix socket, which is reachable across network namespaces. */
 record NamespacePlace(Holder holder, String address, Map<String, Integer> ports, Path directory, boolean hasOwnDisk)
         implements Place {
 
@@ -40,7 +40,7 @@ record NamespacePlace(Holder holder, String address, Map<String, Integer> ports,
         return Path.of("/proc/" + holder.pid() + "/root" + data());
     }
 
-    /** Fills its disk to the last byte, or takes the filling away. */
+    /** Fills the disk completely, or frees the space again. */
     void fill(boolean full) throws IOException {
         String filling = data().resolve("filling").toString();
         if (full) {

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A network of servers that each have network and mount namespaces of their own, with a router between them that can drop what goes from one to another: by
- * routing rules, so that it needs no packet filter, and silently, as a cut cable would. Nothing of it is seen outside. Owned by the thread that runs the faults.
+ * An isolated network in which each server has its own network and mount namespaces. A router between the servers can
+ * silently drop packets, like a cut cable. It uses routing rules, so no packet filter is needed. Owned by the fault
+ * thread.
  */
 final class Network implements Closeable {
 
@@ -28,7 +29,7 @@ final class Network implements Closeable {
         this.router = router;
     }
 
-    /** Makes a network without servers; fails where namespaces are not allowed. */
+    /** Creates an empty network. Fails if namespaces are not allowed. */
     static Network make() throws IOException {
         Network network = new Network(Holder.root());
         try {
@@ -40,7 +41,7 @@ final class Network implements Closeable {
         return network;
     }
 
-    /** Whether this machine allows it, and if not, why. */
+    /** Returns the reason this machine cannot create a network, or an empty string if it can. */
     static String refusal() {
         for (String program : List.of("unshare", "nsenter", "ip")) {
             if (!Programs.isInstalled(program)) {
@@ -58,12 +59,12 @@ final class Network implements Closeable {
         }
     }
 
-    /** The addresses of a site: a part of the network whose servers belong together. */
+    /** Returns the address range of a site, which is the subnet of one datacenter. */
     static String range(int site) {
         return address(site, 0) + "/24";
     }
 
-    /** The address of a server, from 1 on, in a site. */
+    /** Returns the address of a server in a site. Servers are numbered from 1. */
     static String address(int site, int server) {
         return "10.77." + site + "." + server;
     }
@@ -95,11 +96,11 @@ final class Network implements Closeable {
     }
 
     /**
-     * Adds a server's place.
+     * Adds a place for a server.
      *
-     * @param address which no other server has
-     * @param directory a short path, for Unix sockets have room for 107 bytes
-     * @param diskMegabytes the size of a disk of its own in memory, which can be filled; 0 for a folder
+     * @param address a unique address
+     * @param directory a short path, because Unix socket paths are limited to 107 bytes
+     * @param diskMegabytes the size of a private tmpfs that can be filled, or 0 for a plain directory
      */
     Place place(String address, Path directory, int diskMegabytes) throws IOException {
         Holder holder = attach(address);
@@ -116,19 +117,19 @@ final class Network implements Closeable {
                 diskMegabytes > 0);
     }
 
-    /** Lays a line between two sites, which whoever asks closes; see {@link WideLine#lay}. */
+    /** Creates a WAN link between two sites. The caller closes it. See {@link WideLine#lay}. */
     WideLine layWideLine(Path program, int site, int other, long seed) throws IOException {
         return WideLine.lay(router, program, range(site), range(other), seed);
     }
 
-    /** Drops everything that goes from one address, or range of addresses, to another, from now on. */
+    /** Starts dropping all packets from one address or range to another. */
     void cut(String from, String to) throws IOException {
         if (cuts.add(from + ">" + to)) {
             router.run("ip", "rule", "add", "pref", "100", "from", from, "to", to, "blackhole");
         }
     }
 
-    /** Lets everything through again. */
+    /** Removes all partitions. */
     void heal() throws IOException {
         for (String cut : Set.copyOf(cuts)) {
             String[] ends = cut.split(">", -1);

@@ -2,7 +2,7 @@ package dev.praetor.interop.fault.cluster;
 
 import java.io.IOException;
 
-/** No connection was made, so the request cannot have taken place. */
+/** Thrown when connecting fails, so the request cannot have taken effect. */
 public final class NotSentException extends IOException {
 
     private static final long serialVersionUID = 1L;

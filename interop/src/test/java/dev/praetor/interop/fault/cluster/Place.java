@@ -7,28 +7,31 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Where one server runs: its address, its ports, and how a program gets there. */
+/** The environment of one server: its address, its ports and how to run a program there. */
 interface Place extends Closeable {
 
     /** The IP address of the server. */
     String address();
 
-    /** The ports {@code http}, {@code server}, {@code serf_lan} and {@code serf_wan}; the same on every server. */
+    /**
+     * The {@code http}, {@code server}, {@code serf_lan} and {@code serf_wan} ports, which are the same on every
+     * server.
+     */
     Map<String, Integer> ports();
 
-    /** What {@code addresses.http} says. */
+    /** The value of {@code addresses.http}. */
     String httpSetting();
 
-    /** Where its HTTP API is reached from here. */
+    /** The address at which the test process reaches the HTTP API. */
     SocketAddress http();
 
-    /** The command that runs a program there; the started process is the program itself. */
+    /** Returns a command that runs a program in this place, with no wrapper process left in between. */
     List<String> command(List<String> program);
 
-    /** The data directory as the server names it. */
+    /** The data directory as the server sees it. */
     Path data();
 
-    /** The data directory as it is reached from here. */
+    /** The data directory as the test process sees it. */
     Path dataFromHere();
 
     @Override

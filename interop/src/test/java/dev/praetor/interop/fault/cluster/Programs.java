@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Short-lived programs of the machine. */
+/** Runs short-lived external programs. */
 final class Programs {
 
     private Programs() {}
@@ -17,7 +17,7 @@ final class Programs {
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));
     }
 
-    /** Runs a program that has to succeed. */
+    /** Runs a program and returns its output. Throws if the exit status is nonzero. */
     static String run(List<String> command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One durable server as a process of the packaged program, over all its starts. Only ever signals the process that it started. Owned by the thread that runs the
- * faults.
+ * One durable server, run as a process of the packaged binary and tracked across restarts. Signals only the process
+ * that it started. Owned by the fault thread.
  */
 public final class ServerProcess implements Closeable {
 
@@ -35,9 +35,9 @@ public final class ServerProcess implements Closeable {
     private int starts;
 
     /**
-     * @param flags what its configuration has besides its address and ports, as flags
-     * @param raftMultiplier by which the times of elections grow
-     * @param environment further variables
+     * @param flags extra command-line flags
+     * @param raftMultiplier scales election timeouts
+     * @param environment extra environment variables
      */
     ServerProcess(
             String name,
@@ -60,17 +60,17 @@ public final class ServerProcess implements Closeable {
         return name;
     }
 
-    /** Its IP address. */
+    /** Returns the IP address. */
     public String address() {
         return place.address();
     }
 
-    /** Its address as {@code status/leader} shows it. */
+    /** Returns the address as {@code status/leader} reports it. */
     public String serverAddress() {
         return place.address() + ":" + place.ports().get("server");
     }
 
-    /** Its address for gossip. */
+    /** Returns the LAN gossip address. */
     public String serfAddress() {
         return place.address() + ":" + place.ports().get("serf_lan");
     }
@@ -79,32 +79,32 @@ public final class ServerProcess implements Closeable {
         return place.http();
     }
 
-    /** Where its data lies, as this process reaches it. */
+    /** Returns the data directory as the test process sees it. */
     public Path data() {
         return place.dataFromHere();
     }
 
-    /** Its disk and clock, on a machine where they can be made bad. */
+    /** Returns the controls for disk and clock faults, if they are available. */
     public Optional<DiskAndClock> faults() {
         return Optional.ofNullable(faults);
     }
 
-    /** Its disk as one that can be filled, when it has one of its own. */
+    /** Returns the server's private disk, if it has one. */
     public Optional<OwnDisk> ownDisk() {
         return place instanceof NamespacePlace namespace && namespace.hasOwnDisk()
                 ? Optional.of(namespace::fill)
                 : Optional.empty();
     }
 
-    /** A disk of its own. */
+    /** A private disk that can be filled. */
     @FunctionalInterface
     public interface OwnDisk {
 
-        /** Fills it to the last byte, or takes the filling away. */
+        /** Fills the disk completely, or frees the space again. */
         void fill(boolean full) throws IOException;
     }
 
-    /** Starts it and returns at once. */
+    /** Starts the server without waiting for it to be ready. */
     public void start() throws IOException {
         if (isAlive()) {
             return;
@@ -142,12 +142,12 @@ public final class ServerProcess implements Closeable {
         return directory.resolve("log").toFile();
     }
 
-    /** All that it has printed in all its lives. */
+    /** Returns the server's output across all restarts. */
     public String log() throws IOException {
         return logFile().exists() ? Files.readString(logFile().toPath()) : "";
     }
 
-    /** How often it was started. */
+    /** Returns the number of times the server was started. */
     public int starts() {
         return starts;
     }
@@ -157,13 +157,13 @@ public final class ServerProcess implements Closeable {
         return now != null && now.isAlive();
     }
 
-    /** The status with which it ended; nothing while it runs or before its first start. */
+    /** Returns the exit status, or empty if the server is running or was never started. */
     public Optional<Integer> exit() {
         Process now = process;
         return now == null || now.isAlive() ? Optional.empty() : Optional.of(now.exitValue());
     }
 
-    /** kill -9, and waits for the end. */
+    /** Sends SIGKILL and waits for the process to exit. */
     public void kill() throws IOException {
         Process now = process;
         if (now != null) {
@@ -173,7 +173,7 @@ public final class ServerProcess implements Closeable {
         paused = false;
     }
 
-    /** SIGTERM, and waits for the end. */
+    /** Sends SIGTERM and waits for the process to exit. */
     public void terminate() throws IOException {
         Process now = process;
         if (now == null) {
@@ -183,7 +183,7 @@ public final class ServerProcess implements Closeable {
         awaitExit();
     }
 
-    /** Waits until it has ended by itself. */
+    /** Waits for the process to exit on its own, and returns its status. */
     public int awaitExit() throws IOException {
         Process now = process;
         if (now == null) {
@@ -200,13 +200,13 @@ public final class ServerProcess implements Closeable {
         return now.exitValue();
     }
 
-    /** SIGSTOP: it stands still and knows nothing of it. */
+    /** Freezes the process with SIGSTOP. */
     public void pause() throws IOException {
         signal("STOP");
         paused = true;
     }
 
-    /** SIGCONT. */
+    /** Resumes a paused process with SIGCONT. */
     public void resume() throws IOException {
         if (paused) {
             signal("CONT");

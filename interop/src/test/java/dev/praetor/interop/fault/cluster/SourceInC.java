@@ -10,24 +10,24 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The sources in C that lie among the resources of this suite. */
+/** Compiles the C sources in this suite's resources. */
 final class SourceInC {
 
     private static final List<String> COMPILERS = List.of("cc", "gcc", "clang");
 
-    /** What a test says that needs one where nothing can compile it. */
+    /** The reason reported when a test needs a C compiler and none is installed. */
     static final String NO_COMPILER = "this machine has no C compiler (cc)";
 
     private SourceInC() {}
 
     /**
-     * Compiles one for this machine.
+     * Compiles a source file for this machine.
      *
-     * @param directory gets the source and what is made of it
-     * @param name of the source
-     * @param made the name of what is made
-     * @param options of the compiler, behind the source
-     * @return what was made; nothing on a machine without a compiler
+     * @param directory receives the source and the output
+     * @param name the source file name
+     * @param made the output file name
+     * @param options compiler options, passed after the source file
+     * @return the output file, or empty if there is no compiler
      */
     static Optional<Path> compile(Path directory, String name, String made, String... options) throws IOException {
         Optional<String> compiler =

@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /**
- * Two datacenters of some servers each, with a {@link WideLine} between them: {@code dc1}, the primary one, and {@code dc2}, which copies from it. Access control
- * denies by default; the agents have a token that may do everything, for those who bring none. Owned by the thread that runs the faults.
+ * Two datacenters connected by a {@link WideLine}: the primary {@code dc1}, and {@code dc2}, which replicates from it.
+ * ACLs deny by default, and the agents' default token is a management token. Owned by the fault thread.
  */
 public final class TwoSites implements Closeable {
 
     private static final Duration MEET_LIMIT = Duration.ofMinutes(2);
 
-    /** The default: six servers on one machine are to hold no election because one of them had to wait for a processor. */
+    /** Uses the default, so that CPU contention among six servers on one machine does not trigger elections. */
     private static final int RAFT_MULTIPLIER = 5;
 
     private static final int PROBES = 5;
@@ -30,7 +30,7 @@ public final class TwoSites implements Closeable {
     private final Cluster primary;
     private final Cluster secondary;
 
-    /** All that has to be closed, in its order. */
+    /** The resources to close, in order. */
     private final Deque<Closeable> parts;
 
     private TwoSites(Network network, WideLine line, Cluster primary, Cluster secondary, Deque<Closeable> parts) {
@@ -41,17 +41,17 @@ public final class TwoSites implements Closeable {
         this.parts = parts;
     }
 
-    /** Why they cannot be made on this machine; empty when they can. */
+    /** Returns the reason this machine cannot run two sites, or an empty string if it can. */
     public static String refusal(Path directory) throws IOException {
         String refusal = Network.refusal();
         return refusal.isEmpty() ? WideLine.refusal(directory) : refusal;
     }
 
     /**
-     * Starts both; returns when each accepts writes and answers for the other one.
+     * Starts both datacenters and waits until each accepts writes and can forward requests to the other.
      *
-     * @param servers of each
-     * @param seed by which packets are lost
+     * @param servers the number of servers per datacenter
+     * @param seed the seed for packet loss
      */
     public static TwoSites start(int servers, Path directory, long seed) throws IOException {
         Deque<Closeable> parts = new ArrayDeque<>();
@@ -89,7 +89,7 @@ public final class TwoSites implements Closeable {
                 List.of(settings(datacenter), "retry_join_wan = [" + join + "]"));
     }
 
-    /** With these, gossip finds out in seconds that the line is cut; by default it takes minutes. */
+    /** Tunes WAN gossip to detect a partition in seconds instead of minutes. */
     private static String settings(String datacenter) {
         return """
             datacenter = "%1$s"
@@ -105,7 +105,7 @@ public final class TwoSites implements Closeable {
             """.formatted(datacenter, TOKEN);
     }
 
-    /** An answer that comes from the other datacenter sooner than packets get there and back did not take the line. */
+    /** Verifies that traffic crosses the link: a response faster than the round-trip time must have bypassed it. */
     private void requireDelay() {
         for (WideMembers others : List.of(ofSecondary(), ofPrimary())) {
             for (int probe = 0; probe < PROBES; probe++) {
@@ -133,32 +133,32 @@ public final class TwoSites implements Closeable {
         return secondary;
     }
 
-    /** The share of packets that the line has lost so far, between 0 and 1. */
+    /** Returns the fraction of packets that the link has dropped so far, from 0 to 1. */
     public double lost() throws IOException {
         WideLine.Packets packets = line.packets();
         return 1 - (double) packets.out() / packets.in();
     }
 
-    /** From now on nothing gets from one datacenter to the other. */
+    /** Partitions the datacenters in both directions. */
     public void cut() throws IOException {
         network.cut(Network.range(1), Network.range(2));
         network.cut(Network.range(2), Network.range(1));
     }
 
-    /** Ends every fault. */
+    /** Clears all faults. */
     public void heal() throws IOException {
         primary.heal();
         secondary.heal();
     }
 
-    /** Waits until every server knows that it reaches none of the other datacenter. */
+    /** Waits until no server considers any server of the other datacenter alive. */
     public void awaitApart(Duration limit) {
         Awaitility.await("every server notices that the line is cut")
                 .atMost(limit)
                 .until(() -> ofSecondary().areLost() && ofPrimary().areLost());
     }
 
-    /** Waits until every server reaches all of the other datacenter and gets answers from there. */
+    /** Waits until every server sees all servers of the other datacenter as alive and can forward requests there. */
     public void awaitTogether(Duration limit) {
         Awaitility.await("every server reaches the other datacenter")
                 .atMost(limit)

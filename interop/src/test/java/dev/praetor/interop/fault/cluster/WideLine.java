@@ -11,12 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A line as it is between two cities, laid between two ranges of addresses of a {@link Network}: a packet takes its time, and some are lost. The program {@code
- * wideline.c} makes it of a network device of the router. Owned by the thread that runs the faults.
+ * A simulated WAN link with latency and packet loss between two address ranges of a {@link Network}. {@code wideline.c}
+ * implements it as a network device on the router. Owned by the fault thread.
  */
 final class WideLine implements Closeable {
 
-    /** How long a packet takes at least. */
+    /** The minimum one-way latency. */
     static final Duration ONE_WAY = Duration.ofMillis(30);
 
     private static final int LOST_OF_10000 = 150;
@@ -24,8 +24,8 @@ final class WideLine implements Closeable {
     private static final String READY = "ready\n";
 
     /**
-     * A line of {@code /proc/net/dev}: eight numbers about what the device received, which is what comes out of the line, and eight about what was sent by it. The
-     * second of each is that of packets.
+     * Matches the device's line in {@code /proc/net/dev}: eight receive counters (traffic leaving the link), then eight
+     * transmit counters. The second counter in each group is the packet count.
      */
     private static final Pattern COUNTS =
             Pattern.compile(DEVICE + ": *\\d+ +(?<out>\\d+)(?: +\\d+){6} +\\d+ +(?<in>\\d+)");
@@ -38,12 +38,15 @@ final class WideLine implements Closeable {
         this.process = process;
     }
 
-    /** Compiles its program; nothing on a machine without a C compiler. */
+    /** Compiles {@code wideline.c}. Returns empty if there is no C compiler. */
     static Optional<Path> compile(Path directory) throws IOException {
         return SourceInC.compile(directory, "wideline.c", "wideline");
     }
 
-    /** Why none can be laid on this machine, which has networks; empty when it can. */
+    /**
+     * Returns the reason this machine cannot create a link, or an empty string if it can. Assumes that it can create a
+     * network.
+     */
     static String refusal(Path directory) throws IOException {
         Optional<Path> program = compile(directory);
         if (program.isEmpty()) {
@@ -58,16 +61,16 @@ final class WideLine implements Closeable {
         }
     }
 
-    /** How many packets went into the line and how many came out. */
+    /** The number of packets that entered and left the link. */
     record Packets(long in, long out) {}
 
     /**
-     * Lays it.
+     * Creates the link.
      *
-     * @param program what {@code wideline.c} was compiled to
-     * @param one a range of addresses, as {@code 10.0.1.0/24}
+     * @param program the compiled {@code wideline.c}
+     * @param one an address range, such as {@code 10.0.1.0/24}
      * @param other the range at the other end
-     * @param seed by which the lost packets are drawn
+     * @param seed the seed for packet loss
      */
     static WideLine lay(Holder router, Path program, String one, String other, long seed) throws IOException {
         List<String> command = List.of(
@@ -86,7 +89,7 @@ final class WideLine implements Closeable {
                 throw new IOException(
                         printed + new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             }
-            // What comes out of the device goes straight on; without that rule it would go in again.
+            // Route packets that leave the device through the main table, or they would loop back into it.
             router.run("sh", "-c", """
                 echo 0 >/proc/sys/net/ipv4/conf/all/rp_filter && echo 0 >/proc/sys/net/ipv4/conf/%1$s/rp_filter \
                 && ip link set %1$s up txqueuelen 4096 && ip route add default dev %1$s table 100 \

@@ -9,26 +9,26 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What the servers of one datacenter know of those of another one.
+ * One datacenter's view of another datacenter's servers in the WAN pool.
  *
- * @param here whose knowledge it is
- * @param datacenter the other one, which has as many servers
+ * @param here the observing cluster
+ * @param datacenter the remote datacenter, which has the same number of servers
  */
 record WideMembers(Cluster here, String datacenter) {
 
     /** A key that {@link Cluster#awaitWritable} writes. */
     private static final String PROBE = "/v1/kv/fault-probe";
 
-    /** As the endpoint of the members says it. */
+    /** The status code for an alive member in {@code /v1/agent/members}. */
     private static final String ALIVE = "1";
 
-    /** Whether each server reaches all of them and gets answers from there. */
+    /** Returns whether every local server sees all remote servers as alive and can forward requests to them. */
     boolean areReached() {
         return here.servers().stream()
                 .allMatch(server -> alive(server) == here.layout().servers() && answer(server));
     }
 
-    /** Whether each server knows that it reaches none of them. One that was started since may never have heard of them. */
+    /** Returns whether no local server sees a remote server as alive. A restarted server may not know them at all. */
     boolean areLost() {
         return here.servers().stream().allMatch(server -> alive(server) == 0);
     }
@@ -41,18 +41,18 @@ record WideMembers(Cluster here, String datacenter) {
         }
     }
 
-    /** How long one of their answers takes, or how long it was waited for in vain. */
+    /** Returns how long a request to the remote datacenter takes to complete or fail. */
     Duration timeOfAnswer() {
         long began = System.nanoTime();
         try (HttpLine line = here.line(here.servers().getFirst(), datacenter)) {
             line.get(PROBE);
         } catch (IOException late) {
-            // Then it took long enough.
+            // Only the elapsed time matters.
         }
         return Duration.ofNanos(System.nanoTime() - began);
     }
 
-    /** How many of them a server takes for alive; -1 when it does not say. */
+    /** Returns how many remote servers this server considers alive, or -1 if the request fails. */
     private long alive(ServerProcess server) {
         try (HttpLine line = here.line(server)) {
             HttpAnswer answer = line.get("/v1/agent/members?wan=1");

@@ -1,4 +1,4 @@
-/** Servers as real processes, each with its own address, disk and clock, and what can be done to them. */
+/** Runs servers as real processes, each with its own address, disk and clock, and provides ways to inject faults. */
 @NullMarked
 package dev.praetor.interop.fault.cluster;
 

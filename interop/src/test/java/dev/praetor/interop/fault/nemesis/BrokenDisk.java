@@ -6,7 +6,10 @@ import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 
-/** A sync fails, or the disk is full: the server has to end rather than to go on without its log (decisions.md), and to start when the disk is well again. */
+/**
+ * Fails syncs or simulates a full disk. The server must exit rather than continue without its log (decisions.md), and
+ * must start again once the disk recovers.
+ */
 record BrokenDisk(Victim victim, boolean full) implements Nemesis {
 
     @Override

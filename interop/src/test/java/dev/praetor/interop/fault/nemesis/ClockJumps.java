@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
-/** The clocks of all servers jump for some time, each its own way, by milliseconds up to a day. */
+/** Makes each server's clock jump independently, by anything from milliseconds to a day. */
 record ClockJumps() implements Nemesis {
 
     private static final int[] SECONDS = {0, 1, 10, 60, 3600, 86_400};

@@ -5,7 +5,7 @@ import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 
-/** A disk of its own is filled to the last byte, for real. */
+/** Fills a server's private disk with real data. */
 record FilledDisk(Victim victim) implements Nemesis {
 
     @Override

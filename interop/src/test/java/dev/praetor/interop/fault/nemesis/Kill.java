@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** kill -9, and a start some time later. */
+/** Kills servers with SIGKILL and restarts them after a delay. */
 record Kill(Victim victim) implements Nemesis {
 
     @Override

@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** A server joins, becomes a voter, and leaves again. */
+/** Adds a server, waits until it is a voter, and makes it leave. */
 record MembershipChange() implements Nemesis {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -41,12 +41,12 @@ record MembershipChange() implements Nemesis {
         awaitPeers(cluster, before);
     }
 
-    /** The answer may come late or, as the server ends, not at all: its end is what is waited for. */
+    /** The response may be late, or lost when the server exits, so the caller waits for the exit instead. */
     private static void leave(Cluster cluster, ServerProcess server) {
         try (HttpLine line = cluster.line(server)) {
             line.put("/v1/agent/leave", "");
         } catch (IOException late) {
-            // Its end will show.
+            // The caller checks that the server exits.
         }
     }
 

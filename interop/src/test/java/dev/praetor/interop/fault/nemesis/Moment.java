@@ -8,19 +8,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The chance and the time of one fault. Owned by the thread that runs the faults.
+ * Randomness, timing and logging for one fault. Owned by the fault thread.
  *
- * @param random what it does
- * @param log learns what was done
+ * @param random the source of the fault's random choices
+ * @param log receives a description of each action
  */
 public record Moment(SplittableRandom random, Consumer<String> log) {
 
-    /** Lets time pass between two bounds. */
+    /** Waits for a random duration between the bounds. */
     void last(Duration least, Duration most) throws IOException {
         last(Duration.ofNanos(random.nextLong(least.toNanos(), most.toNanos() + 1)));
     }
 
-    /** Lets time pass: how long a fault lasts is what is tested, so there is no condition to wait for. */
+    /** Waits for a fixed duration. The duration of the fault is the test input, so there is no condition to await. */
     void last(Duration time) throws IOException {
         try {
             if (new CountDownLatch(1).await(time.toNanos(), TimeUnit.NANOSECONDS)) {

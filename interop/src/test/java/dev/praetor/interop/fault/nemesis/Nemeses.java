@@ -9,7 +9,7 @@ public final class Nemeses {
 
     private Nemeses() {}
 
-    /** Those that can be done to a cluster. */
+    /** Returns the faults that can be injected into the cluster. */
     public static List<Nemesis> fitting(Cluster cluster) {
         return all().filter(nemesis -> nemesis.fits(cluster)).toList();
     }

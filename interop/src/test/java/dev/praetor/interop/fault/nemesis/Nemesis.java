@@ -6,12 +6,12 @@ import java.io.IOException;
 /** One kind of fault. */
 public interface Nemesis {
 
-    /** Its name in reports. */
+    /** Returns the name used in reports. */
     String name();
 
-    /** Whether it can be done to a cluster on this machine. */
+    /** Returns whether this fault can be injected into the cluster on this machine. */
     boolean fits(Cluster cluster);
 
-    /** Does it, lets it last, and ends it. What is still wrong then, {@link Cluster#heal} makes good. */
+    /** Injects the fault, waits, and ends it. {@link Cluster#heal} repairs anything that remains. */
     void strike(Cluster cluster, Moment moment) throws IOException;
 }

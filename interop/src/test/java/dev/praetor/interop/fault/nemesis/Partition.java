@@ -10,24 +10,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 
-/** The network between the servers is cut in some shape for some time. */
+/** Temporarily partitions the network between the servers. */
 record Partition(Shape shape) implements Nemesis {
 
-    /** Who does not hear whom. */
+    /** The topology of a partition. */
     enum Shape {
-        /** The leader neither hears the others nor is heard. */
+        /** The leader is isolated in both directions. */
         LEADER_ALONE(2),
-        /** A follower neither hears the others nor is heard. */
+        /** A follower is isolated in both directions. */
         FOLLOWER_ALONE(2),
-        /** A majority and a minority, drawn by lot. */
+        /** The servers are split randomly into a majority and a minority. */
         HALVES(3),
-        /** The leader is heard and hears nobody: it goes on beating while nothing is acknowledged. */
+        /** The leader can send but not receive, so its heartbeats continue but nothing is acknowledged. */
         LEADER_DEAF(2),
-        /** The leader hears and is not heard: the others elect another one. */
+        /** The leader can receive but not send, so the followers elect a new leader. */
         LEADER_MUTE(2),
-        /** Two parts that both are connected to one server in the middle. */
+        /** Two groups cannot reach each other, but both can reach one bridge server. */
         BRIDGE(3),
-        /** As {@code LEADER_ALONE}, on and off many times. */
+        /** Like {@code LEADER_ALONE}, but repeatedly cut and healed. */
         FLAPPING(2);
 
         private final int leastServers;

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** SIGSTOP, and SIGCONT some time later: the server goes on as if nothing had been. */
+/** Pauses servers with SIGSTOP and resumes them with SIGCONT after a delay. */
 record Pause(Victim victim) implements Nemesis {
 
     @Override

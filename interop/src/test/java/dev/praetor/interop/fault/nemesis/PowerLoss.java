@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** kill -9, and what was not synced is gone from the disk. */
+/** Kills servers with SIGKILL and discards their unsynced data. */
 record PowerLoss(Victim victim) implements Nemesis {
 
     @Override

@@ -5,7 +5,7 @@ import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Every server is ended with SIGTERM and started again, one after the other, each when the one before takes writes again. */
+/** Stops each server in turn with SIGTERM and restarts it, waiting until it accepts writes before moving on. */
 record RollingRestart() implements Nemesis {
 
     @Override

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Every sync takes up to half a second longer. */
+/** Delays every sync by up to half a second. */
 record SlowDisk(Victim victim) implements Nemesis {
 
     @Override

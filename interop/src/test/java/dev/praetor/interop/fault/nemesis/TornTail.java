@@ -6,7 +6,7 @@ import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.util.List;
 
-/** kill -9 in the middle of an append: behind the last whole record of the log stands the beginning of another one. */
+/** Simulates a crash during an append by killing servers and adding a partial record to their logs. */
 record TornTail(Victim victim) implements Nemesis {
 
     @Override

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 
-/** Whom a fault strikes. */
+/** The target of a fault. */
 enum Victim {
     LEADER,
     FOLLOWER,
     ALL;
 
-    /** The servers it means now; none when there is no leader, or no follower. */
+    /** Returns the servers currently in this role, which may be none. */
     List<ServerProcess> of(Cluster cluster, SplittableRandom random) {
         return switch (this) {
             case LEADER -> cluster.leader().stream().toList();
@@ -21,7 +21,7 @@ enum Victim {
         };
     }
 
-    /** Whether there is one in a cluster of so many servers. */
+    /** Returns whether a cluster of this size has such a server. */
     boolean existsAmong(int servers) {
         return this != FOLLOWER || servers > 1;
     }

@@ -1,4 +1,4 @@
-/** The faults, one class a kind, and the schedule by which they come. */
+/** The faults that the suite injects, one class per kind. */
 @NullMarked
 package dev.praetor.interop.fault.nemesis;
 

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A client that writes ever new keys, never touched again, always by the same server: each one acknowledged has to be found at the end. Owned by its thread. */
+/**
+ * A client that writes each key once, always through the same server. Every acknowledged key must exist at the end of
+ * the run. Owned by its thread.
+ */
 final class AppendClient implements Client {
 
     private static final int PER_FOLDER = 1000;
@@ -45,7 +48,7 @@ final class AppendClient implements Client {
         return "acknowledged/" + number + "/" + key / PER_FOLDER + "/";
     }
 
-    /** Looks for everything that was acknowledged; what is missing or wrong, or null when a server does not answer. */
+    /** Returns the acknowledged keys that are missing or wrong, or null if the server does not respond. */
     @Nullable
     List<String> missing(HttpLine line) {
         List<String> missing = new ArrayList<>();

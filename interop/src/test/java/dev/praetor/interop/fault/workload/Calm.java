@@ -4,20 +4,21 @@ import dev.praetor.interop.fault.cluster.Cluster;
 import java.util.Optional;
 
 /**
- * A moment in which a datacenter had a leader. As long as it keeps that one, nothing that happens elsewhere is a reason to refuse its clients anything.
+ * A checkpoint at which a datacenter had a leader. While that leader remains, faults in other datacenters must not
+ * cause its clients' requests to be rejected.
  *
- * @param workload of the datacenter
- * @param refusals how many requests of its clients were refused until then
+ * @param workload the datacenter's workload
+ * @param refusals the number of requests rejected before the checkpoint
  */
 public record Calm(LeaderTerm term, Workload workload, long refusals) {
 
     public static Calm now(Cluster cluster, Workload workload) {
-        // In this order, or a refusal of an election between the two would count.
+        // Read the term first, so that rejections from an election between the two reads are not counted.
         LeaderTerm term = LeaderTerm.now(cluster);
         return new Calm(term, workload, workload.tally().refusals());
     }
 
-    /** What was refused since, unless there was an election. */
+    /** Returns a violation if requests were rejected since the checkpoint without an election. */
     public Optional<String> violation() {
         long refused = workload.tally().refusals() - refusals;
         return refused == 0 || !term.lasts()

@@ -1,9 +1,9 @@
 package dev.praetor.interop.fault.workload;
 
-/** One client. Owned by its thread. */
+/** A workload client. Owned by its thread. */
 interface Client extends AutoCloseable {
 
-    /** Makes one operation; false when the servers did not answer, so that the next one can wait a little. */
+    /** Performs one operation. Returns false if there was no response, so that the caller can back off. */
     boolean step();
 
     @Override

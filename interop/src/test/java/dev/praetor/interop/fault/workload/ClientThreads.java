@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Clients at work, each on a thread of its own. Owned by the thread that starts them. */
+/** Runs each client on its own thread. Owned by the thread that starts the clients. */
 final class ClientThreads {
 
     private static final Duration AFTER_FAILURE = Duration.ofMillis(40);
@@ -17,9 +17,9 @@ final class ClientThreads {
     private final ConcurrentLinkedQueue<Throwable> broken = new ConcurrentLinkedQueue<>();
 
     /**
-     * Lets a client work until {@link #stop}.
+     * Runs a client until {@link #stop} is called.
      *
-     * @param pause between an answer and the next operation
+     * @param pause the delay between a response and the next operation
      */
     void start(Client client, Duration pause) {
         threads.add(Thread.ofPlatform().daemon().name("client").start(() -> {
@@ -36,7 +36,7 @@ final class ClientThreads {
         }));
     }
 
-    /** Waits until each has finished its last operation. */
+    /** Stops the clients and waits for their last operations to finish. */
     void stop() {
         stop.countDown();
         for (Thread thread : threads) {
@@ -48,7 +48,7 @@ final class ClientThreads {
         }
     }
 
-    /** What clients met that ended them, for a report. */
+    /** Describes the exceptions that terminated clients. */
     List<String> broken() {
         return broken.stream()
                 .map(failure -> "a client met what it cannot be answered: " + failure)

@@ -8,8 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * The groups of keys, or the locks, that clients work on at present. Each is replaced after some time, or after some operations whose outcome nobody knows, for every
- * one of those doubles the work of the checker. Any thread; guarded by this object's lock.
+ * The key groups or locks that clients are currently using. A group is replaced after a while, or after several
+ * operations with unknown outcomes, because each unknown outcome doubles the checker's work. Thread-safe; guarded by
+ * {@code this}.
  */
 final class Groups {
 
@@ -21,7 +22,7 @@ final class Groups {
     private final Set<String> all = new LinkedHashSet<>();
     private int made;
 
-    /** A group: its name, and how many outcomes in it are unknown. */
+    /** A group's name, creation time and number of unknown outcomes. */
     private record Group(String name, long madeNanos, AtomicIntegerArray unknown) {}
 
     Groups(String prefix, int atOnce) {
@@ -56,7 +57,7 @@ final class Groups {
                 .forEach(group -> group.unknown().incrementAndGet(0));
     }
 
-    /** All names there ever were. */
+    /** Returns the names of all groups, including replaced groups. */
     synchronized List<String> all() {
         return List.copyOf(all);
     }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What one client asked and saw. Owned by the client's thread.
+ * One client's requests and responses. Owned by the client's thread.
  *
- * @param client its number
- * @param tally counts what became of the calls
- * @param operations in the order of the calls
+ * @param client the client's number
+ * @param tally counts the outcomes
+ * @param operations the operations in call order
  */
 record History<I, O>(int client, Tally tally, List<Operation<I, O>> operations) {
 
@@ -22,11 +22,11 @@ record History<I, O>(int client, Tally tally, List<Operation<I, O>> operations) 
     }
 
     /**
-     * Makes a call and writes down what became of it.
+     * Sends a request and records its outcome. A request that definitely had no effect is left out of the history.
      *
-     * @param kind what it counts as
-     * @param reader makes what is written down of an answer
-     * @return what became of it; when it surely did not take place nothing is written down
+     * @param kind the label in the tally
+     * @param reader converts the response to the recorded output
+     * @return the outcome
      */
     Outcome add(String kind, I call, Outcome.Request request, Function<HttpAnswer, O> reader) {
         long called = System.nanoTime();

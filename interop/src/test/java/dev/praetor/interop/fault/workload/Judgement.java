@@ -3,16 +3,16 @@ package dev.praetor.interop.fault.workload;
 import java.util.List;
 
 /**
- * What a run was found to be.
+ * The result of checking a run.
  *
- * @param operations how many operations were judged
- * @param parts how many groups of keys and locks
- * @param acknowledged how many keys were acknowledged and looked for at the end
- * @param undecided parts for which the search was given up
- * @param violations what is wrong
- * @param defaultReads parts that are not linearizable with the default reads among them: not wrong with several servers, for a leader that is cut off may
- *     answer those until its lease ends
- * @param tally what the clients did
+ * @param operations the number of operations checked
+ * @param parts the number of key groups and locks
+ * @param acknowledged the number of acknowledged keys verified at the end
+ * @param undecided the number of parts for which the search gave up
+ * @param violations the violations found
+ * @param defaultReads the parts that are not linearizable once default-mode reads are included. This is allowed with
+ *     several servers, because a partitioned leader may serve such reads until its lease expires
+ * @param tally the counts of client operations
  */
 public record Judgement(
         int operations,
@@ -23,7 +23,7 @@ public record Judgement(
         List<String> defaultReads,
         String tally) {
 
-    /** All of it, to be printed. */
+    /** Returns a printable summary. */
     public String report() {
         return """
             operations judged %d in %d parts, acknowledged keys looked for %d, undecided parts %d, violations %d

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A client that reads and writes a few groups of three keys, by any server, and writes down what it saw. Owned by its thread. */
+/**
+ * A client that reads and writes a few groups of three keys through random servers and records its history. Owned by
+ * its thread.
+ */
 final class KvClient implements Client {
 
     private static final int KEYS = 3;
@@ -40,12 +43,12 @@ final class KvClient implements Client {
         this.defaultReads = new History<>(number, way.counts(tally));
     }
 
-    /** What is read with {@code ?consistent}, and all that is written. */
+    /** Returns all writes and all {@code ?consistent} reads. */
     List<Operation<KvCall, KvAnswer>> history() {
         return history.operations();
     }
 
-    /** What is read without it. */
+    /** Returns the reads in the default consistency mode. */
     List<Operation<KvCall, KvAnswer>> defaultReads() {
         return defaultReads.operations();
     }
@@ -58,7 +61,7 @@ final class KvClient implements Client {
         return perform(call, consistent);
     }
 
-    /** Reads a whole group, as a part of the history; false when no answer came. */
+    /** Reads a whole group and adds the read to the history. Returns false if there was no response. */
     boolean readAll(String group) {
         return perform(new KvCall.ListGroup(group), true);
     }
@@ -195,7 +198,7 @@ final class KvClient implements Client {
         return entry;
     }
 
-    /** Writes and checks show the index and no value. */
+    /** Results of writes and checks contain the index but not the value, so the value comes from the request. */
     private static KvAnswer committed(KvCall.Transaction transaction, HttpAnswer answer) {
         Map<String, KvEntry> shown = KvJson.entries(answer.body());
         Map<String, KvEntry> entries = new TreeMap<>();
@@ -214,7 +217,10 @@ final class KvClient implements Client {
         return new KvAnswer.Committed(entries);
     }
 
-    /** An answer, noted: what the next conditional writes are about. Stale knowledge stays: refusals are checked too. */
+    /**
+     * Remembers the returned entries for later conditional writes. Stale entries are kept so that failed writes are
+     * tested too.
+     */
     private KvAnswer learned(KvCall call, KvAnswer answer) {
         switch (answer) {
             case KvAnswer.Found(Optional<KvEntry> entry) -> {

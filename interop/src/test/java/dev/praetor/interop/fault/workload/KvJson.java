@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what the keys' endpoints answer, and nothing else of JSON: keys and values of this suite hold no character that is escaped. */
+/** A minimal parser for KV responses. It handles no escapes, because this suite's keys and values need none. */
 final class KvJson {
 
     private static final Pattern OBJECT = Pattern.compile("\\{[^{}]*\"Key\"[^{}]*\\}");
@@ -20,7 +20,10 @@ final class KvJson {
 
     private KvJson() {}
 
-    /** The entries by the last part of their keys; an empty value where none is shown, as after writes in transactions. */
+    /**
+     * Returns the entries keyed by the last segment of their keys. The value is empty if the response omits it, as for
+     * writes in a transaction.
+     */
     static Map<String, KvEntry> entries(String json) {
         Map<String, KvEntry> entries = new TreeMap<>();
         Matcher objects = OBJECT.matcher(json);

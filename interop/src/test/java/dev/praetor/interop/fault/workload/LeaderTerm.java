@@ -10,16 +10,16 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
 /**
- * The time from one election of a datacenter to the next.
+ * A datacenter's Raft term.
  *
- * @param number Raft's
+ * @param number the term number
  */
 public record LeaderTerm(Cluster cluster, String number) {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final Pattern NUMBER = Pattern.compile("\"term\": ?\"(\\d+)\"");
 
-    /** The present one, as the first server knows it. Waits until that answers. */
+    /** Returns the current term according to the first server, waiting until that server responds. */
     public static LeaderTerm now(Cluster cluster) {
         Optional<String> number = Awaitility.await("the first server tells the term")
                 .atMost(LIMIT)
@@ -35,7 +35,7 @@ public record LeaderTerm(Cluster cluster, String number) {
         }
     }
 
-    /** Whether there was no election since. */
+    /** Returns whether this is still the current term. */
     public boolean lasts() {
         return now(cluster).number().equals(number);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** The connections of one client, one to each server. Owned by the client's thread. */
+/** A client's connections, one per server. Owned by the client's thread. */
 final class Lines implements AutoCloseable {
 
     private final Way way;
@@ -17,12 +17,12 @@ final class Lines implements AutoCloseable {
         this.way = way;
     }
 
-    /** The connection to any server. */
+    /** Returns the connection to a random server. */
     HttpLine any(SplittableRandom random) {
         return to(random.nextInt(way.asked().servers().size()));
     }
 
-    /** The connection to one of the first servers. */
+    /** Returns the connection to the server with this index, modulo the number of servers. */
     HttpLine to(int number) {
         List<ServerProcess> servers = way.asked().servers();
         ServerProcess server = servers.get(number % servers.size());

@@ -13,7 +13,9 @@ import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A client that takes and gives back locks with sessions of its own, one for each lock, and writes down what it saw. Owned by its thread. */
+/**
+ * A client that acquires and releases locks, using one session per lock, and records its history. Owned by its thread.
+ */
 final class LockClient implements Client {
 
     private static final Pattern ID = Pattern.compile("\"ID\": ?\"([^\"]+)\"");
@@ -56,18 +58,19 @@ final class LockClient implements Client {
         if (choice < 95) {
             return look(lock);
         }
-        // Whatever becomes of it, this session is not used again.
+        // Never reuse this session, whatever the outcome.
         sessions.remove(lock);
         return perform(new LockCall.Destroy(lock, session));
     }
 
-    /** Reads who holds a lock, as a part of the history; false when no answer came. */
+    /** Reads a lock's holder and adds the read to the history. Returns false if there was no response. */
     boolean look(String lock) {
         return perform(new LockCall.Look(lock));
     }
 
     /**
-     * A session without checks, lock-delay or TTL, of a node that stays: it ends when it is told to. One that nobody knows of does no harm.
+     * Creates a session on a permanent node with no checks, lock-delay or TTL, so it ends only when destroyed. A
+     * session leaked by a lost response is harmless.
      */
     private boolean makeSession(String lock) {
         HttpLine line = lines.any(random);

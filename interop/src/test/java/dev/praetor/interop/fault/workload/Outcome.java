@@ -4,32 +4,32 @@ import dev.praetor.interop.fault.cluster.HttpAnswer;
 import dev.praetor.interop.fault.cluster.NotSentException;
 import java.io.IOException;
 
-/** What became of one request. */
+/** The outcome of a request. */
 sealed interface Outcome {
 
-    /** Why nobody knows what became of a request to which no server said anything. */
+    /** The reason recorded when no response arrived. */
     String NO_ANSWER = "no answer";
 
-    /** The server answered, with a status that tells what took place. */
+    /** The server responded with a definite result. */
     record Answered(HttpAnswer answer) implements Outcome {}
 
-    /** It surely did not take place. */
+    /** The request definitely had no effect. */
     record NotDone() implements Outcome {}
 
-    /** It may have taken place, or may later. */
+    /** The request may have taken effect, or still may. */
     record Unknown(String why) implements Outcome {}
 
-    /** A request to be made. */
+    /** A request to send. */
     @FunctionalInterface
     interface Request {
         HttpAnswer send() throws IOException;
     }
 
-    /** Makes a request; whatever is not surely one or the other is unknown. */
+    /** Sends a request and classifies the result. Any ambiguous result is {@link Unknown}. */
     static Outcome of(Request request) {
         try {
             HttpAnswer answer = request.send();
-            // 409 is a transaction that was rolled back, 404 an absent key.
+            // 409 means a rolled-back transaction, and 404 an absent key.
             if (answer.status() == 200 || answer.status() == 404 || answer.status() == 409) {
                 return new Answered(answer);
             }

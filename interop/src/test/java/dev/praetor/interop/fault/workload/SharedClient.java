@@ -14,17 +14,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client that makes, changes and deletes what all datacenters share, and knows what has to be there at the end. What it got no answer for it never touches
- * again, as that may still take place. Owned by its thread.
+ * A client that creates, updates and deletes replicated objects and tracks their expected final state. It never touches
+ * an object again after an unanswered request, which may still take effect. Owned by its thread.
  */
 final class SharedClient implements Client {
 
     private static final List<SharedKind> KINDS = List.of(SharedKind.values());
 
-    /** It makes no more at a time, so that a long cut leaves no more to be copied than a short one. */
+    /**
+     * Caps the number of live objects, so that the replication backlog does not grow with the length of a partition.
+     */
     private static final int MOST_PRESENT = 10;
 
-    /** The text of what has to be gone. */
+    /** The expected text of a deleted object. */
     private static final String DELETED = "";
 
     private final Lines lines;
@@ -32,10 +34,10 @@ final class SharedClient implements Client {
     private final Tally tally;
     private final List<Made> present = new ArrayList<>();
 
-    /** The text that each has to show, by its path. */
+    /** The expected text of each object, by path. */
     private final Map<String, String> acknowledged = new TreeMap<>();
 
-    /** Something that is there, by its name and by the path that it is read from. */
+    /** An existing object, with its name and its API path. */
     private record Made(SharedKind kind, String name, String path) {}
 
     SharedClient(Way way, SplittableRandom random, Tally tally) {
@@ -86,12 +88,12 @@ final class SharedClient implements Client {
         acknowledged.put(made.path(), text);
     }
 
-    /** One that no other write has. */
+    /** Returns a unique string. */
     private String text() {
         return Long.toHexString(random.nextLong());
     }
 
-    /** Sends a request to any server; the body of its answer, or nothing when nobody knows what became of it. */
+    /** Sends a request to a random server. Returns the response body, or empty if the outcome is unknown. */
     private Optional<String> send(Sent sent) {
         HttpLine line = lines.any(random);
         Outcome outcome = Outcome.of(() -> sent.over(line));
@@ -110,7 +112,7 @@ final class SharedClient implements Client {
         HttpAnswer over(HttpLine line) throws IOException;
     }
 
-    /** What was acknowledged and is not so in the primary datacenter. */
+    /** Returns the acknowledged writes that the primary datacenter does not reflect. */
     List<String> missing(SharedObjects there) {
         return acknowledged.entrySet().stream()
                 .filter(each -> !there.shows(each.getKey(), each.getValue()))

@@ -1,6 +1,6 @@
 package dev.praetor.interop.fault.workload;
 
-/** One kind of what is written in the primary datacenter and copied to the others. */
+/** A kind of object that is written in the primary datacenter and replicated to the others. */
 enum SharedKind {
     ENTRY("/v1/config", "/v1/config/service-defaults", "/v1/config/service-defaults/", "Name"),
     POLICY("/v1/acl/policy", "/v1/acl/policies", "/v1/acl/policy/", "ID"),
@@ -18,36 +18,36 @@ enum SharedKind {
         this.key = key;
     }
 
-    /** Where a new one is written. */
+    /** Returns the path for creating an object. */
     String pathToMake() {
         return pathToMake;
     }
 
-    /** Where all are listed, perhaps shortened. */
+    /** Returns the path for listing objects. The list may omit some fields. */
     String list() {
         return list;
     }
 
-    /** Where each is read and deleted, by what its {@link #key} says. */
+    /** Returns the path prefix for reading or deleting an object by its {@link #key}. */
     String folder() {
         return folder;
     }
 
-    /** The field that tells it from others. */
+    /** Returns the name of the field that identifies an object. */
     String key() {
         return key;
     }
 
-    /** Where one is written anew that is read from a path. */
+    /** Returns the path for updating the object that is read from {@code path}. */
     String pathToChange(String path) {
         return this == ENTRY ? pathToMake : path;
     }
 
     /**
-     * What is written.
+     * Returns the request body for a write.
      *
-     * @param name the same whenever the same one is written
-     * @param text which it is to show
+     * @param name the object's name, which stays the same across updates
+     * @param text the marker text to store in the object
      */
     String body(String name, String text) {
         return switch (this) {

@@ -12,13 +12,16 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * All that one datacenter has of what is written in the primary one.
+ * All replicated objects in one datacenter.
  *
- * @param byPath each as it reads there, but for the indexes of its changes, which are those of the datacenter
+ * @param byPath the objects by API path, without their Raft indexes, which differ between datacenters
  */
 public record SharedObjects(Map<String, Map<?, ?>> byPath) {
 
-    /** Reads them as they are listed, which leaves some of their fields out: a few requests to the first server of a datacenter, which asks its leader. */
+    /**
+     * Reads the objects from the list endpoints, which omit some fields. Sends only a few requests to the first server,
+     * which forwards them to the leader.
+     */
     public static SharedObjects listed(Cluster cluster) throws IOException {
         Map<String, Map<?, ?>> byPath = new TreeMap<>();
         try (HttpLine line = cluster.line(cluster.servers().getFirst())) {
@@ -32,7 +35,7 @@ public record SharedObjects(Map<String, Map<?, ?>> byPath) {
         return new SharedObjects(byPath);
     }
 
-    /** Reads each as a whole. */
+    /** Reads each object in full. */
     public static SharedObjects whole(Cluster cluster) throws IOException {
         Map<String, Map<?, ?>> byPath = new TreeMap<>();
         try (HttpLine line = cluster.line(cluster.servers().getFirst())) {
@@ -57,7 +60,7 @@ public record SharedObjects(Map<String, Map<?, ?>> byPath) {
         return Objects.requireNonNull(JsonTree.parse(answer.body().getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Whether one shows a text; with an empty one, whether it is not there. */
+    /** Returns whether the object contains the text or, if the text is empty, whether the object is absent. */
     boolean shows(String path, String text) {
         Map<?, ?> found = byPath.get(path);
         return text.isEmpty()

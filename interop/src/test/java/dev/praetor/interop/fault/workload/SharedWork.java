@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Clients that write what all datacenters share, from their start until they are stopped. Owned by the thread that runs the faults. */
+/** Runs clients that write replicated objects until stopped. Owned by the fault thread. */
 public final class SharedWork implements AutoCloseable {
 
-    /** So many writes that copying them is work, and so few that all can be compared. */
+    /** Paces the writes so that they exercise replication but can all be compared afterwards. */
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     private final Tally tally = new Tally();
@@ -17,7 +17,7 @@ public final class SharedWork implements AutoCloseable {
 
     private SharedWork() {}
 
-    /** Starts a client on each way. */
+    /** Starts one client per {@link Way}. */
     public static SharedWork start(List<Way> ways, SplittableRandom random) {
         SharedWork work = new SharedWork();
         for (Way way : ways) {
@@ -31,12 +31,12 @@ public final class SharedWork implements AutoCloseable {
         return tally;
     }
 
-    /** Ends the writing. */
+    /** Stops the clients. */
     public void stop() {
         threads.stop();
     }
 
-    /** What is wrong when the clients have stopped and the primary datacenter has these. */
+    /** Returns the violations, given the primary datacenter's objects after the clients have stopped. */
     public List<String> violations(SharedObjects there) {
         List<String> violations = new ArrayList<>(threads.broken());
         clients.forEach(

@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
-/** Counts by name. Any thread. */
+/** Named counters. Thread-safe. */
 public final class Tally {
 
     private final Map<String, LongAdder> counts;
@@ -20,7 +20,7 @@ public final class Tally {
         this(new ConcurrentSkipListMap<>(), "");
     }
 
-    /** The same counts, to which what is counted here goes by names with a prefix. */
+    /** Returns a view of these counters that adds a prefix to every name. */
     Tally under(String before) {
         return new Tally(counts, prefix + before);
     }
@@ -34,7 +34,7 @@ public final class Tally {
         return count == null ? 0 : count.sum();
     }
 
-    /** How often requests were answered with an error, for a reason that the servers told. */
+    /** Returns the number of requests that received an error response. */
     public long refusals() {
         return counts.entrySet().stream()
                 .filter(each -> each.getKey().startsWith(prefix + "["))
@@ -47,7 +47,7 @@ public final class Tally {
         return counts.values().stream().mapToLong(LongAdder::sum).sum();
     }
 
-    /** {@code name 12, other 3}, sorted by name. */
+    /** Formats the counters as {@code name 12, other 3}, sorted by name. */
     @Override
     public String toString() {
         return counts.entrySet().stream()

@@ -3,19 +3,19 @@ package dev.praetor.interop.fault.workload;
 import dev.praetor.interop.fault.cluster.Cluster;
 
 /**
- * The way of a client's requests to the datacenter that they are about.
+ * The route that a client's requests take to their target datacenter.
  *
- * @param asked the servers that get them
- * @param datacenter which the requests name; empty for that of the servers
+ * @param asked the servers that receive the requests
+ * @param datacenter the target datacenter, or empty for the servers' own
  */
 public record Way(Cluster asked, String datacenter) {
 
-    /** To the servers of the datacenter itself. */
+    /** Returns a direct route to the cluster. */
     public static Way straight(Cluster cluster) {
         return new Way(cluster, "");
     }
 
-    /** Counts its requests apart from those that go straight. */
+    /** Returns the tally for this route. Forwarded requests are counted separately from direct requests. */
     Tally counts(Tally all) {
         return datacenter.isEmpty() ? all : all.under("far ");
     }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
-/** Clients on threads of their own, from their start until they are judged. Owned by the thread that runs the faults. */
+/** Runs concurrent clients and then checks their histories. Owned by the fault thread. */
 public final class Workload implements AutoCloseable {
 
     private static final Duration PART_LIMIT = Duration.ofSeconds(20);
@@ -44,9 +44,9 @@ public final class Workload implements AutoCloseable {
     }
 
     /**
-     * Starts the clients, of which every third takes another way to the cluster.
+     * Starts the clients, sending every third client over the route {@code other}.
      *
-     * @param pause of each client between an answer and its next request
+     * @param pause each client's delay between a response and its next request
      */
     public static Workload start(Cluster cluster, Way other, Duration pause, SplittableRandom random) {
         Workload workload = new Workload(cluster);
@@ -79,15 +79,15 @@ public final class Workload implements AutoCloseable {
         return tally;
     }
 
-    /** Ends the work of the clients. */
+    /** Stops the clients. */
     public void stop() {
         threads.stop();
     }
 
     /**
-     * Stops the clients, reads everything once more and judges all that was seen. The cluster has to be whole again.
+     * Stops the clients, reads all data once more and checks the histories. The cluster must be healed first.
      *
-     * @return what is wrong, each with its story; empty when nothing is
+     * @return the result, with a description of each violation
      */
     public Judgement judge() {
         stop();

@@ -1,4 +1,4 @@
-/** Concurrent clients over HTTP that write down what they saw. */
+/** Concurrent HTTP clients that record their histories. */
 @NullMarked
 package dev.praetor.interop.fault.workload;
 
