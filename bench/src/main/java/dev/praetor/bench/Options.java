@@ -46,7 +46,7 @@ record Options(
                            costly/unfinished-bodies, costly/registration, costly/unseen-names, costly/regexp-groups,
                            costly/template-expansion, costly/body-elements, costly/transaction-trees,
                            costly/intention-names, costly/cache-keys, costly/unknown-tokens, costly/policy-versions,
-                           costly/explain-segment
+                           costly/explain-segment, costly/stream-names
           -seconds=N     measurement time of each loop, in seconds (default 5)
           -warmup=N      warm-up time of each loop for both subjects, in seconds (default 3 times -seconds);
                          a JIT-compiled subject reaches full speed after 10 to 20 seconds of load

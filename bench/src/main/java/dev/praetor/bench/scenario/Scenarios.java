@@ -80,6 +80,7 @@ public final class Scenarios {
                 new WithAcls(new Costly("costly/policy-versions", 300, "rules", load, CostlyInputs::policyVersions)),
                 new WithAcls(
                         new Costly("costly/explain-segment", 200, "characters", load, CostlyInputs::explainSegment)),
+                new Costly("costly/stream-names", 200, "characters", load, StreamNames::measure),
                 new Costly("costly/unseen-names", 1_000, "requests", load, new UnseenNames()));
     }
 
