@@ -134,6 +134,16 @@ final class SmallHeapTest {
     }
 
     @Test
+    void matchesAFilterWithThousandsOfGroups() {
+        String filter = "Node matches `" + "(z*)".repeat(8_000) + "interop`";
+
+        HttpResponse<String> response = agent.get(
+                "/v1/catalog/nodes?token=" + ROOT + "&filter=" + URLEncoder.encode(filter, StandardCharsets.UTF_8));
+
+        assertThat(response.body()).contains("\"interop\"");
+    }
+
+    @Test
     void rejectsALongBearerTokenBeforeParsingIt() {
         String login = "{\"AuthMethod\":\"jwt\",\"BearerToken\":\"" + "x".repeat(200_000) + "\"}";
 

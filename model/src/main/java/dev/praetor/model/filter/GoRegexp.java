@@ -7,10 +7,11 @@ import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.task.DeepStack;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Go regular expression, matched in time linear in the input. It runs on RE2/J with Go's limits: 1,000 repetitions,
- * including nested ones, and 1,000 levels of parentheses. Immutable.
+ * including nested ones, and 1,000 levels of parentheses. Thread-safe.
  *
  * <p>RE2/J recurses while it compiles and while it follows states that consume no input. Expressions that may recurse
  * deeply run on a {@link DeepStack}, so that no result depends on the caller's stack.
@@ -23,12 +24,25 @@ public final class GoRegexp {
     /** The deepest recursion of the matcher that runs on the caller's stack; about 250 kB. */
     private static final int SHALLOW_DEPTH = 1_500;
 
-    private final Pattern pattern;
-    private final boolean deep;
+    /** RE2/J allocates room for all groups in each active state, even if it reports none. Above this many, it searches without them. */
+    private static final int FEW_GROUPS = 8;
 
-    private GoRegexp(Pattern pattern, boolean deep) {
-        this.pattern = pattern;
+    private final String text;
+    private final int size;
+    private final int groupCount;
+    private final boolean deep;
+    private final Pattern searching;
+
+    /** The pattern with its groups. If it differs from {@link #searching}, it is compiled again on first use. */
+    private volatile @Nullable Pattern capturing;
+
+    private GoRegexp(String text, Pattern pattern, boolean deep) {
+        this.text = text;
+        this.size = pattern.programSize();
+        this.groupCount = pattern.groupCount();
         this.deep = deep;
+        this.searching = groupCount > FEW_GROUPS ? Pattern.compile(RegexpBounds.withoutCaptures(text)) : pattern;
+        this.capturing = groupCount > FEW_GROUPS ? null : pattern;
     }
 
     /**
@@ -39,14 +53,18 @@ public final class GoRegexp {
     public static GoRegexp compile(String text) {
         long added = RegexpBounds.check(text);
         try {
-            Pattern pattern = text.length() + added > SHALLOW_SIZE
-                    ? DeepStack.call(() -> Pattern.compile(text))
-                    : Pattern.compile(text);
-            int depth = added > 0 ? pattern.programSize() : operatorStates(text);
-            return new GoRegexp(pattern, depth > SHALLOW_DEPTH);
+            return text.length() + added > SHALLOW_SIZE
+                    ? DeepStack.call(() -> compile(text, added))
+                    : compile(text, added);
         } catch (PatternSyntaxException malformed) {
             throw new GoParseException(message(malformed.getDescription(), malformed.getPattern(), text));
         }
+    }
+
+    private static GoRegexp compile(String text, long added) {
+        Pattern pattern = Pattern.compile(text);
+        int depth = added > 0 ? pattern.programSize() : operatorStates(text);
+        return new GoRegexp(text, pattern, depth > SHALLOW_DEPTH);
     }
 
     /** An upper bound on the states that consume no input, for an expression without counted repetitions. */
@@ -62,12 +80,12 @@ public final class GoRegexp {
 
     /** The number of states of the compiled expression. */
     public int size() {
-        return pattern.programSize();
+        return size;
     }
 
     /** The number of capturing groups. {@link #groups} needs memory in proportion to this times {@link #size}. */
     public int groupCount() {
-        return pattern.groupCount();
+        return groupCount;
     }
 
     /** Translates RE2/J's errors to Go's wording. */
@@ -86,8 +104,17 @@ public final class GoRegexp {
         return deep ? DeepStack.call(() -> findGroups(text)) : findGroups(text);
     }
 
+    private Pattern capturing() {
+        Pattern pattern = capturing;
+        if (pattern == null) {
+            pattern = DeepStack.call(() -> Pattern.compile(text));
+            capturing = pattern;
+        }
+        return pattern;
+    }
+
     private List<String> findGroups(String text) {
-        Matcher matcher = pattern.matcher(text);
+        Matcher matcher = capturing().matcher(text);
         if (!matcher.find()) {
             return List.of();
         }
@@ -101,7 +128,7 @@ public final class GoRegexp {
 
     /** Returns whether the pattern matches anywhere in a string. */
     public boolean isFoundIn(String text) {
-        Matcher matcher = pattern.matcher(text);
+        Matcher matcher = searching.matcher(text);
         return deep ? DeepStack.call(matcher::find) : matcher.find();
     }
 }

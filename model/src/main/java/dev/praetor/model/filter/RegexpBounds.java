@@ -2,7 +2,9 @@ package dev.praetor.model.filter;
 
 import dev.praetor.base.go.GoParseException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * Enforces Go's limits on regular expressions, which RE2/J lacks. Without them, a few characters could require millions
@@ -53,6 +55,9 @@ final class RegexpBounds {
     /** The highest repeat count within the last atom. */
     private long lastAtom = 1;
 
+    /** The position of each capturing group's opening parenthesis. */
+    private final List<Integer> captures = new ArrayList<>();
+
     private boolean ignoresCase;
     private long folded;
     private int at;
@@ -76,6 +81,19 @@ final class RegexpBounds {
         RegexpBounds bounds = new RegexpBounds(text);
         bounds.check();
         return bounds.added + bounds.folded / FOLDED_PER_STATE;
+    }
+
+    /** Rewrites every capturing group of a valid expression as a non-capturing group, which matches the same strings. */
+    static String withoutCaptures(String text) {
+        RegexpBounds bounds = new RegexpBounds(text);
+        bounds.check();
+        StringBuilder rewritten = new StringBuilder();
+        int copied = 0;
+        for (int open : bounds.captures) {
+            rewritten.append(text, copied, open).append("(?:");
+            copied = text.startsWith("(?", open) ? text.indexOf('>', open) + 1 : open + 1;
+        }
+        return rewritten.append(text, copied, text.length()).toString();
     }
 
     private void check() {
@@ -228,6 +246,9 @@ final class RegexpBounds {
     private void open() {
         boolean outside = ignoresCase;
         int end = text.startsWith("(?", at) ? flags(at + 2) : at;
+        if (!text.startsWith("(?", at) || text.startsWith("(?P<", at) || text.startsWith("(?<", at)) {
+            captures.add(at);
+        }
         if (text.startsWith(")", end)) {
             // A flag group is not an atom, so a repetition after it applies to the preceding atom.
             at = end + 1;
