@@ -66,10 +66,10 @@ public final class Main {
             }
         }
         if (options.wants("commands")) {
-            List<List<Measurement>> figures = Commands.measure(
+            List<List<Measurement>> results = Commands.measure(
                     programs.stream().map(Options.Subject::place).toList());
             for (int each = 0; each < programs.size(); each++) {
-                table.add(programs.get(each).name(), figures.get(each));
+                table.add(programs.get(each).name(), results.get(each));
             }
         }
     }
@@ -95,12 +95,12 @@ public final class Main {
     private static List<Measurement> run(Scenario scenario, Options.Subject subject, Options options)
             throws IOException, InterruptedException {
         try (Target target = start(subject, options, scenario)) {
-            List<Measurement> figures = new ArrayList<>(scenario.run(target));
+            List<Measurement> results = new ArrayList<>(scenario.run(target));
             if (target.process().isPresent()) {
                 double megabytes = target.process().get().residentBytes() / 1e6;
-                figures.add(new Measurement(scenario.name() + ": resident memory after", "MB", megabytes));
+                results.add(new Measurement(scenario.name() + ": resident memory after", "MB", megabytes));
             }
-            return figures;
+            return results;
         } catch (RefusedException refused) {
             System.err.println(scenario.name() + " on " + subject.name() + ": " + refused.getMessage());
             return List.of(new Measurement(scenario.name(), "", Double.NaN).refused(refused.status()));

@@ -47,7 +47,7 @@ final class ClientCosts {
     }
 
     static List<Measurement> picks() throws InterruptedException {
-        List<Measurement> figures = new ArrayList<>();
+        List<Measurement> results = new ArrayList<>();
         try (PraetorServer server = PraetorServer.create()) {
             for (int instance = 0; instance < INSTANCES; instance++) {
                 server.register("orders", 8080 + instance, Duration.ofHours(1));
@@ -60,11 +60,11 @@ final class ClientCosts {
                 pick(balancer, PICKS, allocated);
                 double seconds = (System.nanoTime() - began) / 1e9;
                 String name = "client: " + strategy + ", " + THREADS + " threads, ";
-                figures.add(new Measurement(name + "picks per second", "M", PICKS / seconds / 1e6));
-                figures.add(new Measurement(name + "allocated per pick", "B", allocated.get() / (double) PICKS));
+                results.add(new Measurement(name + "picks per second", "M", PICKS / seconds / 1e6));
+                results.add(new Measurement(name + "allocated per pick", "B", allocated.get() / (double) PICKS));
             }
         }
-        return figures;
+        return results;
     }
 
     private static void pick(Balancer balancer, int picks, AtomicLong allocated) throws InterruptedException {

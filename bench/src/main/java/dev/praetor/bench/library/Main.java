@@ -12,12 +12,12 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        List<Measurement> figures = new ArrayList<>();
-        figures.add(ClientCosts.jarSize());
-        figures.addAll(ClientCosts.picks());
-        figures.addAll(ServerCosts.measure());
-        figures.addAll(ClientCosts.watches());
-        for (Measurement figure : figures) {
+        List<Measurement> results = new ArrayList<>();
+        results.add(ClientCosts.jarSize());
+        results.addAll(ClientCosts.picks());
+        results.addAll(ServerCosts.measure());
+        results.addAll(ClientCosts.watches());
+        for (Measurement figure : results) {
             String budget =
                     Double.isNaN(figure.budget()) ? "" : String.format(Locale.ROOT, "  <= %,.0f", figure.budget());
             System.out.printf(

@@ -20,8 +20,8 @@ public final class Table {
         this.programs = List.copyOf(programs);
     }
 
-    public void add(String program, List<Measurement> figures) {
-        for (Measurement figure : figures) {
+    public void add(String program, List<Measurement> results) {
+        for (Measurement figure : results) {
             rows.computeIfAbsent(figure.name(), name -> new LinkedHashMap<>()).put(program, figure);
         }
     }
@@ -39,7 +39,7 @@ public final class Table {
             head.addAll(List.of("ratio", "budget"));
         }
         lines.add(head);
-        rows.forEach((name, figures) -> lines.add(line(name, figures)));
+        rows.forEach((name, results) -> lines.add(line(name, results)));
         comparisons.stream()
                 .filter(each -> rows.containsKey(each.figure()) && rows.containsKey(each.base()))
                 .forEach(each -> lines.add(line(each)));
@@ -60,18 +60,18 @@ public final class Table {
         }
     }
 
-    private List<String> line(String name, Map<String, Measurement> figures) {
+    private List<String> line(String name, Map<String, Measurement> results) {
         List<String> line = new ArrayList<>();
-        Measurement any = figures.values().iterator().next();
+        Measurement any = results.values().iterator().next();
         line.add(name);
         line.add(any.unit());
         for (String program : programs) {
-            Measurement figure = figures.get(program);
+            Measurement figure = results.get(program);
             line.add(figure == null ? "-" : cell(figure));
         }
         if (programs.size() == 2) {
-            Measurement first = figures.get(programs.get(0));
-            Measurement second = figures.get(programs.get(1));
+            Measurement first = results.get(programs.get(0));
+            Measurement second = results.get(programs.get(1));
             // A request that only one subject rejected is not comparable work.
             double ratio = first == null || second == null || first.refusal() != second.refusal()
                     ? Double.NaN
@@ -84,17 +84,17 @@ public final class Table {
 
     private List<String> line(Comparison comparison) {
         List<String> line = new ArrayList<>(List.of(comparison.name(), "x"));
-        List<Measurement> figures = programs.stream()
+        List<Measurement> results = programs.stream()
                 .map(program -> new Measurement(
                         comparison.name(),
                         "x",
                         value(comparison.figure(), program) / value(comparison.base(), program),
                         comparison.budget()))
                 .toList();
-        figures.forEach(figure -> line.add(cell(figure)));
+        results.forEach(figure -> line.add(cell(figure)));
         if (programs.size() == 2) {
             line.addAll(
-                    List.of("-", verdict(figures.getFirst(), figures.getFirst().value())));
+                    List.of("-", verdict(results.getFirst(), results.getFirst().value())));
         }
         return line;
     }

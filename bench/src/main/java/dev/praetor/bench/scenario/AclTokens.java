@@ -27,13 +27,13 @@ record AclTokens(String name, int tokens) implements Scenario {
             }
             Costly.warmUp(target);
             ProcessUse memory = ProcessUse.of(target);
-            List<Measurement> figures = new ArrayList<>();
-            measure(figures, target, "created", () -> Bulk.send(target, tokens, AclTokens::creation));
-            figures.add(new Measurement(name + ": memory per token, created", "B", memory.grownBytes() / tokens));
-            measure(figures, target, "used once", () -> Bulk.send(target, tokens, AclTokens::use));
-            figures.add(new Measurement(name + ": memory per token, used", "B", memory.grownBytes() / tokens));
-            measure(figures, target, "listed", () -> client.download(Requests.get("/v1/acl/tokens")));
-            return figures;
+            List<Measurement> results = new ArrayList<>();
+            measure(results, target, "created", () -> Bulk.send(target, tokens, AclTokens::creation));
+            results.add(new Measurement(name + ": memory per token, created", "B", memory.grownBytes() / tokens));
+            measure(results, target, "used once", () -> Bulk.send(target, tokens, AclTokens::use));
+            results.add(new Measurement(name + ": memory per token, used", "B", memory.grownBytes() / tokens));
+            measure(results, target, "listed", () -> client.download(Requests.get("/v1/acl/tokens")));
+            return results;
         }
     }
 
@@ -41,12 +41,12 @@ record AclTokens(String name, int tokens) implements Scenario {
         void run() throws IOException;
     }
 
-    private void measure(List<Measurement> figures, Target target, String what, Step step) throws IOException {
+    private void measure(List<Measurement> results, Target target, String what, Step step) throws IOException {
         ProcessUse use = ProcessUse.of(target);
         long began = System.nanoTime();
         step.run();
-        figures.add(new Measurement(name + ": " + what, "s", (System.nanoTime() - began) / 1e9));
-        figures.add(new Measurement(name + ": " + what + ", CPU per token", "us", use.cpuMicros() / tokens));
+        results.add(new Measurement(name + ": " + what, "s", (System.nanoTime() - began) / 1e9));
+        results.add(new Measurement(name + ": " + what + ", CPU per token", "us", use.cpuMicros() / tokens));
     }
 
     private static byte[] creation(int token) {

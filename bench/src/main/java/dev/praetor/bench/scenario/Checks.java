@@ -34,10 +34,10 @@ record Checks(String name, int services, Duration time) implements Scenario {
             }
             // Wait for four rounds of checks. At first every check changes the catalog and the JIT compiler is busiest.
             awaitChecks(checked, 4L * services);
-            List<Measurement> figures = new ArrayList<>(cost(target, checked));
-            figures.add(new Measurement(
+            List<Measurement> results = new ArrayList<>(cost(target, checked));
+            results.add(new Measurement(
                     name + ": time to drop a hung instance from ?passing", "s", secondsUntilGone(client, checked)));
-            return figures;
+            return results;
         }
     }
 

@@ -74,15 +74,15 @@ public record ClosedLoop(
                     () -> false);
             double seconds = (System.nanoTime() - began) / 1e9;
             double cpu = process.isPresent() ? process.get().cpuMicros() - cpuBefore : Double.NaN;
-            List<Measurement> figures = new ArrayList<>();
-            figures.add(new Measurement(name + ": CPU per request", "us", cpu / latencies.count(), budget));
-            figures.add(Measurement.atLeast(name + ": rate", "1/s", latencies.count() / seconds, rateBudget));
-            figures.add(new Measurement(name + ": p50", "us", latencies.percentileNanos(0.5) / 1e3));
-            figures.add(new Measurement(name + ": p99", "us", latencies.percentileNanos(0.99) / 1e3));
+            List<Measurement> results = new ArrayList<>();
+            results.add(new Measurement(name + ": CPU per request", "us", cpu / latencies.count(), budget));
+            results.add(Measurement.atLeast(name + ": rate", "1/s", latencies.count() / seconds, rateBudget));
+            results.add(new Measurement(name + ": p50", "us", latencies.percentileNanos(0.5) / 1e3));
+            results.add(new Measurement(name + ": p99", "us", latencies.percentileNanos(0.99) / 1e3));
             if (failures[0] > 0) {
-                figures.add(new Measurement(name + ": FAILED requests", "", failures[0]));
+                results.add(new Measurement(name + ": FAILED requests", "", failures[0]));
             }
-            return figures;
+            return results;
         }
     }
 

@@ -25,7 +25,7 @@ record ColdWrites(String name, int clients, List<byte[]> requests) implements Sc
         Latencies latencies = new Latencies();
         int[] sent = new int[1];
         int[] failures = new int[1];
-        List<Measurement> figures = new ArrayList<>();
+        List<Measurement> results = new ArrayList<>();
         try (LoadClient load = new LoadClient(latencies)) {
             load.open(target.address(), clients, 100);
             long began = System.nanoTime();
@@ -44,15 +44,15 @@ record ColdWrites(String name, int clients, List<byte[]> requests) implements Sc
                         },
                         () -> false);
                 String span = name + ": CPU per request, second " + (start + 1) + (end > start + 1 ? " to " + end : "");
-                figures.add(
+                results.add(
                         new Measurement(span, "us", use.cpuMicros() / latencies.count(), start == 0 ? Double.NaN : 1));
                 start = end;
             }
         }
         if (failures[0] > 0) {
-            figures.add(new Measurement(name + ": FAILED requests", "", failures[0]));
+            results.add(new Measurement(name + ": FAILED requests", "", failures[0]));
         }
-        return figures;
+        return results;
     }
 
     private byte[] next(int[] sent) {

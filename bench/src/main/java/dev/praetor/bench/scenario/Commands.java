@@ -38,8 +38,8 @@ public final class Commands {
 
     private static List<List<Measurement>> inTurn(List<String> executables, List<AgentProcess> agents)
             throws IOException, InterruptedException {
-        List<List<Measurement>> figures = new ArrayList<>();
-        executables.forEach(_ -> figures.add(new ArrayList<>()));
+        List<List<Measurement>> results = new ArrayList<>();
+        executables.forEach(_ -> results.add(new ArrayList<>()));
         for (String command : COMMANDS) {
             double[][] times = new double[executables.size()][RUNS];
             for (int run = 0; run < RUNS; run++) {
@@ -50,10 +50,10 @@ public final class Commands {
             }
             String name = "commands: " + command.replace(" bench/command", "");
             for (int each = 0; each < executables.size(); each++) {
-                figures.get(each).add(new Measurement(name, "ms", Start.median(times[each]), 1));
+                results.get(each).add(new Measurement(name, "ms", Start.median(times[each]), 1));
             }
         }
-        return figures;
+        return results;
     }
 
     private static double millis(String executable, String command, InetSocketAddress agent)

@@ -15,10 +15,10 @@ record CostTable(String name, int small, int large, String unit) {
 
     /** Returns latency and CPU time, with their growth factors. */
     List<Measurement> times(Cost ofSmall, Cost ofLarge) {
-        List<Measurement> figures = new ArrayList<>();
-        addGrowing(figures, "time", ofSmall, ofLarge, cost -> cost.nanos() / 1e3);
-        addGrowing(figures, "CPU", ofSmall, ofLarge, Cost::cpuMicros);
-        return figures;
+        List<Measurement> results = new ArrayList<>();
+        addGrowing(results, "time", ofSmall, ofLarge, cost -> cost.nanos() / 1e3);
+        addGrowing(results, "CPU", ofSmall, ofLarge, Cost::cpuMicros);
+        return results;
     }
 
     List<Measurement> memory(Cost ofSmall, Cost ofLarge) {
@@ -28,14 +28,14 @@ record CostTable(String name, int small, int large, String unit) {
     }
 
     private void addGrowing(
-            List<Measurement> figures, String what, Cost ofSmall, Cost ofLarge, ToDoubleFunction<Cost> microseconds) {
+            List<Measurement> results, String what, Cost ofSmall, Cost ofLarge, ToDoubleFunction<Cost> microseconds) {
         double before = microseconds.applyAsDouble(ofSmall);
         double after = microseconds.applyAsDouble(ofLarge);
-        figures.add(figure(what, "us", small, ofSmall, before));
-        figures.add(figure(what, "us", large, ofLarge, after));
+        results.add(figure(what, "us", small, ofSmall, before));
+        results.add(figure(what, "us", large, ofLarge, after));
         // The cost of a rejection is not comparable to that of a response.
         double growth = ofSmall.answered() && ofLarge.answered() ? after / before : Double.NaN;
-        figures.add(new Measurement(name + ": " + what + ", growth", "x", growth));
+        results.add(new Measurement(name + ": " + what + ", growth", "x", growth));
     }
 
     private Measurement figure(String what, String measure, int size, Cost cost, double value) {

@@ -48,9 +48,9 @@ record Costly(String name, int usual, String unit, Load load, Subject subject) i
         CostTable table = new CostTable(name, usual, large, unit);
         List<Measurement> memory = table.memory(
                 subject.measure(target, usual, load.warmUp()), subject.measure(target, large, load.warmUp()));
-        List<Measurement> figures = new ArrayList<>(
+        List<Measurement> results = new ArrayList<>(
                 table.times(subject.measure(target, usual, load.time()), subject.measure(target, large, load.time())));
-        figures.addAll(memory);
-        return figures;
+        results.addAll(memory);
+        return results;
     }
 }

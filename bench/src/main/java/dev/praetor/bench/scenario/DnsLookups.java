@@ -36,7 +36,7 @@ public record DnsLookups(String name, int underWay, Load size, double budget, Pr
             query = preparation.query(client);
         }
         Latencies latencies = new Latencies();
-        List<Measurement> figures = new ArrayList<>();
+        List<Measurement> results = new ArrayList<>();
         try (DnsLoad load = new DnsLoad(target.dnsAddress(), SOCKETS, query, latencies)) {
             load.closedLoop(underWay, System.nanoTime() + size.warmUp().toNanos());
             load.clear();
@@ -44,38 +44,38 @@ public record DnsLookups(String name, int underWay, Load size, double budget, Pr
             long began = System.nanoTime();
             load.closedLoop(underWay, began + size.time().toNanos());
             double rate = latencies.count() / ((System.nanoTime() - began) / 1e9);
-            figures.add(
+            results.add(
                     new Measurement(name + ": CPU per response", "us", use.cpuMicros() / latencies.count(), budget));
-            figures.add(new Measurement(name + ": rate", "1/s", rate));
-            addPercentiles(figures, name, latencies);
-            addFailures(figures, load);
-            overload(figures, load, latencies, rate);
+            results.add(new Measurement(name + ": rate", "1/s", rate));
+            addPercentiles(results, name, latencies);
+            addFailures(results, load);
+            overload(results, load, latencies, rate);
         }
-        return figures;
+        return results;
     }
 
-    private void overload(List<Measurement> figures, DnsLoad load, Latencies latencies, double rate)
+    private void overload(List<Measurement> results, DnsLoad load, Latencies latencies, double rate)
             throws IOException {
         load.clear();
         load.openLoop(OVERLOAD * rate, System.nanoTime() + size.time().toNanos());
         String part = name + " at 2x overload";
         double seconds = size.time().toNanos() / 1e9;
-        figures.add(new Measurement(part + ": queries", "1/s", load.sent() / seconds));
-        figures.add(new Measurement(part + ": responses", "1/s", latencies.count() / seconds));
-        addPercentiles(figures, part, latencies);
+        results.add(new Measurement(part + ": queries", "1/s", load.sent() / seconds));
+        results.add(new Measurement(part + ": responses", "1/s", latencies.count() / seconds));
+        addPercentiles(results, part, latencies);
     }
 
-    private static void addPercentiles(List<Measurement> figures, String part, Latencies latencies) {
-        figures.add(new Measurement(part + ": p50", "us", latencies.percentileNanos(0.5) / 1e3));
-        figures.add(new Measurement(part + ": p99", "us", latencies.percentileNanos(0.99) / 1e3));
+    private static void addPercentiles(List<Measurement> results, String part, Latencies latencies) {
+        results.add(new Measurement(part + ": p50", "us", latencies.percentileNanos(0.5) / 1e3));
+        results.add(new Measurement(part + ": p99", "us", latencies.percentileNanos(0.99) / 1e3));
     }
 
-    private void addFailures(List<Measurement> figures, DnsLoad load) {
+    private void addFailures(List<Measurement> results, DnsLoad load) {
         if (load.lost() > 0) {
-            figures.add(new Measurement(name + ": LOST queries", "", load.lost()));
+            results.add(new Measurement(name + ": LOST queries", "", load.lost()));
         }
         if (load.refused() > 0) {
-            figures.add(new Measurement(name + ": FAILED queries", "", load.refused()));
+            results.add(new Measurement(name + ": FAILED queries", "", load.refused()));
         }
     }
 }

@@ -44,10 +44,10 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
             ProcessUse use = ProcessUse.of(target);
             String printed = measure(target, queries, size.time());
             double completed = number(COMPLETED, printed);
-            List<Measurement> figures = new ArrayList<>();
-            figures.add(new Measurement(name + ": CPU per response", "us", use.cpuMicros() / completed, budget));
-            figures.add(new Measurement(name + ": rate", "1/s", number(RATE, printed)));
-            return figures;
+            List<Measurement> results = new ArrayList<>();
+            results.add(new Measurement(name + ": CPU per response", "us", use.cpuMicros() / completed, budget));
+            results.add(new Measurement(name + ": rate", "1/s", number(RATE, printed)));
+            return results;
         } finally {
             Files.delete(queries);
         }

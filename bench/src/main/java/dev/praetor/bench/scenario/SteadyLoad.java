@@ -22,9 +22,9 @@ record SteadyLoad(String name, ClosedLoop load) implements Scenario {
     @Override
     public List<Measurement> run(Target target) throws IOException {
         long before = term(target);
-        List<Measurement> figures = new ArrayList<>(load.run(target));
-        figures.add(new Measurement(name + ": spurious elections", "", term(target) - before));
-        return figures;
+        List<Measurement> results = new ArrayList<>(load.run(target));
+        results.add(new Measurement(name + ": spurious elections", "", term(target) - before));
+        return results;
     }
 
     private static long term(Target target) throws IOException {
