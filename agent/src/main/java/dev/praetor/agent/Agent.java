@@ -81,6 +81,8 @@ import org.slf4j.LoggerFactory;
  * single owner.
  *
  * <p>The HTTP port opens while the server is still starting; requests that need the server wait for it.
+ *
+ * <p>This class exceeds 500 lines because it starts and stops every component, in dependency order.
  */
 public final class Agent implements AutoCloseable {
 

@@ -72,7 +72,11 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Wires together a server's Raft node, watches, services and leader duties. The objects it exposes are thread-safe. */
+/**
+ * Wires together a server's Raft node, watches, services and leader duties. The objects it exposes are thread-safe.
+ *
+ * <p>This class exceeds 500 lines because it starts and stops every component, in dependency order.
+ */
 public final class ServerNode implements AutoCloseable {
 
     /**

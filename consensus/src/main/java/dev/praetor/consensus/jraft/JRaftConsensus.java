@@ -54,6 +54,8 @@ import org.slf4j.LoggerFactory;
  * Praetor's own transport and log storage.
  *
  * <p>A member that is the only voter becomes leader as soon as it starts.
+ *
+ * <p>This class exceeds 500 lines because it implements all of {@link Consensus} on one Raft node.
  */
 public final class JRaftConsensus implements Consensus {
 

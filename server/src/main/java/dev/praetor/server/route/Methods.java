@@ -105,7 +105,11 @@ import dev.praetor.model.txn.TxnResponseCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** The core RPC methods (wire-rpc.md section 5). */
+/**
+ * The core RPC methods (wire-rpc.md section 5).
+ *
+ * <p>This class exceeds 500 lines because it is a table with one declaration per method.
+ */
 public final class Methods {
 
     /**
