@@ -22,26 +22,26 @@
 
   <modules>
     <module>build/format</module>
-    <module>codec-processor</module>
-    <module>client</module>
-    <module>client-grpc</module>
-    <module>bom</module>
+    <module>build/codec-processor</module>
+    <module>sdk/client</module>
+    <module>sdk/client-grpc</module>
+    <module>sdk/bom</module>
     <module>base</module>
     <module>model</module>
     <module>state</module>
     <module>rpc</module>
     <module>gossip</module>
-    <module>raft-messages</module>
+    <module>build/raft-messages</module>
     <module>consensus</module>
     <module>server</module>
     <module>grpc</module>
     <module>ui</module>
     <module>agent</module>
     <module>cli</module>
-    <module>embedded</module>
-    <module>testing</module>
-    <module>distribution</module>
-    <module>packages</module>
+    <module>sdk/embedded</module>
+    <module>sdk/testing</module>
+    <module>build/distribution</module>
+    <module>build/packages</module>
     <module>bench</module>
     <module>interop</module>
   </modules>

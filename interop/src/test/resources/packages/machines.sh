@@ -15,7 +15,7 @@ cp "$checkout/praetor" /usr/lib/praetor/praetor
 mount --bind "$jdk" /usr/lib/praetor/runtime
 for part in lib cache; do
     mkdir -p /usr/lib/praetor/$part
-    [ ! -d "$checkout/distribution/target/praetor/$part" ] || mount --bind "$checkout/distribution/target/praetor/$part" /usr/lib/praetor/$part
+    [ ! -d "$checkout/build/distribution/target/praetor/$part" ] || mount --bind "$checkout/build/distribution/target/praetor/$part" /usr/lib/praetor/$part
 done
 install "${BASH_SOURCE%/*}/systemctl.sh" /usr/bin/systemctl
 

@@ -21,10 +21,10 @@ scratch_system() {
 build_package() {
     mkdir -p bundle/runtime bundle/lib/native bundle/docs
     echo GLIBC_2.17 >bundle/runtime/libjava.so
-    cp "$checkout/distribution/src/main/notices/THIRD-PARTY.md" bundle
+    cp "$checkout/build/distribution/src/main/notices/THIRD-PARTY.md" bundle
     printf '#!/bin/sh\n' >bundle/praetor
     chmod 755 bundle/praetor
-    "$checkout/packages/src/main/build/debian.sh" "$PWD/bundle" "$PWD" "$1" all >/dev/null
+    "$checkout/build/packages/src/main/build/debian.sh" "$PWD/bundle" "$PWD" "$1" all >/dev/null
 }
 
 # Runs dpkg without a terminal, so that a prompt is an error. Prints its output only if it fails.

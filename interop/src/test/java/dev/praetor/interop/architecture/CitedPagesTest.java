@@ -69,7 +69,7 @@ final class CitedPagesTest {
     private String page(String name) {
         return pages.computeIfAbsent(
                 name,
-                key -> Stream.of("docs/reference", "docs", "", "distribution/src/main/notices")
+                key -> Stream.of("docs/reference", "docs", "", "build/distribution/src/main/notices")
                         .map(ROOT::resolve)
                         .flatMap(folder -> Stream.of(key, lowerCase(key)).map(file -> folder.resolve(file + ".md")))
                         .filter(Files::exists)

@@ -18,7 +18,7 @@ class ClassPathOrderTest {
 
     @Test
     void ofTwoClassesWithOneNameOursIsTaken() throws IOException {
-        Path home = Executable.root().resolve("distribution/target/praetor");
+        Path home = Executable.root().resolve("build/distribution/target/praetor");
         Map<String, String> first = new HashMap<>();
         Map<String, String> hidden = new HashMap<>();
         for (String jar :

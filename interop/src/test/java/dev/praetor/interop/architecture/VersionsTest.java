@@ -28,15 +28,15 @@ final class VersionsTest {
 
     @Test
     void importedVersionIsThatOfTheProject() throws Exception {
-        assertThat(find("bom/pom.xml", "/project/version")).isEqualTo(find("pom.xml", "/project/version"));
+        assertThat(find("sdk/bom/pom.xml", "/project/version")).isEqualTo(find("pom.xml", "/project/version"));
     }
 
     @Test
     void artifactsAreThoseOfModules() throws Exception {
-        assertThat(find("bom/pom.xml", "//dependency/artifactId"))
+        assertThat(find("sdk/bom/pom.xml", "//dependency/artifactId"))
                 .isNotEmpty()
                 .allSatisfy(artifact -> assertThat(
-                                find(artifact.replace("praetor-", "") + "/pom.xml", "/project/artifactId"))
+                                find(artifact.replace("praetor-", "sdk/") + "/pom.xml", "/project/artifactId"))
                         .containsExactly(artifact));
     }
 }

@@ -155,7 +155,7 @@ final class OwnClientExamplesTest {
     private static List<Example> examples() throws IOException {
         List<Example> examples = new ArrayList<>();
         for (String sources : List.of(
-                "client/src/main/java/dev/praetor/client", "client-grpc/src/main/java/dev/praetor/client/grpc")) {
+                "sdk/client/src/main/java/dev/praetor/client", "sdk/client-grpc/src/main/java/dev/praetor/client/grpc")) {
             try (Stream<Path> files = Files.list(Executable.root().resolve(sources))) {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                     examples.addAll(ofClass(file));

@@ -51,9 +51,9 @@ final class Outside {
         return root;
     }
 
-    /** Returns the file in {@code packages/target} with the given suffix. */
+    /** Returns the file in {@code build/packages/target} with the given suffix. */
     static Path made(String end) throws IOException {
-        return find(end).orElseThrow(() -> new AssertionError("no file *" + end + " in packages/target"));
+        return find(end).orElseThrow(() -> new AssertionError("no file *" + end + " in build/packages/target"));
     }
 
     /**
@@ -62,12 +62,12 @@ final class Outside {
      */
     static Path madeWithDebian(String end) throws IOException {
         Optional<Path> file = find(end);
-        require(file.isPresent(), "packages/target/*" + end);
+        require(file.isPresent(), "build/packages/target/*" + end);
         return file.orElseThrow();
     }
 
     private static Optional<Path> find(String end) throws IOException {
-        try (Stream<Path> files = Files.list(Executable.root().resolve("packages/target"))) {
+        try (Stream<Path> files = Files.list(Executable.root().resolve("build/packages/target"))) {
             return files.filter(file -> file.toString().endsWith(end)).findFirst();
         }
     }

@@ -42,7 +42,7 @@ final class LauncherTest {
         Files.writeString(home.resolve("runtime/release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(home.resolve("lib/classpath"), "lib/praetor.jar\n");
         Files.copy(
-                Executable.root().resolve("distribution/src/main/launcher/lib/train.sh"), home.resolve("lib/train.sh"));
+                Executable.root().resolve("build/distribution/src/main/launcher/lib/train.sh"), home.resolve("lib/train.sh"));
         launcher = Files.copy(Executable.root().resolve("praetor"), home.resolve("praetor"))
                 .toString();
     }

@@ -62,7 +62,7 @@ final class StartTest {
     @Test
     void unpackedArchiveRunsByItself() throws IOException, InterruptedException {
         Path archive;
-        try (Stream<Path> files = Files.list(Executable.root().resolve("distribution/target"))) {
+        try (Stream<Path> files = Files.list(Executable.root().resolve("build/distribution/target"))) {
             archive = files.filter(file -> file.toString().endsWith(".tar.gz"))
                     .findFirst()
                     .orElseThrow();

@@ -6,6 +6,7 @@
     <groupId>dev.praetor</groupId>
     <artifactId>praetor</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>praetor-embedded</artifactId>
   <dependencies>

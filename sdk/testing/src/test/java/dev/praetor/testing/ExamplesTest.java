@@ -27,7 +27,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 class ExamplesTest {
 
     private static final Path SOURCES = Path.of("src/main/java/dev/praetor/testing");
-    private static final Path PAGE = Path.of("../docs/testing.md");
+    private static final Path PAGE = Path.of("../../docs/testing.md");
 
     private static final String BEGIN = "{@snippet lang = java :\n";
     private static final Pattern IN_PAGE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

@@ -6,6 +6,7 @@
     <groupId>dev.praetor</groupId>
     <artifactId>praetor</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>praetor-testing</artifactId>
   <name>Praetor for tests</name>
@@ -48,7 +49,7 @@
         <targetPath>META-INF</targetPath>
       </resource>
       <resource>
-        <directory>${maven.multiModuleProjectDirectory}/distribution/src/main/notices</directory>
+        <directory>${maven.multiModuleProjectDirectory}/build/distribution/src/main/notices</directory>
         <targetPath>META-INF</targetPath>
       </resource>
     </resources>

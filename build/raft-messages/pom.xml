@@ -6,6 +6,7 @@
     <groupId>dev.praetor</groupId>
     <artifactId>praetor</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>praetor-raft-messages</artifactId>
   <description>The messages of the Raft engine (SOFAJRaft, Apache-2.0), generated from the .proto files in its jar by a current protoc. The classes in

@@ -6,6 +6,7 @@
     <groupId>dev.praetor</groupId>
     <artifactId>praetor</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>praetor-packages</artifactId>
   <packaging>pom</packaging>
@@ -66,7 +67,7 @@
               <executable>sh</executable>
               <arguments>
                 <argument>${project.basedir}/src/main/build/make.sh</argument>
-                <argument>${maven.multiModuleProjectDirectory}/distribution/target/praetor</argument>
+                <argument>${maven.multiModuleProjectDirectory}/build/distribution/target/praetor</argument>
                 <argument>${project.build.directory}</argument>
                 <argument>${project.version}</argument>
               </arguments>

@@ -12,7 +12,7 @@ for jar in "$home"/lib/*.jar; do
 done
 find "$home/licences" -type d -empty -delete
 # Sources from an archive have no commit, even when they were unpacked inside another repository.
-root=$(dirname "$0")/../../../..
+root=$(dirname "$0")/../../../../..
 commit=unknown
 if [ -e "$root/.git" ]; then
     commit=$(git -C "$root" describe --always --abbrev=8 --dirty --exclude '*' 2>/dev/null) || commit=unknown
