@@ -13,13 +13,13 @@ final class PublishedPomsTest {
 
     /** An application's build would search it for every transitive dependency. */
     @ParameterizedTest
-    @ValueSource(strings = {".", "bom", "client", "client-grpc", "testing"})
+    @ValueSource(strings = {".", "sdk/bom", "sdk/client", "sdk/client-grpc", "sdk/testing"})
     void declaresNoRepository(String module) throws IOException {
         assertThat(pom(module)).doesNotContain("<repositories>");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {".", "bom"})
+    @ValueSource(strings = {".", "sdk/bom"})
     void pomWithoutAParentNamesLicenseAndDevelopers(String module) throws IOException {
         assertThat(pom(module)).contains("<licenses>", "<developers>");
     }
