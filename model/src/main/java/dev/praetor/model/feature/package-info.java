@@ -1,0 +1,5 @@
+/** Named features, which let servers of different releases share a cluster during a rolling upgrade. */
+@NullMarked
+package dev.praetor.model.feature;
+
+import org.jspecify.annotations.NullMarked;
