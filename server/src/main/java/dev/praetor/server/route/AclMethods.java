@@ -94,6 +94,7 @@ import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.acl.ACLTokenSetRequestCodec;
 import dev.praetor.model.acl.RemoteACLAuthorizationRequest;
 import dev.praetor.model.acl.RemoteACLAuthorizationRequestCodec;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
@@ -105,6 +106,7 @@ public final class AclMethods {
     /** Creates the initial management token. Succeeds only once. */
     public static final Method<ACLInitialTokenBootstrapRequest, ACLToken> BOOTSTRAP = new Method<>(
             "ACL.BootstrapTokens",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.openWrite(ACLInitialTokenBootstrapRequest::datacenter),
             ACLInitialTokenBootstrapRequestCodec.INSTANCE,
@@ -113,6 +115,7 @@ public final class AclMethods {
     /** Reads a token by accessor ID or secret ID. */
     public static final Method<ACLTokenGetRequest, ACLTokenResponse> TOKEN_READ = new Method<>(
             "ACL.TokenRead",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.<ACLTokenGetRequest>openRead()
                     .with(AclMethods::tokenOfReader)
@@ -130,6 +133,7 @@ public final class AclMethods {
     /** Creates a token with the same links as another. */
     public static final Method<ACLTokenSetRequest, ACLToken> TOKEN_CLONE = new Method<>(
             "ACL.TokenClone",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.<ACLTokenSetRequest>write().inPrimary(AclMethods::withoutTokens, AclMethods::moved),
             ACLTokenSetRequestCodec.INSTANCE,
@@ -138,6 +142,7 @@ public final class AclMethods {
     /** Creates or replaces a token. */
     public static final Method<ACLTokenSetRequest, ACLToken> TOKEN_SET = new Method<>(
             "ACL.TokenSet",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.<ACLTokenSetRequest>write()
                     .inPrimary(
@@ -150,6 +155,7 @@ public final class AclMethods {
     /** Deletes a token and returns its accessor ID. */
     public static final Method<ACLTokenDeleteRequest, String> TOKEN_DELETE = new Method<>(
             "ACL.TokenDelete",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.<ACLTokenDeleteRequest>write().inPrimary(AclMethods::withoutTokens, AclMethods::moved),
             ACLTokenDeleteRequestCodec.INSTANCE,
@@ -158,6 +164,7 @@ public final class AclMethods {
     /** Lists tokens. Secrets are redacted unless the caller has write permission. */
     public static final Method<ACLTokenListRequest, ACLTokenListResponse> TOKEN_LIST = new Method<>(
             "ACL.TokenList",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.<ACLTokenListRequest>read().inPrimary(AclMethods::withoutTokens, AclMethods::globalTokens),
             ACLTokenListRequestCodec.INSTANCE,
@@ -166,6 +173,7 @@ public final class AclMethods {
     /** Reads tokens by accessor ID, for replication. */
     public static final Method<ACLTokenBatchGetRequest, ACLTokenBatchResponse> TOKEN_BATCH_READ = new Method<>(
             "ACL.TokenBatchRead",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.<ACLTokenBatchGetRequest>read()
                     .inPrimary(
@@ -178,6 +186,7 @@ public final class AclMethods {
     /** Reads a policy, if it exists. */
     public static final Method<ACLPolicyGetRequest, ACLPolicyResponse> POLICY_READ = new Method<>(
             "ACL.PolicyRead",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ACLPolicyGetRequestCodec.INSTANCE,
@@ -186,6 +195,7 @@ public final class AclMethods {
     /** Reads policies by ID, for replication. */
     public static final Method<ACLPolicyBatchGetRequest, ACLPolicyBatchResponse> POLICY_BATCH_READ = new Method<>(
             "ACL.PolicyBatchRead",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ACLPolicyBatchGetRequestCodec.INSTANCE,
@@ -194,6 +204,7 @@ public final class AclMethods {
     /** Creates or replaces a policy. */
     public static final Method<ACLPolicySetRequest, ACLPolicy> POLICY_SET = new Method<>(
             "ACL.PolicySet",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.<ACLPolicySetRequest>write()
                     .inPrimary(
@@ -206,6 +217,7 @@ public final class AclMethods {
     /** Deletes a policy and returns its name. */
     public static final Method<ACLPolicyDeleteRequest, String> POLICY_DELETE = new Method<>(
             "ACL.PolicyDelete",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.<ACLPolicyDeleteRequest>write()
                     .inPrimary(
@@ -218,6 +230,7 @@ public final class AclMethods {
     /** Lists all policies without their rules. */
     public static final Method<ACLPolicyListRequest, ACLPolicyListResponse> POLICY_LIST = new Method<>(
             "ACL.PolicyList",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ACLPolicyListRequestCodec.INSTANCE,
@@ -226,6 +239,7 @@ public final class AclMethods {
     /** Reads the policies of the requesting token, for client agents. */
     public static final Method<ACLPolicyBatchGetRequest, ACLPolicyBatchResponse> POLICY_RESOLVE = new Method<>(
             "ACL.PolicyResolve",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.<ACLPolicyBatchGetRequest>read()
                     .inPrimary(
@@ -238,6 +252,7 @@ public final class AclMethods {
     /** Reads a role, if it exists. */
     public static final Method<ACLRoleGetRequest, ACLRoleResponse> ROLE_READ = new Method<>(
             "ACL.RoleRead",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ACLRoleGetRequestCodec.INSTANCE,
@@ -246,6 +261,7 @@ public final class AclMethods {
     /** Reads roles by ID, for replication. */
     public static final Method<ACLRoleBatchGetRequest, ACLRoleBatchResponse> ROLE_BATCH_READ = new Method<>(
             "ACL.RoleBatchRead",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ACLRoleBatchGetRequestCodec.INSTANCE,
@@ -254,6 +270,7 @@ public final class AclMethods {
     /** Creates or replaces a role. */
     public static final Method<ACLRoleSetRequest, ACLRole> ROLE_SET = new Method<>(
             "ACL.RoleSet",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.<ACLRoleSetRequest>write()
                     .inPrimary(
@@ -266,6 +283,7 @@ public final class AclMethods {
     /** Deletes a role and returns its name. */
     public static final Method<ACLRoleDeleteRequest, String> ROLE_DELETE = new Method<>(
             "ACL.RoleDelete",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.<ACLRoleDeleteRequest>write()
                     .inPrimary(
@@ -278,6 +296,7 @@ public final class AclMethods {
     /** Lists roles, optionally filtered by policy. */
     public static final Method<ACLRoleListRequest, ACLRoleListResponse> ROLE_LIST = new Method<>(
             "ACL.RoleList",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ACLRoleListRequestCodec.INSTANCE,
@@ -286,6 +305,7 @@ public final class AclMethods {
     /** Reads the roles of the requesting token, for client agents. */
     public static final Method<ACLRoleBatchGetRequest, ACLRoleBatchResponse> ROLE_RESOLVE = new Method<>(
             "ACL.RoleResolve",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.<ACLRoleBatchGetRequest>read()
                     .inPrimary(
@@ -298,6 +318,7 @@ public final class AclMethods {
     /** Reads a binding rule, if it exists. */
     public static final Method<ACLBindingRuleGetRequest, ACLBindingRuleResponse> BINDING_RULE_READ = new Method<>(
             "ACL.BindingRuleRead",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ACLBindingRuleGetRequestCodec.INSTANCE,
@@ -306,6 +327,7 @@ public final class AclMethods {
     /** Creates or replaces a binding rule. */
     public static final Method<ACLBindingRuleSetRequest, ACLBindingRule> BINDING_RULE_SET = new Method<>(
             "ACL.BindingRuleSet",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.write(),
             ACLBindingRuleSetRequestCodec.INSTANCE,
@@ -314,6 +336,7 @@ public final class AclMethods {
     /** Removes a binding rule. */
     public static final Method<ACLBindingRuleDeleteRequest, Boolean> BINDING_RULE_DELETE = new Method<>(
             "ACL.BindingRuleDelete",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.write(),
             ACLBindingRuleDeleteRequestCodec.INSTANCE,
@@ -322,6 +345,7 @@ public final class AclMethods {
     /** Lists binding rules, optionally filtered by auth method. */
     public static final Method<ACLBindingRuleListRequest, ACLBindingRuleListResponse> BINDING_RULE_LIST = new Method<>(
             "ACL.BindingRuleList",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ACLBindingRuleListRequestCodec.INSTANCE,
@@ -330,6 +354,7 @@ public final class AclMethods {
     /** Reads an auth method, if it exists. */
     public static final Method<ACLAuthMethodGetRequest, ACLAuthMethodResponse> AUTH_METHOD_READ = new Method<>(
             "ACL.AuthMethodRead",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ACLAuthMethodGetRequestCodec.INSTANCE,
@@ -338,6 +363,7 @@ public final class AclMethods {
     /** Creates or replaces an auth method. */
     public static final Method<ACLAuthMethodSetRequest, ACLAuthMethod> AUTH_METHOD_SET = new Method<>(
             "ACL.AuthMethodSet",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.write(),
             ACLAuthMethodSetRequestCodec.INSTANCE,
@@ -346,6 +372,7 @@ public final class AclMethods {
     /** Deletes an auth method and the tokens created by its logins. */
     public static final Method<ACLAuthMethodDeleteRequest, Boolean> AUTH_METHOD_DELETE = new Method<>(
             "ACL.AuthMethodDelete",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.write(),
             ACLAuthMethodDeleteRequestCodec.INSTANCE,
@@ -354,6 +381,7 @@ public final class AclMethods {
     /** Lists all auth methods without their configuration. */
     public static final Method<ACLAuthMethodListRequest, ACLAuthMethodListResponse> AUTH_METHOD_LIST = new Method<>(
             "ACL.AuthMethodList",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ACLAuthMethodListRequestCodec.INSTANCE,
@@ -362,6 +390,7 @@ public final class AclMethods {
     /** Exchanges an external credential for a token. */
     public static final Method<ACLLoginRequest, ACLToken> LOGIN = new Method<>(
             "ACL.Login",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.openWrite(ACLLoginRequest::datacenter),
             ACLLoginRequestCodec.INSTANCE,
@@ -370,6 +399,7 @@ public final class AclMethods {
     /** Deletes the requesting token, which must come from a login. */
     public static final Method<ACLLogoutRequest, Boolean> LOGOUT = new Method<>(
             "ACL.Logout",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.openWrite(ACLLogoutRequest::datacenter),
             ACLLogoutRequestCodec.INSTANCE,
@@ -378,6 +408,7 @@ public final class AclMethods {
     /** Checks the permissions of the requesting token. */
     public static final Method<RemoteACLAuthorizationRequest, List<ACLAuthorizationResponse>> AUTHORIZE = new Method<>(
             "ACL.Authorize",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             RemoteACLAuthorizationRequestCodec.INSTANCE,
@@ -386,6 +417,7 @@ public final class AclMethods {
     /** Returns the status of ACL replication. */
     public static final Method<DCSpecificRequest, ACLReplicationStatus> REPLICATION_STATUS = new Method<>(
             "ACL.ReplicationStatus",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.openRead(),
             DCSpecificRequestCodec.INSTANCE,

@@ -14,6 +14,7 @@ import dev.praetor.model.config.EntryResponseCodecs;
 import dev.praetor.model.config.IndexedConfigEntries;
 import dev.praetor.model.config.IndexedConfigEntriesCodec;
 import dev.praetor.model.config.IndexedGenericConfigEntries;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
@@ -23,6 +24,7 @@ public final class ConfigMethods {
     /** Writes an entry and returns whether it was written. */
     public static final Method<ConfigEntryRequest, Boolean> APPLY = new Method<>(
             "ConfigEntry.Apply",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.<ConfigEntryRequest>write().onlyInPrimary(ConfigMethods::isReplicated, ConfigMethods::moved),
             ConfigEntryRequestCodec.INSTANCE,
@@ -31,6 +33,7 @@ public final class ConfigMethods {
     /** Deletes an entry. */
     public static final Method<ConfigEntryRequest, ConfigEntryDeleteResponse> DELETE = new Method<>(
             "ConfigEntry.Delete",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.<ConfigEntryRequest>write().onlyInPrimary(ConfigMethods::isReplicated, ConfigMethods::moved),
             ConfigEntryRequestCodec.INSTANCE,
@@ -38,11 +41,17 @@ public final class ConfigMethods {
 
     /** Reads an entry. */
     public static final Method<ConfigEntryQuery, ConfigEntryResponse> GET = new Method<>(
-            "ConfigEntry.Get", RateClass.READ, Routing.read(), ConfigEntryQueryCodec.INSTANCE, EntryResponseCodecs.ONE);
+            "ConfigEntry.Get",
+            Feature.BASELINE,
+            RateClass.READ,
+            Routing.read(),
+            ConfigEntryQueryCodec.INSTANCE,
+            EntryResponseCodecs.ONE);
 
     /** Lists the entries of one kind, or of all kinds. */
     public static final Method<ConfigEntryQuery, IndexedConfigEntries> LIST = new Method<>(
             "ConfigEntry.List",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ConfigEntryQueryCodec.INSTANCE,
@@ -51,6 +60,7 @@ public final class ConfigMethods {
     /** Lists the entries of several kinds. */
     public static final Method<ConfigEntryListAllRequest, IndexedGenericConfigEntries> LIST_ALL = new Method<>(
             "ConfigEntry.ListAll",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ConfigEntryListAllRequestCodec.INSTANCE,

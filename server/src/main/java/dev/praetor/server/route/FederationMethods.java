@@ -1,5 +1,6 @@
 package dev.praetor.server.route;
 
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.federation.DatacenterIndexedCheckServiceNodes;
 import dev.praetor.model.federation.DatacenterIndexedCheckServiceNodesCodec;
 import dev.praetor.model.federation.FederationStateQuery;
@@ -21,6 +22,7 @@ public final class FederationMethods {
     /** Writes or deletes a datacenter's federation state. */
     public static final Method<FederationStateRequest, Boolean> APPLY = new Method<>(
             "FederationState.Apply",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.<FederationStateRequest>write()
                     .inPrimary(
@@ -33,6 +35,7 @@ public final class FederationMethods {
     /** Reads one datacenter's federation state. */
     public static final Method<FederationStateQuery, FederationStateResponse> GET = new Method<>(
             "FederationState.Get",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.read(FederationStateQuery::targetDatacenter, FederationStateQuery::options),
             FederationStateQueryCodec.INSTANCE,
@@ -41,6 +44,7 @@ public final class FederationMethods {
     /** Lists all federation states. */
     public static final Method<DCSpecificRequest, IndexedFederationStates> LIST = new Method<>(
             "FederationState.List",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
@@ -49,6 +53,7 @@ public final class FederationMethods {
     /** Lists the mesh gateways of every datacenter that has any. */
     public static final Method<DCSpecificRequest, DatacenterIndexedCheckServiceNodes> LIST_MESH_GATEWAYS = new Method<>(
             "FederationState.ListMeshGateways",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,

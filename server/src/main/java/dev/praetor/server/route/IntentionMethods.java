@@ -1,5 +1,6 @@
 package dev.praetor.server.route;
 
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.intention.IndexedIntentionMatches;
 import dev.praetor.model.intention.IndexedIntentionMatchesCodec;
 import dev.praetor.model.intention.IndexedIntentions;
@@ -21,6 +22,7 @@ public final class IntentionMethods {
     /** Writes or deletes an intention, always in the primary datacenter. Returns its ID if it has one. */
     public static final Method<IntentionRequest, String> APPLY = new Method<>(
             "Intention.Apply",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.<IntentionRequest>write().onlyInPrimary((_, _, _) -> true, IntentionMethods::moved),
             IntentionRequestCodec.INSTANCE,
@@ -29,6 +31,7 @@ public final class IntentionMethods {
     /** Reads an intention. */
     public static final Method<IntentionQueryRequest, IndexedIntentions> GET = new Method<>(
             "Intention.Get",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,
@@ -37,6 +40,7 @@ public final class IntentionMethods {
     /** Lists all intentions. */
     public static final Method<IntentionListRequest, IndexedIntentions> LIST = new Method<>(
             "Intention.List",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             IntentionListRequestCodec.INSTANCE,
@@ -45,6 +49,7 @@ public final class IntentionMethods {
     /** Lists the intentions that match the given services. */
     public static final Method<IntentionQueryRequest, IndexedIntentionMatches> MATCH = new Method<>(
             "Intention.Match",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,
@@ -53,6 +58,7 @@ public final class IntentionMethods {
     /** Checks whether one service may connect to another. */
     public static final Method<IntentionQueryRequest, IntentionQueryCheckResponse> CHECK = new Method<>(
             "Intention.Check",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,

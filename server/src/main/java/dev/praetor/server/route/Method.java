@@ -1,5 +1,6 @@
 package dev.praetor.server.route;
 
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codec;
 
 /**
@@ -7,4 +8,9 @@ import dev.praetor.model.wire.Codec;
  * {@link AllMethods} lists all methods.
  */
 public record Method<Q, R>(
-        String name, RateClass rateClass, Routing<Q> routing, Codec<Q> requestCodec, Codec<R> replyCodec) {}
+        String name,
+        Feature feature,
+        RateClass rateClass,
+        Routing<Q> routing,
+        Codec<Q> requestCodec,
+        Codec<R> replyCodec) {}

@@ -32,6 +32,7 @@ import dev.praetor.model.event.EventFireRequest;
 import dev.praetor.model.event.EventFireRequestCodec;
 import dev.praetor.model.event.EventFireResponse;
 import dev.praetor.model.event.EventFireResponseCodec;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.kv.IndexedDirEntriesCodec;
 import dev.praetor.model.kv.IndexedKeyList;
@@ -115,28 +116,49 @@ public final class Methods {
     /**
      * Writes a key. Returns whether a cas, delete-cas, lock or unlock succeeded; a plain set or delete returns false.
      */
-    public static final Method<KVSRequest, Boolean> KVS_APPLY =
-            new Method<>("KVS.Apply", RateClass.WRITE, Routing.write(), KVSRequestCodec.INSTANCE, Codecs.BOOL);
+    public static final Method<KVSRequest, Boolean> KVS_APPLY = new Method<>(
+            "KVS.Apply", Feature.BASELINE, RateClass.WRITE, Routing.write(), KVSRequestCodec.INSTANCE, Codecs.BOOL);
 
     /** Reads one key. Returns no entries if it does not exist. */
     public static final Method<KeyRequest, IndexedDirEntries> KVS_GET = new Method<>(
-            "KVS.Get", RateClass.READ, Routing.read(), KeyRequestCodec.INSTANCE, IndexedDirEntriesCodec.INSTANCE);
+            "KVS.Get",
+            Feature.BASELINE,
+            RateClass.READ,
+            Routing.read(),
+            KeyRequestCodec.INSTANCE,
+            IndexedDirEntriesCodec.INSTANCE);
 
     /** Lists all entries under a prefix. */
     public static final Method<KeyRequest, IndexedDirEntries> KVS_LIST = new Method<>(
-            "KVS.List", RateClass.READ, Routing.read(), KeyRequestCodec.INSTANCE, IndexedDirEntriesCodec.INSTANCE);
+            "KVS.List",
+            Feature.BASELINE,
+            RateClass.READ,
+            Routing.read(),
+            KeyRequestCodec.INSTANCE,
+            IndexedDirEntriesCodec.INSTANCE);
 
     /** Lists key names, grouped by a separator. */
     public static final Method<KeyListRequest, IndexedKeyList> KVS_LIST_KEYS = new Method<>(
-            "KVS.ListKeys", RateClass.READ, Routing.read(), KeyListRequestCodec.INSTANCE, IndexedKeyListCodec.INSTANCE);
+            "KVS.ListKeys",
+            Feature.BASELINE,
+            RateClass.READ,
+            Routing.read(),
+            KeyListRequestCodec.INSTANCE,
+            IndexedKeyListCodec.INSTANCE);
 
     /** Creates a session and returns its ID, or destroys a session. */
     public static final Method<SessionRequest, String> SESSION_APPLY = new Method<>(
-            "Session.Apply", RateClass.WRITE, Routing.write(), SessionRequestCodec.INSTANCE, Codecs.STRING);
+            "Session.Apply",
+            Feature.BASELINE,
+            RateClass.WRITE,
+            Routing.write(),
+            SessionRequestCodec.INSTANCE,
+            Codecs.STRING);
 
     /** Reads a session, if it exists. */
     public static final Method<SessionSpecificRequest, IndexedSessions> SESSION_GET = new Method<>(
             "Session.Get",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             SessionSpecificRequestCodec.INSTANCE,
@@ -145,6 +167,7 @@ public final class Methods {
     /** Lists all sessions. */
     public static final Method<SessionSpecificRequest, IndexedSessions> SESSION_LIST = new Method<>(
             "Session.List",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             SessionSpecificRequestCodec.INSTANCE,
@@ -153,6 +176,7 @@ public final class Methods {
     /** Lists a node's sessions. */
     public static final Method<NodeSpecificRequest, IndexedSessions> SESSION_NODE_SESSIONS = new Method<>(
             "Session.NodeSessions",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
@@ -161,6 +185,7 @@ public final class Methods {
     /** Resets a session's TTL. Returns no session if the ID is unknown. */
     public static final Method<SessionSpecificRequest, IndexedSessions> SESSION_RENEW = new Method<>(
             "Session.Renew",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.change(),
             SessionSpecificRequestCodec.INSTANCE,
@@ -168,11 +193,17 @@ public final class Methods {
 
     /** Registers a node, a service and checks. */
     public static final Method<RegisterRequest, Nothing> CATALOG_REGISTER = new Method<>(
-            "Catalog.Register", RateClass.WRITE, Routing.write(), RegisterRequestCodec.INSTANCE, new NothingCodec());
+            "Catalog.Register",
+            Feature.BASELINE,
+            RateClass.WRITE,
+            Routing.write(),
+            RegisterRequestCodec.INSTANCE,
+            new NothingCodec());
 
     /** Removes a check, a service or a node. */
     public static final Method<DeregisterRequest, Nothing> CATALOG_DEREGISTER = new Method<>(
             "Catalog.Deregister",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.write(),
             DeregisterRequestCodec.INSTANCE,
@@ -180,11 +211,17 @@ public final class Methods {
 
     /** Permanently removes a service instance or node. A Praetor extension. */
     public static final Method<RemoveRequest, RemoveReply> CATALOG_REMOVE = new Method<>(
-            "Catalog.Remove", RateClass.WRITE, Routing.write(), RemoveRequestCodec.INSTANCE, RemoveReplyCodec.INSTANCE);
+            "Catalog.Remove",
+            Feature.BASELINE,
+            RateClass.WRITE,
+            Routing.write(),
+            RemoveRequestCodec.INSTANCE,
+            RemoveReplyCodec.INSTANCE);
 
     /** Confirms that an agent has processed a removal. A Praetor extension. */
     public static final Method<RemovalDoneRequest, Nothing> CATALOG_REMOVAL_DONE = new Method<>(
             "Catalog.RemovalDone",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.write(),
             RemovalDoneRequestCodec.INSTANCE,
@@ -193,6 +230,7 @@ public final class Methods {
     /** Lists the known datacenters, nearest first. */
     public static final Method<DatacentersRequest, List<String>> CATALOG_LIST_DATACENTERS = new Method<>(
             "Catalog.ListDatacenters",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.open(request -> ""),
             DatacentersRequestCodec.INSTANCE,
@@ -201,6 +239,7 @@ public final class Methods {
     /** Lists all nodes. */
     public static final Method<DCSpecificRequest, IndexedNodes> CATALOG_LIST_NODES = new Method<>(
             "Catalog.ListNodes",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
@@ -209,6 +248,7 @@ public final class Methods {
     /** Lists all services with their tags. */
     public static final Method<DCSpecificRequest, IndexedServices> CATALOG_LIST_SERVICES = new Method<>(
             "Catalog.ListServices",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
@@ -217,6 +257,7 @@ public final class Methods {
     /** Lists a service's instances with their nodes. */
     public static final Method<ServiceSpecificRequest, IndexedServiceNodes> CATALOG_SERVICE_NODES = new Method<>(
             "Catalog.ServiceNodes",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
@@ -225,6 +266,7 @@ public final class Methods {
     /** Reads a node with its services, keyed by ID. */
     public static final Method<NodeSpecificRequest, IndexedNodeServices> CATALOG_NODE_SERVICES = new Method<>(
             "Catalog.NodeServices",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
@@ -233,6 +275,7 @@ public final class Methods {
     /** Reads a node with its services as a list. */
     public static final Method<NodeSpecificRequest, IndexedNodeServiceList> CATALOG_NODE_SERVICE_LIST = new Method<>(
             "Catalog.NodeServiceList",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
@@ -241,6 +284,7 @@ public final class Methods {
     /** Lists a service's instances with their nodes and checks. */
     public static final Method<ServiceSpecificRequest, IndexedCheckServiceNodes> HEALTH_SERVICE_NODES = new Method<>(
             "Health.ServiceNodes",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
@@ -249,6 +293,7 @@ public final class Methods {
     /** Lists a service's checks. */
     public static final Method<ServiceSpecificRequest, IndexedHealthChecks> HEALTH_SERVICE_CHECKS = new Method<>(
             "Health.ServiceChecks",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
@@ -257,6 +302,7 @@ public final class Methods {
     /** Lists the checks of a node and its services. */
     public static final Method<NodeSpecificRequest, IndexedHealthChecks> HEALTH_NODE_CHECKS = new Method<>(
             "Health.NodeChecks",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
@@ -265,6 +311,7 @@ public final class Methods {
     /** Lists the checks in a given state. */
     public static final Method<ChecksInStateRequest, IndexedHealthChecks> HEALTH_CHECKS_IN_STATE = new Method<>(
             "Health.ChecksInState",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ChecksInStateRequestCodec.INSTANCE,
@@ -272,19 +319,35 @@ public final class Methods {
 
     /** Runs a transaction that may write. */
     public static final Method<TxnRequest, TxnResponse> TXN_APPLY = new Method<>(
-            "Txn.Apply", RateClass.WRITE, Routing.write(), TxnRequestCodec.INSTANCE, TxnResponseCodec.INSTANCE);
+            "Txn.Apply",
+            Feature.BASELINE,
+            RateClass.WRITE,
+            Routing.write(),
+            TxnRequestCodec.INSTANCE,
+            TxnResponseCodec.INSTANCE);
 
     /** Runs a read-only transaction. */
     public static final Method<TxnReadRequest, TxnReadResponse> TXN_READ = new Method<>(
-            "Txn.Read", RateClass.READ, Routing.read(), TxnReadRequestCodec.INSTANCE, TxnReadResponseCodec.INSTANCE);
+            "Txn.Read",
+            Feature.BASELINE,
+            RateClass.READ,
+            Routing.read(),
+            TxnReadRequestCodec.INSTANCE,
+            TxnReadResponseCodec.INSTANCE);
 
     /** Checks that a server responds. */
     public static final Method<Nothing, Nothing> STATUS_PING = new Method<>(
-            "Status.Ping", RateClass.EXEMPT, Routing.open(request -> ""), new NothingCodec(), new NothingCodec());
+            "Status.Ping",
+            Feature.BASELINE,
+            RateClass.EXEMPT,
+            Routing.open(request -> ""),
+            new NothingCodec(),
+            new NothingCodec());
 
     /** Returns the leader's address, or an empty string if there is no leader. */
     public static final Method<DCSpecificRequest, String> STATUS_LEADER = new Method<>(
             "Status.Leader",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.open(DCSpecificRequest::datacenter),
             DCSpecificRequestCodec.INSTANCE,
@@ -293,6 +356,7 @@ public final class Methods {
     /** Returns the addresses of the Raft peers. */
     public static final Method<DCSpecificRequest, List<String>> STATUS_PEERS = new Method<>(
             "Status.Peers",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.open(DCSpecificRequest::datacenter),
             DCSpecificRequestCodec.INSTANCE,
@@ -301,6 +365,7 @@ public final class Methods {
     /** Returns the Raft stats of the receiving server. */
     public static final Method<Nothing, RaftStats> STATUS_RAFT_STATS = new Method<>(
             "Status.RaftStats",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.open(request -> ""),
             new NothingCodec(),
@@ -310,6 +375,7 @@ public final class Methods {
     public static final Method<DCSpecificRequest, RaftConfigurationResponse> OPERATOR_RAFT_GET_CONFIGURATION =
             new Method<>(
                     "Operator.RaftGetConfiguration",
+                    Feature.BASELINE,
                     RateClass.EXEMPT,
                     Routing.read(),
                     DCSpecificRequestCodec.INSTANCE,
@@ -318,6 +384,7 @@ public final class Methods {
     /** Removes a Raft peer by address. */
     public static final Method<RaftRemovePeerRequest, Nothing> OPERATOR_RAFT_REMOVE_PEER_BY_ADDRESS = new Method<>(
             "Operator.RaftRemovePeerByAddress",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.write(),
             RaftRemovePeerRequestCodec.INSTANCE,
@@ -326,6 +393,7 @@ public final class Methods {
     /** Removes a Raft peer by ID. */
     public static final Method<RaftRemovePeerRequest, Nothing> OPERATOR_RAFT_REMOVE_PEER_BY_ID = new Method<>(
             "Operator.RaftRemovePeerByID",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.write(),
             RaftRemovePeerRequestCodec.INSTANCE,
@@ -334,6 +402,7 @@ public final class Methods {
     /** Transfers leadership to another server. A Praetor extension; Consul uses gRPC for this. */
     public static final Method<LeaderTransferRequest, Boolean> OPERATOR_TRANSFER_LEADER = new Method<>(
             "Operator.TransferLeader",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.write(),
             LeaderTransferRequestCodec.INSTANCE,
@@ -342,6 +411,7 @@ public final class Methods {
     /** Returns the autopilot configuration. */
     public static final Method<DCSpecificRequest, AutopilotConfig> OPERATOR_AUTOPILOT_GET_CONFIGURATION = new Method<>(
             "Operator.AutopilotGetConfiguration",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
@@ -350,6 +420,7 @@ public final class Methods {
     /** Replaces the autopilot configuration. Returns false unless check-and-set is used. */
     public static final Method<AutopilotSetConfigRequest, Boolean> OPERATOR_AUTOPILOT_SET_CONFIGURATION = new Method<>(
             "Operator.AutopilotSetConfiguration",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.write(),
             AutopilotSetConfigRequestCodec.INSTANCE,
@@ -358,6 +429,7 @@ public final class Methods {
     /** Returns the leader's view of server health. */
     public static final Method<DCSpecificRequest, AutopilotHealthReply> OPERATOR_SERVER_HEALTH = new Method<>(
             "Operator.ServerHealth",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
@@ -366,6 +438,7 @@ public final class Methods {
     /** Returns the leader's full autopilot state. */
     public static final Method<DCSpecificRequest, AutopilotState> OPERATOR_AUTOPILOT_STATE = new Method<>(
             "Operator.AutopilotState",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
@@ -374,6 +447,7 @@ public final class Methods {
     /** Returns catalog usage counts. */
     public static final Method<OperatorUsageRequest, Usage> OPERATOR_USAGE = new Method<>(
             "Operator.Usage",
+            Feature.BASELINE,
             RateClass.EXEMPT,
             Routing.local(),
             OperatorUsageRequestCodec.INSTANCE,
@@ -382,6 +456,7 @@ public final class Methods {
     /** Runs a keyring operation on all members. */
     public static final Method<KeyringRequest, KeyringResponses> INTERNAL_KEYRING_OPERATION = new Method<>(
             "Internal.KeyringOperation",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.local(),
             KeyringRequestCodec.INSTANCE,
@@ -390,6 +465,7 @@ public final class Methods {
     /** Updates a node's network coordinate. */
     public static final Method<CoordinateUpdateRequest, Nothing> COORDINATE_UPDATE = new Method<>(
             "Coordinate.Update",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.write(),
             CoordinateUpdateRequestCodec.INSTANCE,
@@ -398,6 +474,7 @@ public final class Methods {
     /** Lists the coordinates of the servers in all datacenters. */
     public static final Method<Nothing, List<DatacenterMap>> COORDINATE_LIST_DATACENTERS = new Method<>(
             "Coordinate.ListDatacenters",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.open(request -> ""),
             new NothingCodec(),
@@ -406,6 +483,7 @@ public final class Methods {
     /** Lists the coordinates of all nodes. */
     public static final Method<DCSpecificRequest, IndexedCoordinates> COORDINATE_LIST_NODES = new Method<>(
             "Coordinate.ListNodes",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
@@ -414,6 +492,7 @@ public final class Methods {
     /** Returns a node's coordinates. */
     public static final Method<NodeSpecificRequest, IndexedCoordinates> COORDINATE_NODE = new Method<>(
             "Coordinate.Node",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
@@ -422,6 +501,7 @@ public final class Methods {
     /** Lists all nodes with their services and checks. */
     public static final Method<DCSpecificRequest, IndexedNodeDump> INTERNAL_NODE_DUMP = new Method<>(
             "Internal.NodeDump",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
@@ -430,6 +510,7 @@ public final class Methods {
     /** Reads a node with its services and checks, if it exists. */
     public static final Method<NodeSpecificRequest, IndexedNodeDump> INTERNAL_NODE_INFO = new Method<>(
             "Internal.NodeInfo",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
@@ -438,6 +519,7 @@ public final class Methods {
     /** Lists all service instances with their nodes and checks. */
     public static final Method<ServiceDumpRequest, IndexedNodesWithGateways> INTERNAL_SERVICE_DUMP = new Method<>(
             "Internal.ServiceDump",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ServiceDumpRequestCodec.INSTANCE,
@@ -447,6 +529,7 @@ public final class Methods {
     public static final Method<ServiceDumpRequest, IndexedServiceList> INTERNAL_EXPORTED_SERVICES_FOR_PEER =
             new Method<>(
                     "Internal.ExportedServicesForPeer",
+                    Feature.BASELINE,
                     RateClass.READ,
                     Routing.read(),
                     ServiceDumpRequestCodec.INSTANCE,
@@ -455,6 +538,7 @@ public final class Methods {
     /** Returns summary counts for the catalog. */
     public static final Method<DCSpecificRequest, CatalogSummary> INTERNAL_CATALOG_OVERVIEW = new Method<>(
             "Internal.CatalogOverview",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
@@ -463,6 +547,7 @@ public final class Methods {
     /** Broadcasts a user event to all agents in a datacenter. */
     public static final Method<EventFireRequest, EventFireResponse> INTERNAL_EVENT_FIRE = new Method<>(
             "Internal.EventFire",
+            Feature.BASELINE,
             RateClass.WRITE,
             Routing.local(),
             EventFireRequestCodec.INSTANCE,

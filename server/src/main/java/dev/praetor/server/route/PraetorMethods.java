@@ -12,6 +12,7 @@ import dev.praetor.model.explain.IndexedHealthExplanation;
 import dev.praetor.model.explain.IndexedHealthExplanationCodec;
 import dev.praetor.model.explain.IndexedListingExplanation;
 import dev.praetor.model.explain.IndexedListingExplanationCodec;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.search.IndexedSearchAnswer;
 import dev.praetor.model.search.IndexedSearchAnswerCodec;
 import dev.praetor.model.search.SearchRequest;
@@ -27,6 +28,7 @@ public final class PraetorMethods {
     /** Searches keys, values and names for a string. */
     public static final Method<SearchRequest, IndexedSearchAnswer> SEARCH = new Method<>(
             "Praetor.Search",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             SearchRequestCodec.INSTANCE,
@@ -35,6 +37,7 @@ public final class PraetorMethods {
     /** Explains why a service or node is not passing. */
     public static final Method<ExplainHealthRequest, IndexedHealthExplanation> EXPLAIN_HEALTH = new Method<>(
             "Praetor.ExplainHealth",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ExplainHealthRequestCodec.INSTANCE,
@@ -43,6 +46,7 @@ public final class PraetorMethods {
     /** Explains why a token is allowed or denied access. */
     public static final Method<ExplainAccessRequest, List<ExplainedAccess>> EXPLAIN_ACCESS = new Method<>(
             "Praetor.ExplainAccess",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ExplainAccessRequestCodec.INSTANCE,
@@ -51,6 +55,7 @@ public final class PraetorMethods {
     /** Explains why a node or instance is listed. */
     public static final Method<ExplainListingRequest, IndexedListingExplanation> EXPLAIN_LISTING = new Method<>(
             "Praetor.ExplainListing",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             ExplainListingRequestCodec.INSTANCE,

@@ -1,5 +1,6 @@
 package dev.praetor.server.route;
 
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.query.IndexedPreparedQueries;
 import dev.praetor.model.query.IndexedPreparedQueriesCodec;
 import dev.praetor.model.query.PreparedQueryExecuteRemoteRequest;
@@ -24,11 +25,17 @@ public final class QueryMethods {
 
     /** Creates, updates or deletes a query and returns its ID. */
     public static final Method<PreparedQueryRequest, String> APPLY = new Method<>(
-            "PreparedQuery.Apply", RateClass.WRITE, Routing.write(), PreparedQueryRequestCodec.INSTANCE, Codecs.STRING);
+            "PreparedQuery.Apply",
+            Feature.BASELINE,
+            RateClass.WRITE,
+            Routing.write(),
+            PreparedQueryRequestCodec.INSTANCE,
+            Codecs.STRING);
 
     /** Reads a query by ID. */
     public static final Method<PreparedQuerySpecificRequest, IndexedPreparedQueries> GET = new Method<>(
             "PreparedQuery.Get",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             PreparedQuerySpecificRequestCodec.INSTANCE,
@@ -37,6 +44,7 @@ public final class QueryMethods {
     /** Lists all queries. */
     public static final Method<DCSpecificRequest, IndexedPreparedQueries> LIST = new Method<>(
             "PreparedQuery.List",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
@@ -45,6 +53,7 @@ public final class QueryMethods {
     /** Returns the query that a name resolves to, with its template rendered. */
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExplainResponse> EXPLAIN = new Method<>(
             "PreparedQuery.Explain",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             PreparedQueryExecuteRequestCodec.INSTANCE,
@@ -53,6 +62,7 @@ public final class QueryMethods {
     /** Executes a query, failing over to other datacenters if needed. */
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> EXECUTE = new Method<>(
             "PreparedQuery.Execute",
+            Feature.BASELINE,
             RateClass.READ,
             Routing.read(),
             PreparedQueryExecuteRequestCodec.INSTANCE,
@@ -62,6 +72,7 @@ public final class QueryMethods {
     public static final Method<PreparedQueryExecuteRemoteRequest, PreparedQueryExecuteResponse> EXECUTE_REMOTE =
             new Method<>(
                     "PreparedQuery.ExecuteRemote",
+                    Feature.BASELINE,
                     RateClass.READ,
                     Routing.read(),
                     PreparedQueryExecuteRemoteRequestCodec.INSTANCE,
