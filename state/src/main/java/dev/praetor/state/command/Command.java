@@ -6,4 +6,9 @@ package dev.praetor.state.command;
  *
  * @param type determines the request's record type
  */
-public record Command(MessageType type, Record request) {}
+public record Command(MessageType type, Record request) {
+
+    public Command(CommandType type, Record request) {
+        this((MessageType) type, request);
+    }
+}

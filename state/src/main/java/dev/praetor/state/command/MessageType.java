@@ -18,6 +18,7 @@ import dev.praetor.model.acl.ACLTokenBootstrapRequestCodec;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.ConfigEntryRequestCodec;
 import dev.praetor.model.coordinate.CoordinateBatchCodec;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.federation.FederationStateRequest;
 import dev.praetor.model.federation.FederationStateRequestCodec;
 import dev.praetor.model.operator.AutopilotSetConfigRequestCodec;
@@ -65,7 +66,7 @@ import org.jspecify.annotations.Nullable;
  * The command types, numbered as in Consul's log and snapshots. Each constant documents its result; a rejected command
  * returns an {@link ApplyError} instead.
  */
-public enum MessageType {
+public enum MessageType implements CommandType {
     /** Registers a node with a service and checks. Returns nothing. */
     REGISTER(0, RegisterRequestCodec.INSTANCE, new ApplyRegister(), "fsm.register", null),
     /** Deregisters a service, check or node. Returns nothing. */
@@ -207,6 +208,7 @@ public enum MessageType {
     }
 
     /** The type byte before the command in the log. */
+    @Override
     public int number() {
         return number;
     }
@@ -220,6 +222,7 @@ public enum MessageType {
         return this == SYSTEM_METADATA || this == FEDERATION_STATE;
     }
 
+    @Override
     public Codec<? extends Record> codec() {
         return codec;
     }
@@ -230,12 +233,19 @@ public enum MessageType {
     }
 
     /** Returns the name of the apply timer. */
+    @Override
     public String metric() {
         return metric;
     }
 
     /** Returns the request's operation, from a small fixed set, or {@code null} if the type has only one. */
+    @Override
     public @Nullable String operation(Record request) {
         return operation == null ? null : operation.apply(request);
+    }
+
+    @Override
+    public Feature feature() {
+        return Feature.BASELINE;
     }
 }
