@@ -1,4 +1,4 @@
-# What a user writes; the name, the ports and the agent's address come from the command line.
+# A typical user's configuration. The name, the ports and the agent's address come from the command line.
 spring:
   config:
     import: "consul:"

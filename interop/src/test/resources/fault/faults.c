@@ -1,10 +1,9 @@
 /*
- * Faults of a disk and of a clock, for a program that is started with this library in LD_PRELOAD. Needs no privileges.
+ * Injects disk and clock faults into a process that loads this library through LD_PRELOAD. Needs no privileges.
  *
- * PRAETOR_FAULT_CONTROL names a file of one page that is mapped and shared with whoever injects the faults; its words of 64 bits are
- * listed in enum word. PRAETOR_FAULT_DIRECTORY is the folder to which the faults of the disk are limited. PRAETOR_FAULT_JOURNAL names a
- * file that gets a record (device, inode, length) for every file that was synced, with the length that it had before: what lies behind
- * that length would not survive a loss of power.
+ * PRAETOR_FAULT_CONTROL is a one-page file that is memory-mapped and shared with the test; enum word lists its 64-bit words.
+ * PRAETOR_FAULT_DIRECTORY limits disk faults to one directory. PRAETOR_FAULT_JOURNAL is a file that gets a record (device, inode, length)
+ * for every sync, with the file's length before the sync. Data beyond that length would not survive a power loss.
  *
  * Build: cc -shared -fPIC -O2 -o libfaults.so faults.c -ldl
  */
@@ -25,15 +24,15 @@
 #include <unistd.h>
 
 enum word {
-    SYNC_DELAY_MICROS, /* how long every sync takes longer */
-    SYNC_ERRNO,        /* what every sync fails with, 0 for nothing */
-    WRITE_ERRNO,       /* what every write that makes a file longer fails with, 0 for nothing */
-    CLOCK_OFFSET_NANOS, /* by how much the clock of the day is wrong */
-    SYNC_LIES,         /* not 0: syncs report success and do nothing */
+    SYNC_DELAY_MICROS, /* extra latency of every sync */
+    SYNC_ERRNO,        /* errno for every sync, or 0 */
+    WRITE_ERRNO,       /* errno for every write that extends a file, or 0 */
+    CLOCK_OFFSET_NANOS, /* offset added to the wall clock */
+    SYNC_LIES,         /* if nonzero, syncs report success and do nothing */
     SYNCS,             /* counts syncs */
     SYNCS_HIT,         /* counts syncs that were slow, failed or lied */
     WRITES_HIT,        /* counts writes that failed */
-    CLOCKS_HIT,        /* counts readings of the clock that were wrong */
+    CLOCKS_HIT,        /* counts skewed clock readings */
     WORDS
 };
 
@@ -86,8 +85,8 @@ __attribute__((constructor)) static void begin(void) {
     }
 }
 
-/* Whether a file lies in the folder that the faults are limited to. Only asked while a fault is on. */
-static int concerned(int file) {
+/* Returns whether a file is in the fault directory. Called only while a fault is active. */
+static int in_fault_directory(int file) {
     char link[64];
     char path[PATH_MAX];
     if (directory == NULL) {
@@ -105,7 +104,7 @@ static int sync_with(int (*real)(int), int file) {
     int64_t delay = words[SYNC_DELAY_MICROS];
     int64_t error = words[SYNC_ERRNO];
     int64_t lies = words[SYNC_LIES];
-    if ((delay != 0 || error != 0 || lies != 0) && concerned(file)) {
+    if ((delay != 0 || error != 0 || lies != 0) && in_fault_directory(file)) {
         words[SYNCS_HIT]++;
         if (delay != 0) {
             usleep((useconds_t) delay);
@@ -136,11 +135,11 @@ int fdatasync(int file) {
     return sync_with(real_fdatasync, file);
 }
 
-/* A full disk has no room for more; what is there already can be written again. */
-static int refused(int file) {
+/* Returns whether a write to this file must fail, as on a full disk, and sets errno if so. */
+static int write_fails(int file) {
     int64_t error = words[WRITE_ERRNO];
     struct stat found;
-    if (error == 0 || fstat(file, &found) != 0 || !S_ISREG(found.st_mode) || !concerned(file)) {
+    if (error == 0 || fstat(file, &found) != 0 || !S_ISREG(found.st_mode) || !in_fault_directory(file)) {
         return 0;
     }
     words[WRITES_HIT]++;
@@ -149,35 +148,35 @@ static int refused(int file) {
 }
 
 ssize_t write(int file, const void *bytes, size_t count) {
-    return refused(file) ? -1 : real_write(file, bytes, count);
+    return write_fails(file) ? -1 : real_write(file, bytes, count);
 }
 
 ssize_t pwrite64(int file, const void *bytes, size_t count, off_t at) {
-    return refused(file) ? -1 : real_pwrite(file, bytes, count, at);
+    return write_fails(file) ? -1 : real_pwrite(file, bytes, count, at);
 }
 
 ssize_t pwrite(int file, const void *bytes, size_t count, off_t at) {
-    return refused(file) ? -1 : real_pwrite(file, bytes, count, at);
+    return write_fails(file) ? -1 : real_pwrite(file, bytes, count, at);
 }
 
 ssize_t writev(int file, const struct iovec *parts, int count) {
-    return refused(file) ? -1 : real_writev(file, parts, count);
+    return write_fails(file) ? -1 : real_writev(file, parts, count);
 }
 
 ssize_t pwritev64(int file, const struct iovec *parts, int count, off_t at) {
-    return refused(file) ? -1 : real_pwritev(file, parts, count, at);
+    return write_fails(file) ? -1 : real_pwritev(file, parts, count, at);
 }
 
 int fallocate64(int file, int mode, off_t at, off_t length) {
-    return refused(file) ? -1 : real_fallocate(file, mode, at, length);
+    return write_fails(file) ? -1 : real_fallocate(file, mode, at, length);
 }
 
 int fallocate(int file, int mode, off_t at, off_t length) {
-    return refused(file) ? -1 : real_fallocate(file, mode, at, length);
+    return write_fails(file) ? -1 : real_fallocate(file, mode, at, length);
 }
 
 int posix_fallocate64(int file, off_t at, off_t length) {
-    return refused(file) ? errno : real_posix_fallocate(file, at, length);
+    return write_fails(file) ? errno : real_posix_fallocate(file, at, length);
 }
 
 int clock_gettime(clockid_t clock, struct timespec *now) {

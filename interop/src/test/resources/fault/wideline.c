@@ -1,11 +1,11 @@
 /*
- * A line between two cities, for the packets that a machine routes into a network device: each comes out of the device again some time
- * later, in the order in which they went in, and some never do. Its bandwidth has no limit.
+ * Simulates a WAN link with a TUN device. Each packet routed into the device comes back out after a fixed delay, in order, and some
+ * packets are dropped. Bandwidth is unlimited.
  *
  * Usage: wideline DEVICE DELAY_MICROS LOST_OF_10000 SEED
  *
- * It makes the device, prints "ready", and ends when its input does. Needs /dev/net/tun and the right to make devices, which users have in
- * network namespaces of their own.
+ * Creates the device, prints "ready", and exits when standard input is closed. Needs /dev/net/tun and permission to create devices, which
+ * unprivileged users have in their own network namespaces.
  *
  * Build: cc -O2 -o wideline wideline.c
  */
@@ -23,19 +23,19 @@
 #include <time.h>
 #include <unistd.h>
 
-/* So many packets can be on their way at once; one more is lost, as in a router whose memory is full. */
-#define MOST_PACKETS 4096
-#define LONGEST_PACKET 2048
-#define READ_AT_ONCE 64
+/* The maximum number of packets in flight. Further packets are dropped, as in a router with a full buffer. */
+#define MAX_PACKETS 4096
+#define MAX_PACKET_BYTES 2048
+#define READ_BATCH 64
 
 struct packet {
     int64_t due; /* nanoseconds */
     ssize_t length;
-    char bytes[LONGEST_PACKET];
+    char bytes[MAX_PACKET_BYTES];
 };
 
-/* A ring: `held` packets from `oldest` on are on their way; the place behind them takes the next one. */
-static struct packet ring[MOST_PACKETS + 1];
+/* A ring buffer of `held` packets in flight, starting at `oldest`. The next packet is read into the slot after them. */
+static struct packet ring[MAX_PACKETS + 1];
 static size_t oldest;
 static size_t held;
 
@@ -49,7 +49,7 @@ static int64_t now(void) {
     return (int64_t) time.tv_sec * 1000000000 + time.tv_nsec;
 }
 
-/* SplitMix64: the same seed gives the same numbers. */
+/* SplitMix64, for reproducible packet loss. */
 static uint64_t next_random(void) {
     uint64_t mixed = random_state += 0x9e3779b97f4a7c15;
     mixed = (mixed ^ mixed >> 30) * 0xbf58476d1ce4e5b9;
@@ -67,29 +67,29 @@ static int make_device(const char *name) {
     return ioctl(device, TUNSETIFF, &request) < 0 ? -1 : device;
 }
 
-/* Takes one packet that goes into the line; 0 when there is none. */
-static int take(int device) {
-    struct packet *next = &ring[(oldest + held) % (MOST_PACKETS + 1)];
-    next->length = read(device, next->bytes, LONGEST_PACKET);
+/* Reads one packet from the device. Returns 0 if there is none. */
+static int read_packet(int device) {
+    struct packet *next = &ring[(oldest + held) % (MAX_PACKETS + 1)];
+    next->length = read(device, next->bytes, MAX_PACKET_BYTES);
     if (next->length <= 0) {
         return 0;
     }
     next->due = now() + delay;
-    if (next_random() % 10000 >= lost_of_10000 && held < MOST_PACKETS) {
+    if (next_random() % 10000 >= lost_of_10000 && held < MAX_PACKETS) {
         held++;
     }
     return 1;
 }
 
-/* Lets out the oldest packet if it is due; 0 when it is not, or when there is none. */
-static int let_out(int device) {
+/* Delivers the oldest packet. Returns 0 if no packet is due. */
+static int deliver_packet(int device) {
     if (held == 0 || ring[oldest].due > now()) {
         return 0;
     }
     if (write(device, ring[oldest].bytes, (size_t) ring[oldest].length) < 0) {
-        /* The machine does not take it: it is lost, as on any line. */
+        /* A packet that the kernel rejects counts as lost. */
     }
-    oldest = (oldest + 1) % (MOST_PACKETS + 1);
+    oldest = (oldest + 1) % (MAX_PACKETS + 1);
     held--;
     return 1;
 }
@@ -112,9 +112,9 @@ int main(int count, char **arguments) {
 
     struct pollfd sources[] = {{.fd = device, .events = POLLIN}, {.fd = STDIN_FILENO, .events = POLLIN}};
     while (sources[1].revents == 0) {
-        for (int taken = 0; taken < READ_AT_ONCE && take(device); taken++) {
+        for (int taken = 0; taken < READ_BATCH && read_packet(device); taken++) {
         }
-        while (let_out(device)) {
+        while (deliver_packet(device)) {
         }
         int64_t left = held == 0 ? 0 : ring[oldest].due - now();
         struct timespec pause = {.tv_nsec = left > 0 ? left % 1000000000 : 0, .tv_sec = left > 0 ? left / 1000000000 : 0};

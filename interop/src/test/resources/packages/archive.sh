@@ -1,5 +1,5 @@
 #!/bin/sh
-# The archive /praetor.tar.gz on a fresh Debian system: unpack, run, ask.
+# Unpacks /praetor.tar.gz on a fresh Debian system, starts an agent and queries it.
 set -eu
 
 ! command -v java || exit 1

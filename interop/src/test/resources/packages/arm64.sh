@@ -1,6 +1,6 @@
 #!/bin/sh
-# arm64.sh ROOT PROGRAM: in a namespace of its own, a server of the program for arm64 under an emulator, with the libraries of the arm64 system in the folder ROOT,
-# whose packages are only downloaded. Puts a key and prints it.
+# arm64.sh ROOT PROGRAM: runs an arm64 server under an emulator, then writes a key and prints it. ROOT is an arm64 system whose library
+# packages have been downloaded but not installed. Run it in a new network namespace.
 set -eu
 root=$1 program=$2
 ip link set lo up
@@ -8,7 +8,7 @@ for package in "$root"/var/cache/apt/archives/libstdc++6_*.deb "$root"/var/cache
     dpkg-deb --extract "$package" "$root"
 done
 classpath=$(sed "s#lib/#$program/lib/#g" "$program/lib/classpath")
-# The launcher would run the program through the kernel, which knows no arm64.
+# Bypass the launcher, because the kernel cannot execute arm64 binaries directly.
 qemu-aarch64-static -L "$root" "$program/runtime/bin/java" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
     -Djava.library.path="$program/lib/native" -cp "$classpath" dev.praetor.cli.Main agent -server -bootstrap-expect 1 -data-dir "$root/data" -bind 127.0.0.1 \
     >"$root/log" 2>&1 &

@@ -1,5 +1,5 @@
 #!/bin/sh
-# enter.sh ROOT SCRIPT: in a namespace of its own, runs SCRIPT on the system in the folder ROOT.
+# enter.sh ROOT SCRIPT: runs SCRIPT with the directory ROOT as its root file system. Run it in new namespaces.
 set -eu
 ip link set lo up
 mount -t proc proc "$1/proc"

@@ -1,4 +1,4 @@
-# Read into the scripts that get the arguments IMAGE FOLDER: checks the digests of the image in the file IMAGE and unpacks it into FOLDER/root.
+# Sourced by scripts that take the arguments IMAGE FOLDER. Verifies the digests in the archive IMAGE and unpacks it into FOLDER/root.
 # shellcheck shell=sh
 image=$1 folder=$2
 root=$folder/root
@@ -6,7 +6,7 @@ mkdir "$folder/image" "$root"
 tar -C "$folder/image" -xf "$image"
 cd "$folder/image" || exit 1
 
-# The digests that a file names, in its order.
+# Prints the digests in a file, in order.
 digests() {
     grep -o 'sha256:[0-9a-f]*' "$1" | cut -d : -f 2
 }
@@ -25,7 +25,7 @@ done >../unpacked
 cmp ../expected ../unpacked
 echo 'the digests are right'
 
-# The words of a list in the configuration.
+# Prints the items of a list in the image configuration.
 list() {
     sed -n "s/.*\"$1\":\[\([^]]*\)\].*/\1/p" "$configuration" | tr -d '"' | tr , ' '
 }

@@ -1,7 +1,6 @@
 #!/bin/sh
-# image.sh IMAGE FOLDER MANIFEST: in a namespace of its own, runs containers of the image in the file IMAGE without an engine or a runtime.
-# MANIFEST is the example for Kubernetes.
-# Ends with 1 at the first thing that is not as it should be.
+# image.sh IMAGE FOLDER MANIFEST: runs the archive IMAGE in a chroot, without a container runtime. Run it in new namespaces.
+# MANIFEST is the Kubernetes example. Exits with 1 at the first failed check.
 set -eu
 readiness_probe=$(sed -n "s/^ *command: \[sh, -c, '\(.*\)'\]$/\1/p" "$3")
 . "${0%/*}/image-files.sh"
@@ -9,7 +8,7 @@ ip link set lo up
 mount -t proc proc "$root/proc"
 mount --rbind /dev "$root/dev"
 
-# container VARIABLE WORD...: what an engine runs for these words, with one variable more.
+# container VARIABLE ARGUMENT...: runs the image's entry point with these arguments and one extra environment variable.
 container() {
     variable=$1
     shift
@@ -20,12 +19,12 @@ start() {
     container 'CONSUL_LOCAL_CONFIG={"server": true, "bootstrap_expect": 1, "node_name": "first", "disable_update_check": true}' agent >>../log 2>&1 &
     agent=$!
 }
-# The agent's exit status is that of Consul after SIGTERM.
+# Like Consul, a server exits with 1 on SIGTERM.
 stop() {
     kill "$agent"
     wait "$agent" || [ $? = 1 ]
 }
-# Runs one of Praetor's commands until it succeeds, as long as the agent lives.
+# Retries a Praetor command until it succeeds. Fails if the agent exits.
 until_done() {
     until (container A=B "$@") 2>../error; do
         kill -0 "$agent" || { cat ../log ../error; exit 1; }
@@ -33,7 +32,7 @@ until_done() {
     done
 }
 
-# As a folder of the machine is that becomes the volume.
+# A host directory that is mounted as the volume is owned by root.
 chown 0:0 "$root/consul/data"
 start
 until_done kv put colour blue
@@ -51,7 +50,7 @@ stop
 start
 echo "after a restart the key is $(until_done kv get colour)"
 stop
-# The image has no cache of development agents, so they take that of servers.
+# The image has no startup cache for development agents, so they use the server cache.
 container PRAETOR_JAVA_OPTIONS=-Xlog:class+load agent -dev >../dev.log 2>&1 &
 agent=$!
 until_done kv put colour green
@@ -63,7 +62,7 @@ echo "a development agent has$(grep -F ' dev.praetor.agent.http.HttpServer ' ../
 ! (container CONSUL_BIND_INTERFACE=eth7 agent) || exit 1
 (container PRAETOR_JAVA_OPTIONS=-Xlog:class+load version) | grep -F ' dev.praetor.cli.Main '
 
-# A processor that knows less than the one on which the image was made: the cache for quick starts may hold no machine code for that one.
+# The image must run on an older CPU than the one that built it, so the startup cache must not contain CPU-specific machine code.
 emulator=/usr/bin/qemu-x86_64-static
 if [ -x "$emulator" ]; then
     cp "$emulator" "$root/tmp/emulator"

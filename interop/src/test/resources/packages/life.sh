@@ -1,11 +1,11 @@
 #!/bin/sh
-# The life of the package /package.deb on a fresh Debian system: install, serve, reload, remove, purge. If the file /with-upgrade exists, also an upgrade
+# Tests /package.deb on a fresh Debian system: install, serve, reload, remove, purge. If the file /with-upgrade exists, also tests an upgrade
 # while a client writes. Exits with 1 at the first failed check.
 set -eu
 
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive
 
-# As the unit starts it, reloads it, and stops it.
+# Start, reload and stop the agent with the commands from the systemd unit.
 unit=/usr/lib/systemd/system/praetor.service
 start() {
     # shellcheck disable=SC2046 # Splits the command line of the unit into words.
@@ -19,7 +19,7 @@ stop() {
     kill "$agent"
     wait "$agent" || [ $? = 1 ]
 }
-# Between two attempts: fails if the agent has exited.
+# Called between retries. Fails if the agent has exited.
 pause() {
     kill -0 "$agent"
     sleep 0.2
@@ -45,12 +45,12 @@ until consul catalog services | grep -q reloaded; do pause; done
 rm /etc/praetor/reloaded.hcl
 
 upgrade_while_writing() {
-    # The same program under a higher version, so that dpkg updates and does not just install again.
+    # Repackage the same build with a higher version, so that dpkg upgrades instead of reinstalling.
     dpkg-deb --raw-extract /package.deb /tmp/newer
     sed -i 's/^Version: .*/Version: 999/' /tmp/newer/DEBIAN/control
     dpkg-deb -Znone --build /tmp/newer /tmp/newer.deb
 
-    # One key after the other; a line for each that was acknowledged.
+    # Write keys in sequence and record each acknowledged write.
     (number=0
     while [ ! -e /tmp/enough ]; do
         number=$((number + 1))

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Stands in for systemctl on a test machine: runs the installed praetor.service with the user, directories and commands that the unit names.
+# A fake systemctl for test machines. Runs the installed praetor.service with the user, directories and commands that the unit names.
 set -e
 
 setting() {

@@ -1,7 +1,7 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <!-- One jar with all that servers in a test run: no durable log, native code or web page, and of Bouncy Castle only the hash of access control. -->
+  <!-- A single jar for test servers. It omits the durable log, native code, the web UI, and all of Bouncy Castle except the hash that ACLs use. -->
   <id>server</id>
   <formats>
     <format>jar</format>

@@ -14,14 +14,14 @@ import (
 	"time"
 )
 
-// authority signs what this program and its agent show each other.
+// authority is the CA that signs the client and server certificates.
 type authority struct {
 	certificate *x509.Certificate
 	key         *ecdsa.PrivateKey
 }
 
-// writeCertificates makes an authority, a certificate for 127.0.0.1 and one for a client, each with its key.
-func writeCertificates(folder string) error {
+// writeCertificates writes a CA certificate, and certificates and keys for a server at 127.0.0.1 and a client.
+func writeCertificates(dir string) error {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return err
@@ -34,17 +34,17 @@ func writeCertificates(folder string) error {
 	if err != nil {
 		return err
 	}
-	if err := write(folder, "ca.pem", "CERTIFICATE", encoded); err != nil {
+	if err := write(dir, "ca.pem", "CERTIFICATE", encoded); err != nil {
 		return err
 	}
 	signer := authority{certificate: template, key: key}
-	if err := signer.issue(folder, "server", 2, x509.ExtKeyUsageServerAuth); err != nil {
+	if err := signer.issue(dir, "server", 2, x509.ExtKeyUsageServerAuth); err != nil {
 		return err
 	}
-	return signer.issue(folder, "client", 3, x509.ExtKeyUsageClientAuth)
+	return signer.issue(dir, "client", 3, x509.ExtKeyUsageClientAuth)
 }
 
-func (a authority) issue(folder, name string, serial int64, usage x509.ExtKeyUsage) error {
+func (a authority) issue(dir, name string, serial int64, usage x509.ExtKeyUsage) error {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return err
@@ -57,15 +57,15 @@ func (a authority) issue(folder, name string, serial int64, usage x509.ExtKeyUsa
 	if err != nil {
 		return err
 	}
-	if err := write(folder, name+".pem", "CERTIFICATE", encoded); err != nil {
+	if err := write(dir, name+".pem", "CERTIFICATE", encoded); err != nil {
 		return err
 	}
-	// The old form of elliptic curve keys, as `consul tls` writes it.
+	// SEC 1 encoding, as written by `consul tls`.
 	encodedKey, err := x509.MarshalECPrivateKey(key)
 	if err != nil {
 		return err
 	}
-	return write(folder, name+"-key.pem", "EC PRIVATE KEY", encodedKey)
+	return write(dir, name+"-key.pem", "EC PRIVATE KEY", encodedKey)
 }
 
 func template(name string, serial int64) *x509.Certificate {
@@ -77,7 +77,7 @@ func template(name string, serial int64) *x509.Certificate {
 	}
 }
 
-func write(folder, name, kind string, encoded []byte) error {
+func write(dir, name, kind string, encoded []byte) error {
 	block := pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: encoded})
-	return os.WriteFile(filepath.Join(folder, name), block, 0o600)
+	return os.WriteFile(filepath.Join(dir, name), block, 0o600)
 }

@@ -9,13 +9,13 @@ import (
 	"github.com/hashicorp/consul/api"
 )
 
-// ErrNotFound says that there is no such key.
+// ErrNotFound is returned for a missing key.
 var ErrNotFound = errors.New("key not found")
 
-// The largest number of operations in one transaction.
+// The maximum number of operations per transaction.
 const batchLimit = 64
 
-// Settings say which agent a Store talks to. The zero value is the agent of the environment.
+// Settings select the agent for a Store. The zero value uses the environment variables.
 type Settings struct {
 	Address    string
 	Token      string
@@ -25,13 +25,13 @@ type Settings struct {
 	KeyFile    string
 }
 
-// Store keeps values by name below a prefix, as a service would that hides where it keeps them.
+// Store wraps the KV API and keeps named values under a key prefix.
 type Store struct {
 	client *api.Client
 	prefix string
 }
 
-// NewStore makes a store; nothing is asked of the agent yet.
+// NewStore creates a store without contacting the agent.
 func NewStore(prefix string, settings Settings) (*Store, error) {
 	config := api.DefaultConfig()
 	if settings.Address != "" {
@@ -67,7 +67,7 @@ func (s *Store) Get(name string) ([]byte, error) {
 	return pair.Value, nil
 }
 
-// List gives the names below a part of the store, sorted.
+// List returns the sorted names that start with part.
 func (s *Store) List(part string) ([]string, error) {
 	keys, _, err := s.client.KV().Keys(s.prefix+part, "", nil)
 	if err != nil {
@@ -81,7 +81,7 @@ func (s *Store) List(part string) ([]string, error) {
 	return names, nil
 }
 
-// Batch writes many values in transactions, each of them whole or not at all.
+// Batch writes many values in transactions of up to batchLimit operations, each of which is atomic.
 func (s *Store) Batch(values map[string][]byte) error {
 	var operations api.TxnOps
 	for name, value := range values {
@@ -91,30 +91,30 @@ func (s *Store) Batch(values map[string][]byte) error {
 	}
 	for start := 0; start < len(operations); start += batchLimit {
 		end := min(start+batchLimit, len(operations))
-		done, answer, _, err := s.client.Txn().Txn(operations[start:end], nil)
+		done, response, _, err := s.client.Txn().Txn(operations[start:end], nil)
 		if err != nil {
 			return err
 		}
 		if !done {
-			return fmt.Errorf("rolled back: %s", answer.Errors[0].What)
+			return fmt.Errorf("rolled back: %s", response.Errors[0].What)
 		}
 	}
 	return nil
 }
 
-// Delete removes one value; a missing one is no error.
+// Delete removes one value; a missing value is not an error.
 func (s *Store) Delete(name string) error {
 	_, err := s.client.KV().Delete(s.prefix+name, nil)
 	return err
 }
 
-// DeleteAll removes all that the store holds.
+// DeleteAll removes all values in the store.
 func (s *Store) DeleteAll() error {
 	_, err := s.client.KV().DeleteTree(s.prefix, nil)
 	return err
 }
 
-// Healthy tells whether there is a leader to write to.
+// Healthy returns an error unless the cluster has a leader.
 func (s *Store) Healthy() error {
 	leader, err := s.client.Status().Leader()
 	if err != nil {

@@ -1,5 +1,5 @@
-// Uses the store of kv.go in every way it has: `go-kv run` against the agent of the environment, `go-kv https ADDRESS FOLDER` with the
-// certificates of a folder, which `go-kv certificates FOLDER` writes before.
+// Exercises the Store in kv.go. `go-kv run` uses the agent from the environment. `go-kv certificates DIR` writes
+// certificates, and `go-kv https ADDRESS DIR` connects with them.
 package main
 
 import (
@@ -19,7 +19,7 @@ func main() {
 		store, err := NewStore("interop/kv", Settings{})
 		exitOn(err)
 		use(store)
-		elsewhere()
+		useTokenAndDatacenter()
 	case "https":
 		file := func(name string) string { return filepath.Join(os.Args[3], name) }
 		store, err := NewStore("interop/https", Settings{
@@ -27,12 +27,12 @@ func main() {
 		})
 		exitOn(err)
 		use(store)
-		stranger, err := NewStore("interop/https", Settings{Address: os.Args[2], CAFile: file("ca.pem")})
+		withoutCertificate, err := NewStore("interop/https", Settings{Address: os.Args[2], CAFile: file("ca.pem")})
 		exitOn(err)
-		expect(stranger.Healthy() != nil, "an agent that verifies clients takes none without a certificate")
-		distrustful, err := NewStore("interop/https", Settings{Address: os.Args[2]})
+		expect(withoutCertificate.Healthy() != nil, "an agent with verify_incoming must reject a client without a certificate")
+		withoutCA, err := NewStore("interop/https", Settings{Address: os.Args[2]})
 		exitOn(err)
-		err = distrustful.Healthy()
+		err = withoutCA.Healthy()
 		expect(err != nil && strings.Contains(err.Error(), "certificate"), "a client that does not know the CA: %v", err)
 		fmt.Println("https")
 	}
@@ -78,8 +78,8 @@ func use(store *Store) {
 	fmt.Println("delete")
 }
 
-// A token that nobody asks for while ACLs are off, and datacenters by name.
-func elsewhere() {
+// useTokenAndDatacenter checks that a token is ignored while ACLs are disabled, and that datacenters can be selected by name.
+func useTokenAndDatacenter() {
 	named, err := NewStore("interop/kv", Settings{Token: "11111111-2222-3333-4444-555555555555", Datacenter: "dc1"})
 	exitOn(err)
 	use(named)
@@ -90,8 +90,8 @@ func elsewhere() {
 	fmt.Println("token and datacenter")
 }
 
-func expect(held bool, format string, arguments ...any) {
-	if !held {
+func expect(ok bool, format string, arguments ...any) {
+	if !ok {
 		exitOn(fmt.Errorf(format, arguments...))
 	}
 }

@@ -42,7 +42,7 @@ async function lock() {
   const session = await consul.session.create({ name: 'interop', ttl: '30s', lockdelay: '0s' });
   assert.strictEqual(await consul.kv.set({ key: 'interop/node/lock', value: 'mine', acquire: session.ID }), true);
   const other = await consul.session.create({ lockdelay: '0s' });
-  // The package gives undefined for a refused lock.
+  // The package returns undefined if the lock is not acquired.
   assert.ok(!(await consul.kv.set({ key: 'interop/node/lock', value: 'theirs', acquire: other.ID })));
   await consul.session.destroy(session.ID);
   assert.strictEqual(await consul.kv.set({ key: 'interop/node/lock', value: 'theirs', acquire: other.ID }), true);

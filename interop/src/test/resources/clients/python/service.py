@@ -1,4 +1,4 @@
-"""Registers a service with an HTTP check, finds it by name while it lives and sees it vanish when it dies."""
+"""Registers a service with an HTTP check, discovers it by name, and waits for it to disappear once it stops."""
 
 import http.server
 import os
@@ -22,17 +22,17 @@ class Health(http.server.BaseHTTPRequestHandler):
 
 
 def passing(index=None):
-    """The passing instances, and the index to wait for the next change with."""
+    """Returns the passing instances and the index for the next blocking query."""
     parameters = {"passing": "true"}
     if index is not None:
         parameters.update(index=index, wait="30s")
-    answer = requests.get(f"{AGENT}/v1/health/service/{NAME}", params=parameters, timeout=60)
-    answer.raise_for_status()
-    return answer.json(), answer.headers["X-Consul-Index"]
+    response = requests.get(f"{AGENT}/v1/health/service/{NAME}", params=parameters, timeout=60)
+    response.raise_for_status()
+    return response.json(), response.headers["X-Consul-Index"]
 
 
 def wait_until(condition):
-    """Follows the service with blocking queries until its passing instances are as wanted."""
+    """Watches the service with blocking queries until its passing instances satisfy the condition."""
     deadline = time.monotonic() + 30
     instances, index = passing()
     while not condition(instances):
@@ -46,12 +46,12 @@ def main():
     port = server.server_address[1]
     threading.Thread(target=server.serve_forever, daemon=True).start()
     check = {"HTTP": f"http://127.0.0.1:{port}/health", "Interval": "1s", "Timeout": "1s"}
-    answer = requests.put(
+    response = requests.put(
         f"{AGENT}/v1/agent/service/register",
         json={"Name": NAME, "Address": "127.0.0.1", "Port": port, "Check": check},
         timeout=10,
     )
-    answer.raise_for_status()
+    response.raise_for_status()
 
     instances = wait_until(lambda found: found)
     assert instances[0]["Service"]["Port"] == port, instances

@@ -1,4 +1,4 @@
-"""Where the agent is, and small helpers that the programs share."""
+"""The agent's address and helpers shared by the examples."""
 
 import contextlib
 import http.server
@@ -10,7 +10,7 @@ ADDRESS = os.environ["CONSUL_HTTP_ADDR"]
 
 
 class Named(http.server.BaseHTTPRequestHandler):
-    """Answers each request with the name of its server after the time that the server was told to take."""
+    """Responds with the server's name after the configured delay."""
 
     def do_GET(self):
         time.sleep(self.server.seconds if self.path != "/health" else 0)
@@ -26,20 +26,20 @@ class Named(http.server.BaseHTTPRequestHandler):
 
 @contextlib.contextmanager
 def server(name, seconds=0.0):
-    """An HTTP server on a free port of 127.0.0.1; the port is given to the block."""
-    made = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Named)
-    made.name = name
-    made.seconds = seconds
-    threading.Thread(target=made.serve_forever, daemon=True).start()
+    """Runs an HTTP server on a free port of 127.0.0.1 and yields the port."""
+    httpd = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Named)
+    httpd.name = name
+    httpd.seconds = seconds
+    threading.Thread(target=httpd.serve_forever, daemon=True).start()
     try:
-        yield made.server_address[1]
+        yield httpd.server_address[1]
     finally:
-        made.shutdown()
-        made.server_close()
+        httpd.shutdown()
+        httpd.server_close()
 
 
 def definition(service, identifier, port):
-    """A service with an HTTP check, as for `agent/service/register`."""
+    """Returns the `agent/service/register` body for a service with an HTTP check."""
     return {
         "Name": service,
         "ID": identifier,
@@ -52,7 +52,7 @@ def definition(service, identifier, port):
 
 
 def eventually(condition, seconds=30):
-    """Waits until the condition gives something true, and returns it."""
+    """Polls the condition until it returns a truthy value, and returns that value."""
     deadline = time.monotonic() + seconds
     while True:
         value = condition()

@@ -1,4 +1,4 @@
-"""Balances calls over the healthy instances of a service on the client's side, in three ways."""
+"""Three strategies for client-side load balancing across the healthy instances of a service."""
 
 import collections
 import contextlib
@@ -13,10 +13,10 @@ NAME = "tutorial-balanced"
 
 
 def healthy():
-    """The addresses of the instances that pass their checks."""
-    answer = requests.get(f"{agent.ADDRESS}/v1/health/service/{NAME}", params={"passing": "true"})
-    answer.raise_for_status()
-    return [f"127.0.0.1:{each['Service']['Port']}" for each in answer.json()]
+    """Returns the addresses of the passing instances."""
+    response = requests.get(f"{agent.ADDRESS}/v1/health/service/{NAME}", params={"passing": "true"})
+    response.raise_for_status()
+    return [f"127.0.0.1:{each['Service']['Port']}" for each in response.json()]
 
 
 class RoundRobin:
@@ -57,7 +57,7 @@ class LeastConnections:
 
 
 def call(balancer):
-    """The name of the server that was chosen."""
+    """Sends one request and returns the name of the server that handled it."""
     instance = balancer.choose()
     try:
         return requests.get(f"http://{instance}/work", timeout=10).text
@@ -65,9 +65,9 @@ def call(balancer):
         balancer.done(instance)
 
 
-def calls_at_once(balancer, count):
-    """Calls by four clients side by side."""
-    answers = []
+def concurrent_calls(balancer, count):
+    """Sends requests from four concurrent clients and counts the responses by server."""
+    responses = []
     turns = iter(range(count))
     lock = threading.Lock()
 
@@ -76,14 +76,14 @@ def calls_at_once(balancer, count):
             with lock:
                 if next(turns, None) is None:
                     return
-            answers.append(call(balancer))
+            responses.append(call(balancer))
 
     clients = [threading.Thread(target=client) for _ in range(4)]
     for each in clients:
         each.start()
     for each in clients:
         each.join()
-    return collections.Counter(answers)
+    return collections.Counter(responses)
 
 
 def register(name, port):
@@ -107,11 +107,11 @@ with contextlib.ExitStack() as stack:
         assert set(anywhere) == {"one", "two", "slow"} and max(anywhere.values()) < 40, anywhere
         print("random")
 
-        fewest = calls_at_once(LeastConnections(), 40)
+        fewest = concurrent_calls(LeastConnections(), 40)
         assert fewest["slow"] < min(fewest["one"], fewest["two"]), fewest
         print("least connections")
 
-    # The slow one is gone: its check fails, and nobody is sent there any more.
+    # The slow server has stopped, so its check fails and it gets no more requests.
     agent.eventually(lambda: len(healthy()) == 2)
     without = collections.Counter(call(balancer) for balancer in [RoundRobin()] * 8)
     assert without == {"one": 4, "two": 4}, without

@@ -1,4 +1,4 @@
-"""Configuration values as JSON under a prefix, and a watcher that is told of each change."""
+"""Stores JSON configuration values under a key prefix and watches them for changes."""
 
 import base64
 import json
@@ -12,7 +12,7 @@ PREFIX = "tutorial/configuration/"
 
 
 class Configuration:
-    """Values by name, kept under a prefix of the key/value store."""
+    """Named values under a prefix in the key/value store."""
 
     def __init__(self, prefix):
         self.url = f"{agent.ADDRESS}/v1/kv/{prefix}"
@@ -21,34 +21,34 @@ class Configuration:
         assert requests.put(self.url + name, data=json.dumps(value)).json() is True
 
     def get(self, name, default=None):
-        answer = requests.get(self.url + name, params={"raw": ""})
-        return default if answer.status_code == 404 else answer.json()
+        response = requests.get(self.url + name, params={"raw": ""})
+        return default if response.status_code == 404 else response.json()
 
     def delete(self, name):
         assert requests.delete(self.url + name).json() is True
 
     def replace(self, name, change):
-        """Changes a value unless somebody else does at the same time; then it tries again."""
+        """Updates a value with check-and-set, retrying on conflict."""
         while True:
             (entry,) = requests.get(self.url + name).json()
             value = change(json.loads(base64.b64decode(entry["Value"])))
-            answer = requests.put(self.url + name, params={"cas": entry["ModifyIndex"]}, data=json.dumps(value))
-            if answer.json():
+            response = requests.put(self.url + name, params={"cas": entry["ModifyIndex"]}, data=json.dumps(value))
+            if response.json():
                 return value
 
     def all(self, index=None):
-        """Every value, and the index to wait for the next change with."""
+        """Returns all values and the index for the next blocking query."""
         parameters = {"recurse": "true"}
         if index:
             parameters.update(index=index, wait="30s")
-        answer = requests.get(self.url, params=parameters, timeout=60)
-        entries = [] if answer.status_code == 404 else answer.json()
+        response = requests.get(self.url, params=parameters, timeout=60)
+        entries = [] if response.status_code == 404 else response.json()
         start = len(PREFIX)
         values = {each["Key"][start:]: json.loads(base64.b64decode(each["Value"])) for each in entries}
-        return values, answer.headers["X-Consul-Index"]
+        return values, response.headers["X-Consul-Index"]
 
     def watch(self, before, index, changed, stop):
-        """Tells names and values that changed since, None for one that is gone, until it is stopped."""
+        """Calls changed(name, value) for each change until stop is set. A deleted value is None."""
         while not stop.is_set():
             now, index = self.all(index)
             for name in before.keys() | now.keys():

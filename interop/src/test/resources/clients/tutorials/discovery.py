@@ -1,4 +1,4 @@
-"""Registers, finds and deregisters a service with requests, with httpx, and with httpx without blocking."""
+"""Registers, discovers and deregisters a service with requests, httpx and async httpx."""
 
 import asyncio
 
@@ -14,10 +14,10 @@ def ports(instances):
 def with_requests(port):
     name = "tutorial-requests"
     with requests.Session() as session:
-        answer = session.put(
+        response = session.put(
             f"{agent.ADDRESS}/v1/agent/service/register", json=agent.definition(name, name, port)
         )
-        answer.raise_for_status()
+        response.raise_for_status()
         agent.eventually(
             lambda: ports(session.get(f"{agent.ADDRESS}/v1/health/service/{name}?passing").json()) == [port]
         )
@@ -45,16 +45,16 @@ def with_httpx(port):
 async def with_async_httpx(port):
     name = "tutorial-async"
     async with httpx.AsyncClient(base_url=agent.ADDRESS, timeout=60) as client:
-        # Waits for the instance while the other task registers it: a blocking query holds no thread here either.
+        # Waits for the instance while the other task registers it. The blocking query does not tie up a thread.
         async def appears():
             index = 0
             while True:
-                answer = await client.get(
+                response = await client.get(
                     f"/v1/health/service/{name}", params={"passing": "1", "index": index, "wait": "30s"}
                 )
-                if ports(answer.json()) == [port]:
+                if ports(response.json()) == [port]:
                     return
-                index = int(answer.headers["X-Consul-Index"])
+                index = int(response.headers["X-Consul-Index"])
 
         waiting = asyncio.create_task(appears())
         registered = await client.put("/v1/agent/service/register", json=agent.definition(name, name, port))

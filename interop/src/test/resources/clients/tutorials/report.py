@@ -1,11 +1,11 @@
-"""A table of the health of all services, one line for each: how many instances pass, warn and fail."""
+"""Prints the number of passing, warning and critical instances of each service."""
 
 import agent
 import requests
 
 
 def worst(checks):
-    """The state of an instance is that of its worst check."""
+    """Returns the worst status among an instance's checks."""
     order = ["passing", "warning", "critical"]
     return order[max(order.index(check["Status"]) for check in checks)]
 
