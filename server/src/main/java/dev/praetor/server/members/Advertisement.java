@@ -43,11 +43,11 @@ public final class Advertisement implements PoolListener {
     }
 
     private final String datacenter;
-    private final Stage stage;
+    private final Stage pools;
     private Map<String, String> tags;
-    private boolean shown;
+    private boolean advertised;
     private boolean joinAttempted;
-    private boolean alone = true;
+    private boolean noForeignServers = true;
 
     /**
      * Does not update the pools yet.
@@ -55,17 +55,17 @@ public final class Advertisement implements PoolListener {
      * @param tags the LAN tags to use while advertising as a server
      * @param joins whether the server is about to join others, and so starts with the reserved role
      */
-    public Advertisement(String datacenter, Map<String, String> tags, Stage stage, boolean joins) {
+    public Advertisement(String datacenter, Map<String, String> tags, Stage pools, boolean joins) {
         this.datacenter = datacenter;
         this.tags = PraetorMark.on(tags);
-        this.stage = stage;
-        this.shown = !joins;
+        this.pools = pools;
+        this.advertised = !joins;
         this.joinAttempted = !joins;
     }
 
     /** Returns the current LAN tags, which the pool starts with. */
     public synchronized Map<String, String> first() {
-        return shown ? tags : reserved(tags);
+        return advertised ? tags : reserved(tags);
     }
 
     private static Map<String, String> reserved(Map<String, String> tags) {
@@ -85,22 +85,22 @@ public final class Advertisement implements PoolListener {
         Map<String, String> changed = new TreeMap<>(tags);
         changed.put(RaftClusters.TAG, id);
         tags = changed;
-        stage.local(first());
+        pools.local(first());
     }
 
     /** Skips client events where possible, since they are the majority in a large pool. */
     @Override
     public synchronized void member(MemberEvent event) {
-        if (!alone || event.member().tag("role").equals(ServerMember.ROLE)) {
+        if (!noForeignServers || event.member().tag("role").equals(ServerMember.ROLE)) {
             refresh();
         }
     }
 
     private void refresh() {
-        List<ServerMember> foreign = ForeignServers.among(stage.members(), datacenter);
-        boolean wasAlone = alone;
-        alone = foreign.isEmpty();
-        if (!alone && wasAlone) {
+        List<ServerMember> foreign = ForeignServers.among(pools.members(), datacenter);
+        boolean hadNoForeignServers = noForeignServers;
+        noForeignServers = foreign.isEmpty();
+        if (!noForeignServers && hadNoForeignServers) {
             ServerMember server = foreign.getFirst();
             LOG.atError()
                     .addKeyValue("server", server.name())
@@ -110,19 +110,19 @@ public final class Advertisement implements PoolListener {
                             + " peers or advertise itself as a server until that server leaves; run Praetor in a"
                             + " separate datacenter or cluster and move the data with a snapshot");
         }
-        if (alone && !wasAlone) {
+        if (noForeignServers && !hadNoForeignServers) {
             LOG.info("the last non-Praetor server has left; advertising this server again");
         }
-        show(alone && joinAttempted);
-        if (alone != wasAlone) {
-            stage.wide(alone);
+        advertise(noForeignServers && joinAttempted);
+        if (noForeignServers != hadNoForeignServers) {
+            pools.wide(noForeignServers);
         }
     }
 
-    private void show(boolean wanted) {
-        if (wanted != shown) {
-            shown = wanted;
-            stage.local(first());
+    private void advertise(boolean enabled) {
+        if (enabled != advertised) {
+            advertised = enabled;
+            pools.local(first());
         }
     }
 

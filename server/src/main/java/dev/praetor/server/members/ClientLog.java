@@ -17,11 +17,11 @@ public record ClientLog() implements PoolListener {
         if (server == null) {
             return;
         }
-        String what = switch (event.kind()) {
+        String action = switch (event.kind()) {
             case JOINED, UPDATED -> "adding";
             case LEFT, FAILED, REAPED -> "removing";
         };
-        LOG.atInfo().addKeyValue("server", server.description()).log("{} server", what);
+        LOG.atInfo().addKeyValue("server", server.description()).log("{} server", action);
     }
 
     @Override

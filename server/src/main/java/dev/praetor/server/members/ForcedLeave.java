@@ -16,22 +16,23 @@ public record ForcedLeave(Pools pools, String datacenter) {
     /** Applies to both pools, appending the datacenter for the WAN pool. Returns whether either pool has the member. */
     public Reply<Boolean> everywhere(String name, boolean prune) {
         String suffix = "." + datacenter;
-        String wide = name.endsWith(suffix) ? name : name + suffix;
-        return in(pools.lan(), name, prune).then(local -> wide(wide, prune).map(found -> local || found));
+        String wanName = name.endsWith(suffix) ? name : name + suffix;
+        return forceLeave(pools.lan(), name, prune)
+                .then(inLan -> wide(wanName, prune).map(inWan -> inLan || inWan));
     }
 
     /** Applies to the WAN pool only. The name must include the datacenter. */
     public Reply<Boolean> wide(String name, boolean prune) {
         Pool wan = pools.wan();
-        return wan == null ? Reply.of(false) : in(wan, name, prune);
+        return wan == null ? Reply.of(false) : forceLeave(wan, name, prune);
     }
 
-    private static Reply<Boolean> in(Pool pool, String name, boolean prune) {
-        String known = known(pool, name);
-        return known == null ? Reply.of(false) : pool.forceLeave(known, prune);
+    private static Reply<Boolean> forceLeave(Pool pool, String name, boolean prune) {
+        String member = memberName(pool, name);
+        return member == null ? Reply.of(false) : pool.forceLeave(member, prune);
     }
 
-    private static @Nullable String known(Pool pool, String name) {
+    private static @Nullable String memberName(Pool pool, String name) {
         for (Member member : pool.members()) {
             if (member.name().equalsIgnoreCase(name)) {
                 return member.name();

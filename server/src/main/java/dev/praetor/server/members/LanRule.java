@@ -28,7 +28,7 @@ public record LanRule(String datacenter, String nodeName, String nodeId) impleme
     public @Nullable String refuse(List<Member> members) {
         Map<String, String> names = new HashMap<>();
         for (Member member : members) {
-            String reason = sameId(member, names);
+            String reason = duplicateId(member, names);
             if (reason == null) {
                 reason = otherDatacenter(member);
             }
@@ -55,7 +55,7 @@ public record LanRule(String datacenter, String nodeName, String nodeId) impleme
         return null;
     }
 
-    private @Nullable String sameId(Member member, Map<String, String> names) {
+    private @Nullable String duplicateId(Member member, Map<String, String> names) {
         String id = member.tag("id");
         if (id.isEmpty() || member.status() == MemberStatus.LEFT) {
             return null;
@@ -63,14 +63,14 @@ public record LanRule(String datacenter, String nodeName, String nodeId) impleme
         if (id.equals(nodeId) && !member.name().equalsIgnoreCase(nodeName)) {
             return "has conflicting node ID '" + id + "' with this agent's ID";
         }
-        if (!hasOwnId(member)) {
+        if (!hasUniqueId(member)) {
             return null;
         }
         String other = names.putIfAbsent(id, member.name());
         return other == null ? null : "has conflicting node ID '" + id + "' with member '" + other + "'";
     }
 
-    private static boolean hasOwnId(Member member) {
+    private static boolean hasUniqueId(Member member) {
         Matcher version = VERSION.matcher(member.tag("build"));
         if (!version.find()) {
             return false;

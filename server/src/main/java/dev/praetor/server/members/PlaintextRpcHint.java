@@ -9,17 +9,17 @@ import java.util.function.Predicate;
  * Detects RPCs that fail because this agent connects without TLS to a server that requires it. Such a server simply
  * closes the connection, so the RPC fails with {@code EOF}. Thread-safe.
  *
- * @param plain whether connections to a server are plaintext
- * @param told the servers that have already been logged
+ * @param plaintext whether connections to a server are plaintext
+ * @param logged the servers that have already been logged
  */
-record PlaintextRpcHint(Predicate<ServerAddress> plain, Set<ServerAddress> told) {
+record PlaintextRpcHint(Predicate<ServerAddress> plaintext, Set<ServerAddress> logged) {
 
     private static final String REMEDY =
             "the server requires TLS but this agent has none configured: set a certificate and the servers' CA in"
                     + " tls.internal_rpc or tls.defaults (ca_file, cert_file, key_file, verify_outgoing)";
 
-    PlaintextRpcHint(Predicate<ServerAddress> plain) {
-        this(plain, ConcurrentHashMap.newKeySet());
+    PlaintextRpcHint(Predicate<ServerAddress> plaintext) {
+        this(plaintext, ConcurrentHashMap.newKeySet());
     }
 
     /**
@@ -27,7 +27,7 @@ record PlaintextRpcHint(Predicate<ServerAddress> plain, Set<ServerAddress> told)
      * this server.
      */
     String remedy(ServerAddress server, String reason) {
-        boolean hungUp = reason.endsWith("EOF") || reason.endsWith("connection reset by peer");
-        return hungUp && server.tls() && plain.test(server) && told.add(server) ? REMEDY : "";
+        boolean closedByPeer = reason.endsWith("EOF") || reason.endsWith("connection reset by peer");
+        return closedByPeer && server.tls() && plaintext.test(server) && logged.add(server) ? REMEDY : "";
     }
 }

@@ -32,10 +32,10 @@ public final class PraetorMark {
         if (!tags.containsKey(TAG)) {
             return tags;
         }
-        Map<String, String> shown = new TreeMap<>(tags);
-        shown.remove(TAG);
-        shown.remove(RaftClusters.TAG);
-        return shown;
+        Map<String, String> visible = new TreeMap<>(tags);
+        visible.remove(TAG);
+        visible.remove(RaftClusters.TAG);
+        return visible;
     }
 
     public static boolean isOn(Member member) {

@@ -9,9 +9,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Logs servers joining and leaving, using Consul's messages.
  *
- * @param wide whether this listens to the WAN pool rather than the LAN pool
+ * @param wan whether this listens to the WAN pool rather than the LAN pool
  */
-public record ServerLog(boolean wide) implements PoolListener {
+public record ServerLog(boolean wan) implements PoolListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
 
@@ -21,7 +21,7 @@ public record ServerLog(boolean wide) implements PoolListener {
         if (server == null) {
             return;
         }
-        if (wide) {
+        if (wan) {
             LOG.atInfo()
                     .addKeyValue("event", kind(event.kind()))
                     .addKeyValue("server", server.member().name())
@@ -29,12 +29,12 @@ public record ServerLog(boolean wide) implements PoolListener {
                     .log("Handled event for server in area");
             return;
         }
-        String what = switch (event.kind()) {
+        String action = switch (event.kind()) {
             case JOINED -> "Adding";
             case UPDATED -> "Updating";
             case LEFT, FAILED, REAPED -> "Removing";
         };
-        LOG.atInfo().addKeyValue("server", server.description()).log("{} LAN server", what);
+        LOG.atInfo().addKeyValue("server", server.description()).log("{} LAN server", action);
     }
 
     private static String kind(MemberEvent.Kind kind) {

@@ -52,7 +52,7 @@ public record ServerMember(
         }
         try {
             return parse(member);
-        } catch (NumberFormatException unreadable) {
+        } catch (NumberFormatException malformed) {
             return null;
         }
     }

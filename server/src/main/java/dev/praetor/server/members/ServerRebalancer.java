@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Switches to another server every two to three minutes, so that new servers get their share of RPCs. The new server
- * must answer a ping (wire-rpc.md 4.1). Runs on the timer thread and on reply threads.
+ * must respond to a ping (wire-rpc.md 4.1). Runs on the timer thread and on reply threads.
  */
 public final class ServerRebalancer implements AutoCloseable {
 

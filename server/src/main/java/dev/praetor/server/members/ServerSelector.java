@@ -24,7 +24,7 @@ public final class ServerSelector implements ServerClient.Destination, ServerReb
     private static final Logger MANAGER = LoggerFactory.getLogger("agent.router.manager");
 
     private final LanServers servers;
-    private final PlaintextRpcHint plainCalls;
+    private final PlaintextRpcHint plaintextHint;
     private final Random random;
     private final Runnable failures;
 
@@ -37,7 +37,7 @@ public final class ServerSelector implements ServerClient.Destination, ServerReb
      */
     public ServerSelector(LanServers servers, Predicate<ServerAddress> plain, Random random, Runnable failures) {
         this.servers = servers;
-        this.plainCalls = new PlaintextRpcHint(plain);
+        this.plaintextHint = new PlaintextRpcHint(plain);
         this.random = random;
         this.failures = failures;
     }
@@ -96,7 +96,7 @@ public final class ServerSelector implements ServerClient.Destination, ServerReb
                 .addKeyValue("server", server.hostAndPort())
                 .addKeyValue("error", reason)
                 .log("RPC failed to server");
-        String remedy = plainCalls.remedy(server, reason);
+        String remedy = plaintextHint.remedy(server, reason);
         if (!remedy.isEmpty()) {
             LOG.atError().addKeyValue("server", server.hostAndPort()).log(remedy);
         }

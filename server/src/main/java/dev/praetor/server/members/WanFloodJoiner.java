@@ -115,8 +115,8 @@ public final class WanFloodJoiner implements PoolListener, AutoCloseable {
 
     @Override
     public void member(MemberEvent event) {
-        boolean came = event.kind() == MemberEvent.Kind.JOINED || event.kind() == MemberEvent.Kind.UPDATED;
-        if (came && event.member().tag("role").equals(ServerMember.ROLE)) {
+        boolean joined = event.kind() == MemberEvent.Kind.JOINED || event.kind() == MemberEvent.Kind.UPDATED;
+        if (joined && event.member().tag("role").equals(ServerMember.ROLE)) {
             joinMissing();
         }
     }

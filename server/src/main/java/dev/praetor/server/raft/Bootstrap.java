@@ -62,12 +62,12 @@ public final class Bootstrap implements PoolListener {
 
     /** Checks whether the expected servers are present. */
     public void look() {
-        expect.look();
+        expect.check();
     }
 
     @Override
     public void member(MemberEvent event) {
-        expect.look();
+        expect.check();
     }
 
     @Override
@@ -100,7 +100,7 @@ public final class Bootstrap implements PoolListener {
         }
 
         @Override
-        public void begin(List<ExpectedServers.Candidate> servers) {
+        public void bootstrap(List<ExpectedServers.Candidate> servers) {
             consensus.bootstrap(servers.stream()
                     .map(server -> new Member(server.id(), server.address().hostAndPort(), true))
                     .toList());

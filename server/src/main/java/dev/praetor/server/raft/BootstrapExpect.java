@@ -31,7 +31,7 @@ final class BootstrapExpect {
         boolean isEmpty();
 
         /** Bootstraps the log with these servers as voters. Does nothing unless it is empty. */
-        void begin(List<ExpectedServers.Candidate> servers);
+        void bootstrap(List<ExpectedServers.Candidate> servers);
     }
 
     /** Queries a server for its Raft peers ({@code Status.Peers}). */
@@ -49,11 +49,11 @@ final class BootstrapExpect {
     private final Timers timers;
     private final Executor executor;
     private boolean finished;
-    private boolean asking;
+    private boolean querying;
     private String lastConflict = "";
 
     /**
-     * Does nothing until {@link #look} is called.
+     * Does nothing until {@link #check} is called.
      *
      * @param self this server's node ID
      * @param servers the live servers in the LAN pool, including this one
@@ -77,12 +77,12 @@ final class BootstrapExpect {
     }
 
     /** Checks whether the expected servers are present. Called whenever a server joins. Thread-safe. */
-    void look() {
+    void check() {
         executor.execute(this::decide);
     }
 
     private void decide() {
-        if (finished || asking) {
+        if (finished || querying) {
             return;
         }
         if (!log.isEmpty()) {
@@ -102,23 +102,23 @@ final class BootstrapExpect {
                 finished = true;
             }
             case ExpectedServers.Ready(List<ExpectedServers.Candidate> found) -> {
-                asking = true;
-                ask(found, 0, 0);
+                querying = true;
+                queryPeers(found, 0, 0);
             }
         }
     }
 
-    private void ask(List<ExpectedServers.Candidate> found, int next, int attempt) {
+    private void queryPeers(List<ExpectedServers.Candidate> found, int next, int attempt) {
         if (next == found.size()) {
-            begin(found);
+            bootstrap(found);
             return;
         }
         ExpectedServers.Candidate server = found.get(next);
         if (server.id().equals(self)) {
-            ask(found, next + 1, 0);
+            queryPeers(found, next + 1, 0);
             return;
         }
-        peersOf(server).whenDone(outcome -> executor.execute(() -> answered(found, next, attempt, outcome)));
+        peersOf(server).whenDone(outcome -> executor.execute(() -> onResponse(found, next, attempt, outcome)));
     }
 
     /** An exception counts as a failed attempt, so that the server is asked again. */
@@ -131,12 +131,13 @@ final class BootstrapExpect {
         }
     }
 
-    private void answered(List<ExpectedServers.Candidate> found, int next, int attempt, Outcome<List<String>> outcome) {
+    private void onResponse(
+            List<ExpectedServers.Candidate> found, int next, int attempt, Outcome<List<String>> outcome) {
         ExpectedServers.Candidate server = found.get(next);
         switch (outcome) {
             case Outcome.Success<List<String>>(@Nullable List<String> peers) -> {
                 if (peers == null || peers.isEmpty()) {
-                    ask(found, next + 1, 0);
+                    queryPeers(found, next + 1, 0);
                     return;
                 }
                 LOG.atInfo()
@@ -156,20 +157,20 @@ final class BootstrapExpect {
             Throwable cause) {
         if (attempt + 1 == ATTEMPTS) {
             // Check again when the next server joins, or after a delay.
-            asking = false;
-            timers.schedule(Duration.ofSeconds(1L << ATTEMPTS), this::look);
+            querying = false;
+            timers.schedule(Duration.ofSeconds(1L << ATTEMPTS), this::check);
             return;
         }
-        Duration pause = Duration.ofSeconds(1L << attempt);
+        Duration delay = Duration.ofSeconds(1L << attempt);
         LOG.atError()
                 .addKeyValue("server", server.address().nodeName())
-                .addKeyValue("retry_interval", pause.toSeconds() + "s")
+                .addKeyValue("retry_interval", delay.toSeconds() + "s")
                 .addKeyValue("error", cause.getMessage())
                 .log("Failed to confirm peer status for server (will retry).");
-        timers.schedule(pause, () -> executor.execute(() -> ask(found, next, attempt + 1)));
+        timers.schedule(delay, () -> executor.execute(() -> queryPeers(found, next, attempt + 1)));
     }
 
-    private void begin(List<ExpectedServers.Candidate> found) {
+    private void bootstrap(List<ExpectedServers.Candidate> found) {
         finished = true;
         LOG.atInfo()
                 .addKeyValue(
@@ -180,6 +181,6 @@ final class BootstrapExpect {
                                         .map(server -> server.address().hostAndPort())
                                         .toList()))
                 .log("Found expected number of peers, attempting bootstrap...");
-        log.begin(found);
+        log.bootstrap(found);
     }
 }

@@ -18,39 +18,39 @@ record ExpectedServers(int expect, String datacenter) {
      * @param address the address of its server port
      * @param bootstrap whether it bootstraps a cluster alone
      * @param expect how many servers it waits for, or 0 if unset
-     * @param ours whether it is a Praetor server and so can be a Raft peer
+     * @param eligible whether it is a Praetor server and so can be a Raft peer
      */
-    record Candidate(String id, ServerAddress address, boolean bootstrap, int expect, boolean ours) {}
+    record Candidate(String id, ServerAddress address, boolean bootstrap, int expect, boolean eligible) {}
 
     /** The result of the decision. */
-    sealed interface Verdict {}
+    sealed interface Decision {}
 
     /** Some servers are still missing. */
-    record Wait() implements Verdict {}
+    record Wait() implements Decision {}
 
     /** This server will never bootstrap a cluster. The reason is logged. */
-    record Never(String reason) implements Verdict {}
+    record Never(String reason) implements Decision {}
 
     /** A server has a conflicting configuration, which may still change. The reason is logged. */
-    record Conflict(String reason) implements Verdict {}
+    record Conflict(String reason) implements Decision {}
 
     /** These servers can bootstrap a cluster, unless one of them already belongs to one. */
-    record Ready(List<Candidate> servers) implements Verdict {}
+    record Ready(List<Candidate> servers) implements Decision {}
 
-    Verdict decide(List<Candidate> servers) {
+    Decision decide(List<Candidate> servers) {
         List<Candidate> local = servers.stream()
                 .filter(server -> server.address().datacenter().equals(datacenter))
                 .toList();
         for (Candidate server : local) {
             String name = server.address().nodeName();
-            if (!server.ours()) {
+            if (!server.eligible()) {
                 return new Conflict(
                         "Member " + name + " is a non-Praetor server in the same datacenter. Its Raft log is"
                                 + " incompatible, so no cluster will be bootstrapped until it leaves.");
             }
             if (server.expect() != 0 && server.expect() != expect) {
-                return new Conflict("Member " + name
-                        + " has a conflicting expect value. All nodes should expect the same" + " number.");
+                return new Conflict(
+                        "Member " + name + " has a conflicting expect value. All nodes should expect the same number.");
             }
             if (server.bootstrap()) {
                 return new Never("Member " + name + " has bootstrap mode. Expect disabled.");

@@ -19,10 +19,10 @@ import org.slf4j.LoggerFactory;
  *
  * @param expect the {@code bootstrap_expect} value; below 2 if this server waits to be added
  * @param found the number of live servers in this datacenter, including this one
- * @param over whether the server has joined a cluster or shut down
+ * @param done whether the server has joined a cluster or shut down
  * @param log receives the messages
  */
-public record MissingCluster(int expect, IntSupplier found, BooleanSupplier over, Timers timers, Consumer<String> log) {
+public record MissingCluster(int expect, IntSupplier found, BooleanSupplier done, Timers timers, Consumer<String> log) {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final Duration FIRST = Duration.ofSeconds(5);
@@ -52,16 +52,16 @@ public record MissingCluster(int expect, IntSupplier found, BooleanSupplier over
         scheduleCheck(FIRST);
     }
 
-    private void scheduleCheck(Duration pause) {
-        timers.schedule(pause, () -> check(pause));
+    private void scheduleCheck(Duration delay) {
+        timers.schedule(delay, () -> check(delay));
     }
 
-    private void check(Duration pause) {
-        if (over.getAsBoolean()) {
+    private void check(Duration delay) {
+        if (done.getAsBoolean()) {
             return;
         }
         Tasks.run("missing_cluster", this::report);
-        Duration next = pause.multipliedBy(2);
+        Duration next = delay.multipliedBy(2);
         scheduleCheck(next.compareTo(MAX_INTERVAL) < 0 ? next : MAX_INTERVAL);
     }
 

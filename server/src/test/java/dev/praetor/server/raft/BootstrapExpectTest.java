@@ -36,7 +36,7 @@ class BootstrapExpectTest {
         }
 
         @Override
-        public void begin(List<ExpectedServers.Candidate> candidates) {
+        public void bootstrap(List<ExpectedServers.Candidate> candidates) {
             candidates.forEach(each -> members.add(each.id()));
         }
     }
@@ -63,7 +63,7 @@ class BootstrapExpectTest {
     @Test
     void waitsForAll() {
         servers.add(server("b"));
-        expect.look();
+        expect.check();
         assertThat(asked).isEmpty();
         assertThat(log.members).isEmpty();
     }
@@ -71,10 +71,10 @@ class BootstrapExpectTest {
     @Test
     void bootstrapsWhenAllArePresentAndNoneHasPeers() {
         servers.addAll(List.of(server("b"), server("c")));
-        expect.look();
+        expect.check();
         assertThat(asked).containsExactly("node-b", "node-c");
         assertThat(log.members).containsExactly("a", "b", "c");
-        expect.look();
+        expect.check();
         assertThat(asked).as("once only").hasSize(2);
     }
 
@@ -82,9 +82,9 @@ class BootstrapExpectTest {
     void doesNotBootstrapWhenClusterExists() {
         servers.addAll(List.of(server("b"), server("c")));
         peers.put("node-c", Reply.of(List.of("127.0.0.1:8300")));
-        expect.look();
+        expect.check();
         peers.clear();
-        expect.look();
+        expect.check();
         assertThat(log.members).isEmpty();
     }
 
@@ -92,7 +92,7 @@ class BootstrapExpectTest {
     void retriesUnresponsiveServer() {
         servers.addAll(List.of(server("b"), server("c")));
         peers.put("node-b", Reply.failed(new IllegalStateException("connection refused")));
-        expect.look();
+        expect.check();
         assertThat(log.members).isEmpty();
         peers.clear();
         timers.advance(Duration.ofSeconds(1));
@@ -103,11 +103,11 @@ class BootstrapExpectTest {
     void startsOverAfterRetriesAreExhausted() {
         servers.addAll(List.of(server("b"), server("c")));
         peers.put("node-b", Reply.failed(new IllegalStateException("connection refused")));
-        expect.look();
+        expect.check();
         timers.advance(Duration.ofSeconds(31));
         assertThat(asked).hasSize(6);
         peers.clear();
-        expect.look();
+        expect.check();
         assertThat(log.members).hasSize(3);
     }
 
@@ -115,35 +115,35 @@ class BootstrapExpectTest {
     void neverBootstrapsNonEmptyLog() {
         log.empty = false;
         servers.addAll(List.of(server("b"), server("c")));
-        expect.look();
+        expect.check();
         log.empty = true;
-        expect.look();
+        expect.check();
         assertThat(log.members).isEmpty();
     }
 
     @Test
     void waitsWhileAMemberExpectsAnotherNumber() {
         servers.addAll(List.of(server("b", "dc1", false, 5, true), server("c")));
-        expect.look();
+        expect.check();
         assertThat(log.members).isEmpty();
         servers.set(1, server("b"));
-        expect.look();
+        expect.check();
         assertThat(log.members).hasSize(3);
     }
 
     @Test
     void givesUpWhenAServerIsInBootstrapMode() {
         servers.addAll(List.of(server("b", "dc1", true, 0, true), server("c")));
-        expect.look();
+        expect.check();
         servers.set(1, server("b"));
-        expect.look();
+        expect.check();
         assertThat(log.members).isEmpty();
     }
 
     @Test
     void doesNotBootstrapAlongsideForeignServer() {
         servers.addAll(List.of(server("b", "dc1", false, 3, false), server("c"), server("d")));
-        expect.look();
+        expect.check();
         assertThat(log.members).isEmpty();
     }
 }
