@@ -2,6 +2,7 @@ package dev.praetor.agent.http;
 
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.text.Excerpt;
+import dev.praetor.model.feature.FeatureErrors;
 import dev.praetor.server.route.RpcException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,9 @@ final class StatusMapping {
         }
         if (message.contains("rate limit exceeded for operation that can only be performed by the leader")) {
             return 503;
+        }
+        if (FeatureErrors.isUnavailable(message)) {
+            return 501;
         }
         if (message.contains("Query not found")) {
             return 404;

@@ -31,13 +31,19 @@ record PraetorCalls(Api api, CommonParameters common) {
         return api.router()
                 .call(method, question, common.caller(request))
                 .map(RpcResponse::value)
-                .otherwise(cause ->
-                        Reply.failed(String.valueOf(cause.getMessage()).contains(UNKNOWN) ? missing(method) : cause));
+                .otherwise(cause -> Reply.failed(isUnknownMethod(cause) ? missing(method) : cause));
+    }
+
+    static boolean isUnknownMethod(Throwable cause) {
+        return String.valueOf(cause.getMessage()).contains(UNKNOWN);
     }
 
     private static HttpError missing(Method<?, ?> method) {
         return new HttpError(
                 501,
-                "The servers of this datacenter do not support " + method.name() + "; it requires Praetor servers");
+                "The servers of this datacenter do not support " + method.name() + "; it requires Praetor servers"
+                        + (method.feature().isGated()
+                                ? " with the feature " + method.feature().name()
+                                : ""));
     }
 }

@@ -1,0 +1,12 @@
+package dev.praetor.model.feature;
+
+import java.util.Set;
+
+/** The gated features of this release. A released name is stored by clusters, so it is never changed or removed. */
+public final class Features {
+
+    /** Every feature that this release supports, except {@link Feature#BASELINE}. */
+    public static final Set<Feature> SUPPORTED = Set.of();
+
+    private Features() {}
+}

@@ -1,0 +1,218 @@
+package dev.praetor.server.feature;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Clock;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.Leadership;
+import dev.praetor.consensus.Member;
+import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.consensus.Submission;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.SupportedFeatures;
+import dev.praetor.server.route.RpcException;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.command.MessageType;
+import dev.praetor.state.feature.UsedFeatures;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a feature's commands out of the Raft log until every server supports it, and from then on keeps servers that
+ * do not support it out of the Raft configuration. Thread-safe.
+ *
+ * <p>Before a feature's first command, the leader needs a new response from every server, and then commits a record of
+ * the first use. Three rules prevent races:
+ *
+ * <ul>
+ *   <li>First uses and admissions run one at a time. A joining server is either surveyed or checked against the record.
+ *   <li>The record is proposed in the term in which the survey started, so no other leader can have added a server.
+ *   <li>A leader has applied all earlier entries before it admits a server, so it sees the records of other leaders.
+ * </ul>
+ */
+public final class FeatureGate {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server");
+
+    /** How long a survey satisfies gated RPC methods. It never satisfies a first use. */
+    private static final Duration SURVEY_TTL = Duration.ofSeconds(2);
+
+    private final String self;
+    private final Set<String> supported;
+    private final Consensus raft;
+    private final FeatureSource peers;
+    private final UnaryOperator<String> nodeNames;
+    private final Clock clock;
+    private final Surveyor surveyor;
+    private final SerialOperations exclusive;
+
+    /**
+     * @param self this server's node ID
+     * @param supported the gated features that this server supports
+     * @param raft the Raft node; all other code must use {@link #consensus} instead
+     * @param nodeNames resolves node IDs to names for messages
+     * @param executor runs one task at a time
+     */
+    public FeatureGate(
+            String self,
+            Set<Feature> supported,
+            Consensus raft,
+            FeatureSource peers,
+            UnaryOperator<String> nodeNames,
+            Clock clock,
+            Executor executor) {
+        this.self = self;
+        this.supported = supported.stream().map(Feature::name).collect(Collectors.toUnmodifiableSet());
+        this.raft = raft;
+        this.peers = peers;
+        this.nodeNames = nodeNames;
+        this.clock = clock;
+        this.surveyor = new Surveyor(this::servers, this::fetch, clock, executor);
+        this.exclusive = new SerialOperations(executor);
+    }
+
+    /** Returns a view of the Raft node whose proposals and new members pass through this gate. */
+    public Consensus consensus() {
+        return new GatedConsensus(raft, this);
+    }
+
+    /** Returns this server's own features. */
+    public SupportedFeatures supported() {
+        return new SupportedFeatures(self, supported.stream().sorted().toList());
+    }
+
+    /** Returns the sorted names of the features that are in use or that every server supports. */
+    public Reply<List<String>> list() {
+        NavigableSet<String> used = UsedFeatures.names(raft.snapshot());
+        if (used.containsAll(supported)) {
+            return Reply.of(List.copyOf(used));
+        }
+        return surveyor.survey().map(survey -> {
+            NavigableSet<String> names = UsedFeatures.names(raft.snapshot());
+            supported.stream().filter(survey::lists).forEach(names::add);
+            return List.copyOf(names);
+        });
+    }
+
+    /**
+     * Checks that a feature is listed. This is not a first use, so a downgrade remains possible.
+     *
+     * @return fails with an {@link RpcException} that names the servers that lack the feature
+     */
+    public Reply<Void> require(Feature feature) {
+        if (isOpen(feature) || isRecentlyListed(feature)) {
+            return Reply.done();
+        }
+        return surveyor.survey()
+                .then(survey -> survey.lists(feature.name()) || isOpen(feature)
+                        ? Reply.done()
+                        : Reply.failed(new RpcException(survey.error(feature, nodeNames))));
+    }
+
+    /**
+     * Returns the sorted names of the features in use that a server lacks. Sends no request if none is in use.
+     *
+     * @return fails if the server does not respond
+     */
+    public Reply<List<String>> missingFeatures(String id) {
+        if (UsedFeatures.names(raft.snapshot()).isEmpty()) {
+            return Reply.of(List.of());
+        }
+        return fetch(id)
+                .map(features -> UsedFeatures.names(raft.snapshot()).stream()
+                        .filter(name -> !features.contains(name))
+                        .toList());
+    }
+
+    /** Returns whether a feature needs no further checks. Once true, this stays true. */
+    boolean isOpen(Feature feature) {
+        return !feature.isGated() || UsedFeatures.contains(raft.snapshot(), feature);
+    }
+
+    /**
+     * Records the first use of a feature if every server confirms that it supports it.
+     *
+     * @param expectedTerm as for {@link Consensus#apply}
+     */
+    Reply<Void> open(Feature feature, long expectedTerm) {
+        // Concurrent writes share this first survey, so those that are rejected do not queue up for a survey each.
+        return confirm(feature).then(_ -> exclusive.submit(() -> confirmAndRecord(feature, expectedTerm)));
+    }
+
+    /** Adds or promotes a server, or fails with {@link MissingFeaturesException}. */
+    Reply<Void> admit(Member member) {
+        return exclusive.submit(() -> {
+            if (!raft.leadership().leading()) {
+                return notLeader();
+            }
+            return missingFeatures(member.id())
+                    .then(missing -> missing.isEmpty()
+                            ? raft.addMember(member)
+                            : Reply.failed(new MissingFeaturesException(missing)));
+        });
+    }
+
+    private Reply<Void> confirmAndRecord(Feature feature, long expectedTerm) {
+        if (isOpen(feature)) {
+            return Reply.done();
+        }
+        Leadership leadership = raft.leadership();
+        if (!leadership.leading() || (expectedTerm != Consensus.ANY_TERM && expectedTerm != leadership.term())) {
+            return notLeader();
+        }
+        return confirm(feature).then(_ -> record(feature, leadership.term()));
+    }
+
+    private Reply<Void> confirm(Feature feature) {
+        return surveyor.survey()
+                .then(survey -> survey.confirms(feature.name()) || isOpen(feature)
+                        ? Reply.done()
+                        : Reply.failed(new RpcException(survey.error(feature, nodeNames))));
+    }
+
+    private Reply<Void> record(Feature feature, long term) {
+        Command command = new Command(MessageType.SYSTEM_METADATA, UsedFeatures.firstUse(feature));
+        return raft.apply(command, term).then(submission -> {
+            String error = Submission.fault(new Outcome.Success<>(submission));
+            if (!error.isEmpty()) {
+                return Reply.failed(new RpcException(error));
+            }
+            LOG.atInfo()
+                    .addKeyValue("feature", feature.name())
+                    .log("first use of a feature; servers can no longer be downgraded to a release without it");
+            return Reply.done();
+        });
+    }
+
+    private boolean isRecentlyListed(Feature feature) {
+        Survey survey = surveyor.latest();
+        return survey != null
+                && survey.lists(feature.name())
+                && clock.nanoTime() - survey.startedNanos() < SURVEY_TTL.toNanos()
+                && survey.reports().keySet().equals(servers());
+    }
+
+    /** Returns the node IDs of this server and of all voters and non-voters. */
+    private Set<String> servers() {
+        Set<String> ids = new HashSet<>();
+        ids.add(self);
+        raft.members().forEach(member -> ids.add(member.id()));
+        return ids;
+    }
+
+    private Reply<Set<String>> fetch(String id) {
+        return id.equals(self) ? Reply.of(supported) : peers.fetch(id);
+    }
+
+    private static Reply<Void> notLeader() {
+        return Reply.failed(new NotLeaderException("node is not the leader"));
+    }
+}

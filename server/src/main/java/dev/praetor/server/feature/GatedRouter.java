@@ -1,0 +1,29 @@
+package dev.praetor.server.feature;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.server.route.Caller;
+import dev.praetor.server.route.Method;
+import dev.praetor.server.route.Router;
+import dev.praetor.server.route.RpcResponse;
+
+/**
+ * Rejects the methods of unlisted features. It checks before a request is forwarded to the leader, so that the error
+ * names the old servers even if the leader is one of them. Other datacenters have their own gates. Thread-safe.
+ *
+ * @param datacenter the local datacenter
+ */
+public record GatedRouter(Router router, FeatureGate gate, String datacenter) implements Router {
+
+    @Override
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        if (gate.isOpen(method.feature())
+                || !isLocal(method.routing().datacenter().apply(request))) {
+            return router.call(method, request, caller);
+        }
+        return gate.require(method.feature()).then(_ -> router.call(method, request, caller));
+    }
+
+    private boolean isLocal(String target) {
+        return target.isEmpty() || target.equals(datacenter);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.praetor.server.feature;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.feature.SupportedFeatures;
+import dev.praetor.model.request.DCSpecificRequestCodec;
+import dev.praetor.rpc.CallClient;
+import dev.praetor.rpc.RemoteException;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.route.PeerClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches a server's features from its RPC port. A release that lacks the method supports none. Thread-safe. */
+public final class RpcFeatureSource implements FeatureSource {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    private final PeerClient client;
+    private final Function<String, @Nullable ServerAddress> addresses;
+
+    /**
+     * @param addresses resolves a node ID, or returns {@code null} if it is unknown
+     */
+    public RpcFeatureSource(CallClient client, Function<String, @Nullable ServerAddress> addresses) {
+        this.client = new PeerClient(client);
+        this.addresses = addresses;
+    }
+
+    @Override
+    public Reply<Set<String>> fetch(String id) {
+        ServerAddress address = addresses.apply(id);
+        if (address == null) {
+            return Reply.failed(new IllegalStateException("server address is unknown"));
+        }
+        return client.call(address, FeatureMethods.SUPPORTED, DCSpecificRequestCodec.ZERO, TIMEOUT)
+                .map(response -> names(id, response))
+                .otherwise(cause -> isUnknownMethod(cause) ? Reply.of(Set.of()) : Reply.failed(cause));
+    }
+
+    private static Set<String> names(String id, SupportedFeatures response) {
+        if (!response.id().equals(id)) {
+            throw new IllegalStateException("its address belongs to server " + response.id());
+        }
+        List<String> names = response.names();
+        return names == null ? Set.of() : Set.copyOf(names);
+    }
+
+    private static boolean isUnknownMethod(Throwable cause) {
+        return cause instanceof RemoteException
+                && String.valueOf(cause.getMessage()).startsWith("rpc: can't find ");
+    }
+}
