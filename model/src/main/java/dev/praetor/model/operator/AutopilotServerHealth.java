@@ -1,10 +1,13 @@
 package dev.praetor.model.operator;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The health of a server.
@@ -12,6 +15,7 @@ import java.time.Duration;
  * @param serfStatus the numeric gossip status
  * @param lastContact the time since contact with the leader
  * @param stableSince when its health last changed, encoded by {@link dev.praetor.model.wire.GoTime}
+ * @param missingFeatures the features in use that it does not support, or {@code null} if there are none
  */
 @GoStruct("AutopilotServerHealth")
 public record AutopilotServerHealth(
@@ -26,4 +30,35 @@ public record AutopilotServerHealth(
         @Unsigned long lastIndex,
         boolean healthy,
         boolean voter,
-        Bytes stableSince) {}
+        Bytes stableSince,
+        @Addition @Nullable List<String> missingFeatures) {
+
+    public AutopilotServerHealth(
+            String id,
+            String name,
+            String address,
+            int serfStatus,
+            String version,
+            boolean leader,
+            Duration lastContact,
+            @Unsigned long lastTerm,
+            @Unsigned long lastIndex,
+            boolean healthy,
+            boolean voter,
+            Bytes stableSince) {
+        this(
+                id,
+                name,
+                address,
+                serfStatus,
+                version,
+                leader,
+                lastContact,
+                lastTerm,
+                lastIndex,
+                healthy,
+                voter,
+                stableSince,
+                null);
+    }
+}

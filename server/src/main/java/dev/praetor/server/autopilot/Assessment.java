@@ -17,26 +17,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates server health. Pure. A server is healthy if it is alive and responding, its last entry is from the latest
- * term, it heard from the leader recently, and it is not too far behind (semantics.md 14.5). All conditions except
- * responding were observed in a real Consul.
+ * term, it heard from the leader recently, it is not too far behind (semantics.md 14.5), and it supports the features
+ * in use. Consul has the same conditions, except for responding and features.
  *
  * @param config the autopilot configuration
- * @param silence the heartbeat interval of an idle leader
+ * @param heartbeat the heartbeat interval of an idle leader
  * @param known this datacenter's servers according to gossip
  * @param members the Raft configuration
  * @param leader the leader's ID, or empty if there is none
  * @param newest the log position to compare others against; the leader's if this process is the leader
  * @param stats the latest stats from each server, by ID
+ * @param missingFeatures the features in use that each server lacks, by ID
  * @param silent the IDs of servers that did not respond to the last poll
  */
 record Assessment(
         AutopilotConfig config,
-        Duration silence,
+        Duration heartbeat,
         List<KnownServer> known,
         List<Member> members,
         String leader,
         ServerStats newest,
         Map<String, ServerStats> stats,
+        Map<String, List<String>> missingFeatures,
         Set<String> silent) {
 
     /** Returns the current overview, given the previous one. */
@@ -51,8 +53,8 @@ record Assessment(
             }
         }
         for (Member member : configured.values()) {
-            KnownServer stranger = KnownServer.stranger(member.id(), member.address());
-            servers.put(member.id(), assess(stranger, member, previous, now));
+            KnownServer unknown = KnownServer.unknownToGossip(member.id(), member.address());
+            servers.put(member.id(), assess(unknown, member, previous, now));
         }
         long voters = servers.values().stream()
                 .filter(AutopilotOverview.Server::votes)
@@ -74,10 +76,11 @@ record Assessment(
     private AutopilotOverview.Server assess(
             KnownServer server, @Nullable Member member, AutopilotOverview previous, Instant now) {
         ServerStats reported = stats.getOrDefault(server.id(), ServerStats.UNKNOWN);
-        boolean healthy = isHealthy(server, reported);
+        List<String> missing = missingFeatures.getOrDefault(server.id(), List.of());
+        boolean healthy = missing.isEmpty() && isHealthy(server, reported);
         AutopilotOverview.Server before = previous.servers().get(server.id());
         Instant since = before != null && before.healthy() == healthy ? before.stableSince() : now;
-        return new AutopilotOverview.Server(server, role(server.id(), member), reported, healthy, since);
+        return new AutopilotOverview.Server(server, role(server.id(), member), reported, missing, healthy, since);
     }
 
     private String role(String id, @Nullable Member member) {
@@ -95,12 +98,12 @@ record Assessment(
                 && !server.inOtherCluster()
                 && !silent.contains(server.id())
                 && !reported.lastContact().isNegative()
-                && reported.lastContact().minus(silence).compareTo(config.lastContactThreshold()) <= 0
+                && reported.lastContact().minus(heartbeat).compareTo(config.lastContactThreshold()) <= 0
                 && reported.lastTerm() >= newest.lastTerm()
-                && isCloseBehind(reported.lastIndex());
+                && isCaughtUp(reported.lastIndex());
     }
 
-    private boolean isCloseBehind(long index) {
+    private boolean isCaughtUp(long index) {
         return Long.compareUnsigned(Math.max(0, newest.lastIndex() - index), config.maxTrailingLogs()) <= 0;
     }
 

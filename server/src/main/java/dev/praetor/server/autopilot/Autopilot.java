@@ -47,7 +47,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
     private final String self;
     private final Consensus consensus;
     private final ServerDirectory directory;
-    private final StatsPoller survey;
+    private final StatsPoller poller;
     private final FailedServers failed;
     private final AutopilotConfig initial;
     private final LeaderWrites writes;
@@ -100,7 +100,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         this.self = self;
         this.consensus = consensus;
         this.directory = directory;
-        this.survey = new StatsPoller(source, executor, new PollRound());
+        this.poller = new StatsPoller(source, executor, new PollRound());
         this.failed = failed;
         this.initial = initial;
         this.writes = new LeaderWrites(consensus);
@@ -126,7 +126,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
      */
     public Reply<AutopilotOverview> lookNow() {
         PendingReply<AutopilotOverview> reply = new PendingReply<>();
-        executor.execute(() -> survey.ask(() -> reply.succeed(overview)));
+        executor.execute(() -> poller.poll(() -> reply.succeed(overview)));
         return reply;
     }
 
@@ -153,8 +153,8 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
 
     /** Returns the effective configuration. Thread-safe. */
     public AutopilotConfig config() {
-        AutopilotConfig written = AutopilotTable.read(consensus.snapshot());
-        return written == null ? initial : written;
+        AutopilotConfig stored = AutopilotTable.read(consensus.snapshot());
+        return stored == null ? initial : stored;
     }
 
     @Override
@@ -199,7 +199,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
             return;
         }
         timers.schedule(POLL_INTERVAL, () -> executor.execute(this::poll));
-        survey.ask(() -> {});
+        poller.poll(() -> {});
     }
 
     /** The callbacks for each polling round. */
@@ -234,11 +234,11 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
             return;
         }
         Leadership leadership = consensus.leadership();
-        ServerStats own = ServerStats.of(consensus.stats(), leadership.leading());
-        survey.own(self, own);
+        ServerStats local = ServerStats.of(consensus.stats(), leadership.leading());
+        poller.recordLocal(self, local);
         List<KnownServer> servers = directory.servers();
         List<Member> members = consensus.members();
-        ServerStats newest = statsAtPollStart == null ? own : statsAtPollStart;
+        ServerStats newest = statsAtPollStart == null ? local : statsAtPollStart;
         Assessment assessment = new Assessment(
                 config(),
                 consensus.leaderSilence(),
@@ -246,12 +246,13 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
                 members,
                 leadership.leaderId(),
                 newest,
-                survey.stats(),
-                survey.silent());
-        AutopilotOverview seen = assessment.after(overview, now());
-        overview = seen;
-        listeners.forEach(listener -> Tasks.run("autopilot_listener", () -> listener.accept(seen)));
-        survey.retain(overview.servers().keySet());
+                poller.stats(),
+                poller.missingFeatures(),
+                poller.silent());
+        AutopilotOverview current = assessment.after(overview, now());
+        overview = current;
+        listeners.forEach(listener -> Tasks.run("autopilot_listener", () -> listener.accept(current)));
+        poller.retain(overview.servers().keySet());
     }
 
     private Instant now() {

@@ -23,9 +23,10 @@ final class AutopilotDecisions {
     static List<KnownServer> promotions(AutopilotOverview overview, AutopilotConfig config, Instant now) {
         Instant since = overview.since();
         Duration stabilization = config.serverStabilizationTime();
-        Duration looked = since == null ? Duration.ZERO : Duration.between(since, now);
-        boolean mayKnow = looked.compareTo(stabilization.multipliedBy(11).dividedBy(10)) > 0;
-        Duration needed = mayKnow ? stabilization : Duration.ZERO;
+        Duration polled = since == null ? Duration.ZERO : Duration.between(since, now);
+        boolean polledLongEnough =
+                polled.compareTo(stabilization.multipliedBy(11).dividedBy(10)) > 0;
+        Duration needed = polledLongEnough ? stabilization : Duration.ZERO;
         return overview.servers().values().stream()
                 .filter(server -> server.role().equals("non-voter")
                         && server.known().mayVote()

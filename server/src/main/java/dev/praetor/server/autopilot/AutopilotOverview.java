@@ -31,9 +31,16 @@ public record AutopilotOverview(
      * The state of one server.
      *
      * @param role {@code leader}, {@code voter}, {@code non-voter} or {@code none}
+     * @param missingFeatures the features in use that it does not support
      * @param stableSince when its health last changed
      */
-    public record Server(KnownServer known, String role, ServerStats stats, boolean healthy, Instant stableSince) {
+    public record Server(
+            KnownServer known,
+            String role,
+            ServerStats stats,
+            List<String> missingFeatures,
+            boolean healthy,
+            Instant stableSince) {
 
         /** Returns whether the server counts toward quorum. */
         public boolean votes() {
@@ -42,7 +49,7 @@ public record AutopilotOverview(
 
         /** Returns whether clients may use the server. */
         public boolean isReady() {
-            return healthy || votes() && known.status() == MemberStatus.ALIVE;
+            return healthy || votes() && known.status() == MemberStatus.ALIVE && missingFeatures.isEmpty();
         }
     }
 }

@@ -25,7 +25,7 @@ public record KnownServer(
         boolean inOtherCluster) {
 
     /** Returns a Raft peer that is unknown to gossip. */
-    static KnownServer stranger(String id, String address) {
+    static KnownServer unknownToGossip(String id, String address) {
         return new KnownServer(id, "", address, MemberStatus.NONE, "", 0, false, false);
     }
 

@@ -31,8 +31,8 @@ public record ServerStats(Duration lastContact, long lastTerm, long lastIndex) {
     }
 
     /** Converts the stats reported by another server. */
-    static ServerStats of(dev.praetor.model.operator.RaftStats told) {
-        return new ServerStats(contact(told.lastContact()), told.lastTerm(), told.lastIndex());
+    static ServerStats of(dev.praetor.model.operator.RaftStats reported) {
+        return new ServerStats(contact(reported.lastContact()), reported.lastTerm(), reported.lastIndex());
     }
 
     private static Duration contact(String text) {

@@ -3,7 +3,7 @@ package dev.praetor.server.autopilot;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
-import dev.praetor.model.operator.RaftStats;
+import dev.praetor.server.autopilot.StatsSource.Report;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,18 +22,19 @@ import org.slf4j.LoggerFactory;
  */
 final class StatsPoller {
 
-    private static final Logger AGENT = LoggerFactory.getLogger("agent");
+    private static final Logger LOG = LoggerFactory.getLogger("agent");
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final StatsSource source;
     private final Executor executor;
     private final Round round;
     private final Map<String, ServerStats> stats = new HashMap<>();
+    private final Map<String, List<String>> missingFeatures = new HashMap<>();
     /** The IDs of servers that did not respond to the last poll. */
     private final Set<String> silent = new HashSet<>();
 
     private List<Runnable> waiting = new ArrayList<>();
-    private int missing;
+    private int pending;
 
     /** The callbacks for each round. */
     interface Round {
@@ -51,62 +52,63 @@ final class StatsPoller {
         this.round = round;
     }
 
-    /** Polls all servers and runs {@code seen} after a round that started after this call. */
-    void ask(Runnable seen) {
-        waiting.add(seen);
-        if (missing == 0) {
+    /** Polls all servers and runs {@code callback} after a round that started after this call. */
+    void poll(Runnable callback) {
+        waiting.add(callback);
+        if (pending == 0) {
             begin();
         }
     }
 
     private void begin() {
-        List<Runnable> served = waiting;
+        List<Runnable> callbacks = waiting;
         waiting = new ArrayList<>();
         List<KnownServer> servers = new ArrayList<>();
         Tasks.run("autopilot", () -> servers.addAll(round.begin()));
-        missing = servers.size();
+        pending = servers.size();
         if (servers.isEmpty()) {
-            end(served);
+            end(callbacks);
             return;
         }
         for (KnownServer server : servers) {
-            statsOf(server)
+            fetch(server)
                     .whenDone(outcome -> executor.execute(() -> {
-                        Tasks.run("autopilot", () -> reported(server, outcome));
-                        missing--;
-                        if (missing == 0) {
-                            end(served);
+                        Tasks.run("autopilot", () -> record(server, outcome));
+                        pending--;
+                        if (pending == 0) {
+                            end(callbacks);
                         }
                     }));
         }
     }
 
-    private Reply<RaftStats> statsOf(KnownServer server) {
+    private Reply<Report> fetch(KnownServer server) {
         try {
-            return source.ask(server, TIMEOUT);
+            return source.fetch(server, TIMEOUT);
         } catch (RuntimeException failure) {
             Tasks.failed("autopilot", failure);
             return Reply.failed(failure);
         }
     }
 
-    private void end(List<Runnable> served) {
+    private void end(List<Runnable> callbacks) {
         Tasks.run("autopilot", round::end);
-        served.forEach(seen -> Tasks.run("autopilot", seen));
-        if (missing == 0 && !waiting.isEmpty()) {
+        callbacks.forEach(callback -> Tasks.run("autopilot", callback));
+        if (pending == 0 && !waiting.isEmpty()) {
             begin();
         }
     }
 
-    private void reported(KnownServer server, Outcome<RaftStats> outcome) {
+    private void record(KnownServer server, Outcome<Report> outcome) {
         switch (outcome) {
-            case Outcome.Success<RaftStats>(RaftStats reported) -> {
-                stats.put(server.id(), ServerStats.of(reported));
+            case Outcome.Success<Report>(Report report) -> {
+                stats.put(server.id(), report.stats());
+                recordMissingFeatures(server, report.missingFeatures());
                 silent.remove(server.id());
             }
-            case Outcome.Failure<RaftStats>(Throwable cause) -> {
+            case Outcome.Failure<Report>(Throwable cause) -> {
                 if (silent.add(server.id())) {
-                    AGENT.atWarn()
+                    LOG.atWarn()
                             .addKeyValue("server", server.name())
                             .addKeyValue("error", String.valueOf(cause.getMessage()))
                             .log("error getting server health from server");
@@ -115,9 +117,24 @@ final class StatsPoller {
         }
     }
 
-    /** Records this server's own stats. */
-    void own(String id, ServerStats known) {
-        stats.put(id, known);
+    private void recordMissingFeatures(KnownServer server, List<String> missing) {
+        List<String> previous = missingFeatures.put(server.id(), missing);
+        if (!missing.isEmpty() && !missing.equals(previous)) {
+            LOG.atError()
+                    .addKeyValue("server", server.name())
+                    .addKeyValue("features", String.join(",", missing))
+                    .log("server does not support features that the cluster uses; upgrade it");
+        }
+    }
+
+    /** Records the local server's stats. */
+    void recordLocal(String id, ServerStats local) {
+        stats.put(id, local);
+    }
+
+    /** Returns the features in use that each server lacked when it last responded, by ID. */
+    Map<String, List<String>> missingFeatures() {
+        return missingFeatures;
     }
 
     /** Returns the latest stats from each server, by ID. */
@@ -133,6 +150,7 @@ final class StatsPoller {
     /** Drops the state of all other servers. */
     void retain(Collection<String> ids) {
         stats.keySet().retainAll(ids);
+        missingFeatures.keySet().retainAll(ids);
         silent.retainAll(ids);
     }
 }

@@ -4,31 +4,49 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.operator.RaftStats;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.ServerLinks;
+import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.PeerClient;
 import java.time.Duration;
+import java.util.List;
 
-/** Fetches Raft stats from other servers. Thread-safe. */
+/** Fetches the status of other servers. Thread-safe. */
 @FunctionalInterface
 public interface StatsSource {
 
-    /** Fetches a server's stats. Completes or fails within the timeout. */
-    Reply<RaftStats> ask(KnownServer server, Duration timeout);
+    /**
+     * A server's response to a poll.
+     *
+     * @param missingFeatures the features in use that it does not support
+     */
+    record Report(ServerStats stats, List<String> missingFeatures) {}
+
+    /** Fetches a server's status. Completes or fails within the timeout. */
+    Reply<Report> fetch(KnownServer server, Duration timeout);
 
     /** Returns a source that calls each server's RPC port. */
     static StatsSource over(ServerLinks links) {
         PeerClient client = new PeerClient(links.calls());
         return (server, timeout) -> {
             ServerAddress address = links.servers().server(server.id());
-            return address == null
+            Reply<RaftStats> stats = address == null
                     ? Reply.failed(new IllegalStateException("server address is unknown"))
                     : client.call(address, Methods.STATUS_RAFT_STATS, Nothing.INSTANCE, timeout);
+            return stats.map(reported -> new Report(ServerStats.of(reported), List.of()));
         };
     }
 
     /** Returns a source for a standalone server. Every request fails. */
     static StatsSource nobody() {
         return (server, timeout) -> Reply.failed(new IllegalStateException("a standalone server has no peers"));
+    }
+
+    /** Returns a source that also checks, concurrently, that each server supports the features in use. */
+    default StatsSource withFeatures(FeatureGate gate) {
+        return (server, timeout) -> {
+            Reply<List<String>> missing = gate.missingFeatures(server.id());
+            return fetch(server, timeout).then(report -> missing.map(names -> new Report(report.stats(), names)));
+        };
     }
 }

@@ -26,7 +26,7 @@ class AutopilotDecisionsTest {
     private final List<Member> members = new ArrayList<>();
     private final Map<String, ServerStats> stats = new HashMap<>();
     private final Set<String> silent = new HashSet<>();
-    private Duration silence = Duration.ZERO;
+    private Duration heartbeat = Duration.ZERO;
     private AutopilotConfig config = AutopilotConfig.DEFAULT;
 
     private void server(String id, boolean voter, MemberStatus status) {
@@ -51,7 +51,8 @@ class AutopilotDecisionsTest {
     }
 
     private AutopilotOverview assess(AutopilotOverview before, Instant now) {
-        return new Assessment(config, silence, known, members, "1", NEWEST, stats, silent).after(before, now);
+        return new Assessment(config, heartbeat, known, members, "1", NEWEST, stats, Map.of(), silent)
+                .after(before, now);
     }
 
     private AutopilotOverview assess() {
@@ -126,7 +127,7 @@ class AutopilotDecisionsTest {
     @Test
     void lastContactExcludesHeartbeatInterval() {
         voters(2);
-        silence = Duration.ofMillis(250);
+        heartbeat = Duration.ofMillis(250);
         stats.put("2", new ServerStats(Duration.ofMillis(450), 5, 1_000));
         assertThat(assess().healthy()).isTrue();
         stats.put("2", new ServerStats(Duration.ofMillis(451), 5, 1_000));

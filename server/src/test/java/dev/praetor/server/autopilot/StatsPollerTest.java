@@ -13,7 +13,7 @@ class StatsPollerTest {
     void keepsServingCallersWhenARoundOrAQueryThrows() {
         long failuresBefore = Tasks.failures().getOrDefault("autopilot", 0L);
         AtomicInteger rounds = new AtomicInteger();
-        StatsPoller survey = new StatsPoller(
+        StatsPoller poller = new StatsPoller(
                 (_, _) -> {
                     throw new IllegalStateException("query");
                 },
@@ -24,7 +24,7 @@ class StatsPollerTest {
                         if (rounds.incrementAndGet() == 1) {
                             throw new IllegalStateException("begin");
                         }
-                        return List.of(KnownServer.stranger("a", "127.0.0.1:8300"));
+                        return List.of(KnownServer.unknownToGossip("a", "127.0.0.1:8300"));
                     }
 
                     @Override
@@ -34,11 +34,11 @@ class StatsPollerTest {
                 });
         AtomicInteger served = new AtomicInteger();
 
-        survey.ask(served::incrementAndGet);
-        survey.ask(served::incrementAndGet);
+        poller.poll(served::incrementAndGet);
+        poller.poll(served::incrementAndGet);
 
         assertThat(served).hasValue(2);
-        assertThat(survey.silent()).containsExactly("a");
+        assertThat(poller.silent()).containsExactly("a");
         assertThat(Tasks.failures().get("autopilot")).isGreaterThanOrEqualTo(failuresBefore + 4);
     }
 }

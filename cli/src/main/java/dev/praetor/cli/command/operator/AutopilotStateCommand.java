@@ -104,6 +104,12 @@ public final class AutopilotStateCommand implements Command {
                     .append(shown(server, line[1]))
                     .append('\n');
         }
+        List<String> missing = Fields.texts(server, "MissingFeatures");
+        if (!missing.isEmpty()) {
+            out.append("      Needs Upgrade:   missing features ")
+                    .append(String.join(", ", missing))
+                    .append('\n');
+        }
         Map<String, @Nullable Object> meta = Fields.object(server.get("Meta"));
         if (!meta.isEmpty()) {
             out.append("      Meta\n");

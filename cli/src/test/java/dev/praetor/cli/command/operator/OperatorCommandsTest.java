@@ -182,6 +182,17 @@ class OperatorCommandsTest {
     }
 
     @Test
+    void autopilotStateShowsMissingFeatures() {
+        agent.answer("GET /v1/operator/autopilot/state", """
+            {"Servers":{"i1":{"Name":"one","LastIndex":9,"MissingFeatures":["history","ttl"]}}}
+            """);
+        assertThat(agent.run("operator", "autopilot", "state").out()).contains("""
+                  Last Index:      9
+                  Needs Upgrade:   missing features history, ttl
+            """);
+    }
+
+    @Test
     void reportsUsage() {
         String one = "{\"Services\":2,\"BillableServiceInstances\":3,\"Nodes\":4,\"ConnectServiceInstances\":"
                 + "{\"mesh-gateway\":1,\"api-gateway\":0}}";

@@ -61,6 +61,7 @@ final class AutopilotHealthJson {
         out.key("Voter");
         out.bool(server.voter());
         text(out, "StableSince", GoTime.text(rounded(GoTime.decode(server.stableSince()))));
+        MissingFeaturesJson.write(server.missingFeatures(), out);
         out.endObject();
     }
 

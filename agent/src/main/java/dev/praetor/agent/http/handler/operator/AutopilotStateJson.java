@@ -62,6 +62,7 @@ final class AutopilotStateJson {
         out.key("Meta");
         out.map(server.meta(), Codecs.STRING);
         text(out, "NodeType", server.nodeType());
+        MissingFeaturesJson.write(state.missingFeatures(), out);
         out.endObject();
     }
 
